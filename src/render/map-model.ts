@@ -23,7 +23,7 @@ export interface SignModel {
   readonly room?: string;
   /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
   readonly age?: string;
-  /** A short caption for the value, such as its owner's name. If set, it is shown instead of the age. */
+  /** A short caption, such as the owner's name. It replaces the text that says how stale the value is. */
   readonly note?: string;
   /** The replica's role and lag, shown at the bottom of its label. */
   readonly status?: StatusLines & {

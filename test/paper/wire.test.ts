@@ -37,7 +37,7 @@ test('Raft: an overloaded host still handles heartbeats and votes, and refuses o
   expect(raft.refusal(forward)).toEqual({ kind: 'forward-reply', id: 5, reply: overload });
 });
 
-test('Raft: message size grows with its entries or snapshot versions', () => {
+test('a Raft message grows with each log entry or snapshot item that it carries', () => {
   const entry = raft.bytes(append(1)) - raft.bytes(append(0));
   // An entry must take over 8 bytes, because it holds at least a term and a command.
   expect(entry).toBeGreaterThan(8);

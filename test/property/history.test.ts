@@ -94,7 +94,7 @@ const end = (op: Operation, reply: Reply): HistoryEvent => {
   return last!;
 };
 
-test('each operation outcome maps to the right checker event', () => {
+test('an operation’s outcome is converted to an ok, fail or info entry in the history', () => {
   const seen = { id: 7, data: 200 };
   const id = operationId(0, 0);
   const cas: Operation = { f: 'cas', key: 'wallet', expected: 7, data: 1 };

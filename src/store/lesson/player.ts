@@ -168,7 +168,7 @@ export class Player {
     this.isActing = false;
   }
 
-  /** Replays the share link's answer to the CAP proof exercise, if any, once all possible answers have been evaluated. */
+  /** If a share link holds an answer to the CAP proof exercise, submits it as soon as the exercise is ready. */
   private answerAsSent(): void {
     const { sent } = this;
     const judged = this.now.marks[this.now.step]?.desk?.judged;

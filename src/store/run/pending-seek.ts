@@ -24,7 +24,7 @@ export class PendingSeek {
     return (this.to === null || time === this.to) && (!this.anew || settled);
   }
 
-  /** Returns the metrics computed so far in this seek, paired with the scenario that they belong to. */
+  /** The metrics of the part replayed so far, which the dashboard shows until the seek ends. */
   replayOver(shown: State['scenario']): State['replayed'] {
     return this.replayed && { scenario: this.held.scenario ?? shown, metrics: this.replayed };
   }

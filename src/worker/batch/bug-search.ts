@@ -8,7 +8,7 @@ import {
 import type { Bug, Run, SwarmRun } from '../../engine/index.ts';
 import type { BugSearchResult, FromTrial, HuntQuestion } from './messages.ts';
 
-/** Maximum number of runs to try. The randomized tests allow the same number to find each bug. */
+/** The search gives up after this many runs, as the randomized tests do. */
 const MAX_RUNS = 2000;
 /** Maximum runs spent shrinking the failing run; small, because the user is waiting. */
 const MAX_SHRINK_RUNS = 60;

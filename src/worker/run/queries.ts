@@ -12,7 +12,7 @@ import { RunHost, STRIDE } from './run-host.ts';
 import type { HostPorts } from './run-host.ts';
 import { StepKeeper, StepReader, stepCounts, nextStep, stepsOf } from './steps.ts';
 
-/** How far beyond the furthest time played to search for the next event. */
+/** The search for the next event simulates at most this far past what has been played. */
 const SEARCHED: Micros = 60_000_000;
 /** When looking for the next event to step to, the search simulates ahead in chunks of this length. */
 const LOOK_EVERY: Micros = 250_000;

@@ -16,7 +16,7 @@ export interface RightsTransfers {
   readonly given: Counts;
 }
 
-/** Packs a pair of replicas into one number: giver * PAIRS + receiver. Must exceed every replica id. */
+/** Larger than any replica id, so that `giver * PAIRS + receiver` identifies a pair of replicas. */
 const PAIRS = 256;
 
 const givenSince = (transfers: RightsTransfers | undefined, since: Micros): Counts =>
