@@ -40,7 +40,7 @@ export interface MapAtlas {
     /** Curvature: sideways offset divided by length. Negative values bend to the other side. */
     readonly bow: { readonly wide: number; readonly phone: number };
   }[];
-  /** Maps each host without links of its own to the node whose links it shares. */
+  /** Maps each host that has no network links of its own to the map node whose links it uses. */
   readonly beside?: Readonly<Record<string, string>>;
   /** Where each host's value label goes on the map. `room` is for presenter view, where labels are larger. */
   readonly signs: Readonly<

@@ -7,8 +7,8 @@ import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 
 /**
- * A worker loaded by URL does not inherit the page's CSP, so it needs this header. A `blob:` worker would inherit it,
- * but could not load its other scripts offline in Firefox.
+ * The CSP header for workers, which do not inherit the page's. A `blob:` worker would, but in Firefox it could not load
+ * its other scripts offline.
  */
 export const WORKER_POLICY = "default-src 'none'; script-src 'self'";
 

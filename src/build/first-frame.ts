@@ -55,8 +55,8 @@ export function firstFramePlugin(): Plugin {
           const link = new RegExp(`<link([^>]*href="[./]*${file.fileName}"[^>]*)>`);
           if (file.type !== 'asset' || !file.fileName.endsWith('.css') || !link.test(page))
             continue;
-          // This stylesheet is being inlined, but its `<link>` stays, disabled. The browser does not fetch a disabled
-          // link, and lazy-loaded chunks that find the link do not load the stylesheet again.
+          // Inline the stylesheet but keep its `<link>`, or lazy-loaded chunks would request it again. Disable the link
+          // so that the browser does not fetch it.
           page = page.replace(link, '<link disabled$1>');
           styles += String(file.source);
           delete bundle?.[file.fileName];

@@ -5,8 +5,8 @@ import type { Plugin } from 'vite';
 const OLDEST = 'Chrome 111, Edge 111, Firefox 121, Safari 16.4';
 
 /**
- * A script that removes the old-browser notice in new browsers. It tests ES2023 and the required CSS feature that each
- * browser added last: `color-mix()` (Chrome), `:has()` (Firefox), `lh` (Safari).
+ * A script that removes the "old browser" notice if the browser is new enough. It tests ES2023 and the required CSS
+ * features that came last to Chrome (`color-mix()`), Firefox (`:has()`), Safari (`lh`).
  */
 const SCRIPT = `(function () {
   var notice = document.getElementById('old-browser');

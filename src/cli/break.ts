@@ -67,8 +67,8 @@ export async function breakScenario(
   const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
     '\n',
   );
-  // Enough cut links cause an outage in any consistent system, so an outage fails the command only if it was the sole
-  // goal.
+  // Any consistent system has an outage if enough links are cut. So exit with 1 for an outage only if the search looked
+  // for nothing else.
   const isFailure = results.some(
     ({ goal, found }) => found && (goal !== 'outage' || goals.length === 1),
   );

@@ -32,7 +32,7 @@ export interface Findings {
   readonly skipped?: readonly SkippedRequest[];
   /** Keys that reached their size limit, with the number of writes that failed as a result. */
   readonly fullKeys?: readonly FullKey[];
-  /** With `--as-shipped`: ids of the real systems' defaults that the simulator cannot reproduce. */
+  /** With `--as-shipped`: the ids of the etcd, Cassandra or Dynamo defaults that cannot be simulated. */
   readonly notAsShipped?: readonly string[];
 }
 

@@ -229,7 +229,7 @@ function until(words: CliWords, text: string): Micros {
   throw new UsageError(words.usage.until({ given: text }));
 }
 
-/** Parses `path=value` with a boolean, number or string value. The scenario parses time strings later. */
+/** Parses `path=value` into a setting. The value is a boolean, a number or a string, such as "250 ms". */
 function setting(words: CliWords, text: string): Run['settings'][number] {
   const at = text.indexOf('=');
   if (at <= 0) throw new UsageError(words.usage.setting({ given: text }));

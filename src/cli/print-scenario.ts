@@ -18,8 +18,8 @@ export function scenarioText(run: Run): string {
 }
 
 /**
- * Updates whether each invariant is listed as guaranteed in the run's mode (`promisedIn`), since the run's settings can
- * change that.
+ * Adds or removes the run's mode in each invariant's `promisedIn`, since the run's settings can change what that mode
+ * guarantees.
  */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;

@@ -16,9 +16,7 @@ interface Row {
   readonly sound: { readonly runs: number; readonly broken: number };
 }
 
-/**
- * Tabulates, for each injected bug, whether it is caught within `runs` seeds and whether as many seeds pass without it.
- */
+/** For each bug, reports whether `runs` random runs catch it, and whether control runs without it pass. */
 export async function bugTable(
   bugs: readonly Bug[],
   from: number,

@@ -13,8 +13,8 @@ interface Share<Input> {
 }
 
 /**
- * Returns a function that runs `work` on worker threads, with results in order. Call `onThreads` at the end of its
- * module: on a worker thread, the call itself does all the work.
+ * Returns a function that runs `work` on worker threads and returns the results in order. Call this last in your
+ * module, because a worker thread runs `work` during this call.
  */
 export function onThreads<Input, Result>(
   role: string,

@@ -26,8 +26,7 @@ export function warningsOf(
   words: CliWords,
 ): readonly Warning[] {
   const scenarioWarnings = scenarioWarningsIn(run);
-  // A warning may come from the scenario file or from a command-line option. Only those that also arise without the
-  // options (`own`) get a line number in the file.
+  // A warning gets a line number only if the file alone causes it, without the command-line options.
   const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
   const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => ({
     text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
@@ -58,7 +57,7 @@ function modeIgnored(
   { mode, settings }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // Ignore `--as-shipped`, so that only levels set by the scenario itself cause a warning.
+  // Turn off `--as-shipped`, so that only consistency levels set by the scenario itself cause a warning.
   const ours = [...run.settings, { path: AS_SHIPPED, value: false }];
   const written = writtenScenario({ ...run, settings: ours });
   if (mode === null || !written.ok) return [];

@@ -50,10 +50,7 @@ const FIRST_CALL = (CALLERS + 1) * ORDINALS;
 const parentOfCall = (id: OperationId): OperationId =>
   operationId(clientOf(id) % CALLERS, Math.floor(ordinalOf(id) / STEPS));
 
-/**
- * Saves memory by converting `time` to a 32-bit integer if it fits. V8 boxes floats, which makes a record a third
- * larger.
- */
+/** Stores `time` as a 32-bit integer if it fits. V8 boxes floats, which makes a record a third larger. */
 export const unboxed = (time: Micros): Micros => ((time | 0) === time ? time | 0 : time);
 
 /** Returns `list` plus `item` in an array of exact size; `[...list, item]` over-allocates. */
@@ -144,7 +141,7 @@ export type Outcome = 'ok' | 'declined' | 'failed' | 'unknown';
 /** The reason for an outcome other than `ok`. Each reason needs a description in i18n/. */
 export type Why =
   | 'no-leader' // Raft: this replica knows no leader and cannot reach a majority.
-  | 'stepped-down' // Raft: the leader lost its majority (reads fail; appended writes are unknown).
+  | 'stepped-down' // Raft: the leader lost its majority. Reads fail; logged writes may still commit.
   | 'no-quorum' // Dynamo: the coordinator believed that too few replicas were alive, so it did not send them the request.
   | 'too-old' // The replica's data may violate the staleness bound, or be older than what the client has seen.
   | 'timed-out' // No reply, or too few acknowledgements, before the deadline.
@@ -181,7 +178,7 @@ export interface Reply {
   readonly limit?: number;
 }
 
-/** What a message is for. Its class sets its shape on the map, and helps to seed its random delay and loss. */
+/** A message's purpose. It determines the message's shape on the map and helps seed its delay and loss. */
 export type MessageClass = 'request' | 'copy' | 'vote' | 'answer' | 'beat' | 'repair';
 
 export interface ProtocolTypes {
@@ -230,19 +227,19 @@ export type Input<T extends ProtocolTypes> =
       readonly order?: number;
     }
   | {
-      /** Forced failover: this replica leads `members` without an election. Acknowledged writes may be lost. */
+      /** Forced failover: makes this replica leader with no election. Acknowledged writes may be lost. */
       readonly kind: 'takeover';
       readonly now: Micros;
       readonly steady?: Micros;
-      /** The voting replicas after the takeover, including this one. */
+      /** The replicas that vote after a forced failover, including this one. */
       readonly members: readonly ReplicaId[];
-      /** Delay after the takeover before the new leader serves requests. */
+      /** How long the new leader waits after a forced failover before it serves requests. */
       readonly delay: Micros;
       /** Sequence number of this takeover request. Always positive; later requests have higher numbers. */
       readonly order?: number;
       /** The highest epoch on any replica. The takeover starts a new epoch above it. */
       readonly after?: number;
-      /** Set if the current leader is only changing the voters. A concurrent takeover by a non-leader then wins. */
+      /** Set if the leader is only changing the voters. A concurrent takeover by a non-leader then wins. */
       readonly yields?: true;
     }
   | {
@@ -349,7 +346,7 @@ export interface ReplicaStorage<T extends ProtocolTypes> {
   readonly journal: readonly T['Record'][];
 }
 
-/** Describes a protocol whose log can fork and roll back, as after a forced takeover or in a blockchain. */
+/** Inspects a log that can fork and roll back, as after a forced failover or in a blockchain. */
 export interface Branches<T extends ProtocolTypes> {
   /** The rank of this replica's branch of the log; the highest-ranked branch wins. 0 if no fork is possible yet. */
   rank(replica: ReplicaStorage<T>): number;

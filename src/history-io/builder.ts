@@ -44,7 +44,7 @@ export interface BuiltHistory {
   readonly history: RecordedHistory;
   /** Candidates for the initial state, overall or per key. Empty if the file declares the initial state. */
   readonly beginnings: readonly InitialCandidates[];
-  /** All models that accept the history's operations. Empty if a model was specified. */
+  /** The data models (register, set, …) that the history's operations fit. Empty if a model was specified. */
   readonly fits: readonly RecordedModel[];
   readonly isDeclared: boolean;
   readonly warnings: readonly RecordWarning[];
@@ -74,7 +74,7 @@ export class HistoryBuilder {
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
-  /** Set if the history seems to have no invocation events: the error to throw if that guess proves wrong. */
+  /** Set while the history is assumed to list only completed transactions. Thrown if that proves wrong. */
   private uninvoked: RecordError | null = null;
 
   get length(): number {
@@ -190,14 +190,14 @@ export class HistoryBuilder {
   }
 
   /**
-   * The keys for which an operation failed with "not found". Warns if such a key was known to exist: the checker
-   * ignores failed operations, so it would miss that anomaly.
+   * Returns the keys that an operation reported as "not found". Warns if such a key was known to exist, because the
+   * checker skips failed operations and would miss this.
    */
   private absentKeys(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
     if (this.absences.size === 0) return absent;
-    // `existing`: the keys known to exist, and whether a write or a read proved it. `before`: for each process, its
-    // key's `existing` entry when it invoked its operation.
+    // `existing` says whether a write or a read proved that a key exists. `before` saves that proof, per process, as of
+    // its latest invocation.
     const existing = new Map<string | null, 'write' | 'read'>();
     const before = new Map<number | string, 'write' | 'read' | undefined>();
     this.events.forEach(({ process, type, f, key, value }, at) => {
@@ -249,8 +249,7 @@ export class HistoryBuilder {
       }
       const { key, line: since } = asked.get(process)!;
       const same = pair !== null && String(pair[0]) === key;
-      // An `ok` event must have the same key as its invocation. Other completions may carry an error instead of a [key,
-      // value] pair.
+      // An `ok` must repeat its invocation's key. A `fail` or `info` need not, as it may carry an error.
       if (!same && type === 'ok') {
         const answered = pair === null ? inputExcerpt(value) : `${f} ${inputExcerpt(pair[0])}`;
         const parameters = {

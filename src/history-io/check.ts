@@ -73,8 +73,8 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       /** Line of the first violating event. Null if there is none or the history is on a single line. */
       readonly badLine: number | null;
       /**
-       * The eventually consistent model that a set or counter history satisfies, if it was not shown to be
-       * linearizable. Otherwise null.
+       * For a set or counter history not shown to be linearizable: the eventual consistency model that it satisfies
+       * instead. Otherwise null.
        */
       readonly converges: RecordedModel | null;
       readonly warnings: readonly RecordWarning[];
@@ -82,7 +82,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
   | {
       readonly kind: 'transactions';
       readonly verdicts: Readonly<Record<TransactionLevel, Verdict>>;
-      /** Explains the violation of the weakest consistency level that fails. */
+      /** Explains the violation. If several consistency levels fail, it covers the weakest one. */
       readonly explanation: Explanation | null;
     }
   | { readonly kind: 'broken'; readonly problem: RecordProblem }
@@ -170,8 +170,8 @@ function explanationOf(history: RecordedHistory, judgement: AnyJudgement): Expla
 }
 
 /**
- * The result for a history to which linearizability does not apply (CRDTs or payments): `ok` for the model `unchecked`,
- * and `unknown` for the legacy CRDT model `merging`.
+ * The result for a history of CRDTs or payments, to which linearizability does not apply. The verdict is `ok`, or
+ * `unknown` if the history uses the legacy model `merging`.
  */
 function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
   const { model, init, events } = history;

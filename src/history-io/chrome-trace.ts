@@ -189,7 +189,7 @@ function arrows(now: Micros, nameOf: Namer, passages: readonly Passage[]): Trace
         ? { pid: PROCESS.clients, tid: -1 - end, ts }
         : { pid: PROCESS.replicas, tid: end, ts };
     const key = Object.values(at).join();
-    // Arrows in a Chrome trace must attach to a span. Make the spans 1 µs long, so that none partly overlap.
+    // A Chrome trace arrow must attach to a span, so add one. At 1 µs long, it cannot partly overlap another.
     if (!steps.has(key)) steps.set(key, { ...at, name: 'step', ph: 'X', dur: 1 });
     return at;
   };

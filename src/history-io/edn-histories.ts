@@ -115,7 +115,8 @@ export class EdnHistories implements Notation {
     try {
       current.builder.add(rawEvent(event, line), line);
     } catch (error) {
-      // An error fails only the current history, unless the whole file is a single history (no brackets).
+      // Fail only this history, so that later ones are still read. A file without brackets is a single history, so
+      // rethrow.
       if (current.opener === null) throw error;
       current.failed = broken(error, this.id(current.said));
     }

@@ -102,8 +102,8 @@ export class EdnText {
   }
 
   /**
-   * Moves past the opening bracket of a list of lists or maps, and returns true. Returns false if the next value is
-   * anything else, or null if more input is needed.
+   * If the next value is a list whose items are lists or maps, steps inside it and returns true. Otherwise returns
+   * false, or null if more input is needed.
    */
   enter(): boolean | null {
     return this.atomically(() => {

@@ -47,12 +47,12 @@ export function initialCandidates(
     const candidates = firstValues(own);
     const answers = own.filter(({ type }) => type === 'ok');
     const isNil = ({ f, value }: RecordedEvent): boolean => f === 'read' && value === null;
-    // If nil was never written to the key, a read of nil or "not found" means that the initial value was nil.
+    // A read of nil or "not found" proves that the key started as nil, unless some operation wrote nil to it.
     if (!origins.wasGiven(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
-      // Jepsen's register model treats a nil read as "unknown". But if that model was only guessed, take an initial nil
-      // read to mean that the register started empty.
+      // In Jepsen's register model a nil read means "unknown". But if the model was only guessed, a nil first read is
+      // taken to mean that the register started empty.
       if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
         const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
         const doubts = unwritten.map((value) => ({ key, value, isRejected: true }));
@@ -104,8 +104,8 @@ class Origins {
   }
 
   /**
-   * True if `value` seems to have leaked from another key: it was written only to other keys, and never read before
-   * that.
+   * True if `value` seems to have leaked from another key: it was written only to other keys, and no read returned it
+   * before the first of those writes.
    */
   isAnothers(key: string | null, value: unknown): boolean {
     const name = JSON.stringify(value);
@@ -114,8 +114,8 @@ class Origins {
   }
 
   /**
-   * Flags `value` as a doubtful initial value for `key` if it may have leaked from another key: it was read only after
-   * being written there.
+   * Reports `value` as a doubtful initial value of `key` if it was first read only after being written to another key,
+   * from which it may have leaked.
    */
   doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
     if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;
@@ -180,7 +180,7 @@ function firstValues(events: readonly RecordedEvent[]): readonly unknown[] {
   return [...all.values()];
 }
 
-/** The values (as JSON) whose writes all failed. Except for null, they are ruled out as the initial value. */
+/** Returns, as JSON, the values that clients tried to write but that no write can have stored. */
 function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
   const isChange = ({ f }: RecordedEvent): boolean => f === 'write' || f === 'cas';
   const open = new Map<number | string, string>();
@@ -192,7 +192,7 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
     if (type === 'invoke' || value === undefined) continue;
     open.delete(process);
     if (type !== 'fail') others.add(value);
-    // Only a failed write, not a failed cas, rules its value out as the initial value.
+    // A failed write rules out its value as the initial value. A failed compare-and-set does not.
     else if (f === 'write') failed.add(value);
   }
   for (const value of [...others, ...open.values()]) failed.delete(value);
@@ -221,8 +221,8 @@ function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
 }
 
 /**
- * Initial balances are inferred only if at most this many transfers overlap the first read, since every subset must be
- * tried.
+ * Initial balances are inferred by trying each subset of the transfers that overlap the first read. With more such
+ * transfers than this, none are inferred.
  */
 const DOUBTFUL = 3;
 
@@ -233,8 +233,8 @@ interface Transfer {
 }
 
 /**
- * Guesses the initial balances by undoing the transfers that precede the first read. Each subset of the transfers
- * concurrent with that read gives one guess; with too many, returns [null].
+ * Guesses the initial balances by undoing the transfers made before the first read. Concurrent transfers may or may not
+ * count, so there are several guesses. Returns [null] if there would be too many.
  */
 function firstBalances(events: readonly RecordedEvent[]): readonly unknown[] {
   const at = events.findIndex(({ type, f }) => type === 'ok' && f === 'read');

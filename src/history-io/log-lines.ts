@@ -15,8 +15,8 @@ const EVENT = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:([^\s:]+)(?:\s
 /** Matches lines that look like Jepsen events, even if malformed. */
 const LIKE_EVENT = /\bjepsen\.util\b.*?\s(?:\d+|:nemesis)\s+:/;
 /**
- * Matches Porcupine's log lines, which unlike Jepsen's have no timestamp. The two tools must be told apart because
- * Porcupine treats a failed cas more strictly.
+ * Recognises a Porcupine log, which lacks Jepsen's timestamps. This matters because Porcupine checks a failed
+ * compare-and-set more strictly.
  */
 const PORCUPINES = /^INFO\s+jepsen\.util - /;
 const DATED = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d/;

@@ -111,8 +111,8 @@ export const isTransaction = (value: unknown): value is readonly Step[] =>
   value.every((step) => isStep(step, [...STEPS, ...APPENDS]));
 
 /**
- * Returns null if the event fits the data model. Otherwise `expected` is the shape that its value should have, or null
- * if the operation is unknown.
+ * Checks an event against the data model and returns null if it fits. If not, `expected` in the result is the shape
+ * that the value should have, or null for an unknown operation.
  */
 export function misfit(
   model: RecordedModel,

@@ -77,8 +77,8 @@ export function requestOf(input: unknown, place: PorcupinePlace): PorcupineReque
   warnOfOthers(input, ['op', 'key', 'value', 'version'], 'Input.', place);
   const isNumbered = /^\d$/.test(name);
   const request = { f, key, value, version: versionOf('Input', version, line), isNumbered };
-  // Numeric operation codes are assumed to follow Porcupine's example. Reject the file if that gives a read with a
-  // value or a write without one.
+  // We assume that numeric operation codes mean the same as in Porcupine's example. A read with a value, or a write
+  // without one, disproves that.
   if (isNumbered && (isRead(request) ? !isZero(value) : value === undefined)) {
     throw new RecordError('operation-number', line, { number: name, f });
   }
@@ -98,8 +98,8 @@ export interface Answer {
   readonly value: unknown;
   readonly version: number | undefined;
   /**
-   * Set if the file's status text is unrecognized, so the operation may have timed out. This is the status to use if it
-   * did get a reply.
+   * Set if the status text is unrecognized, so the operation may have timed out. Holds the status to use if it did get
+   * a reply.
    */
   readonly ifAnswered?: Status;
 }
@@ -136,8 +136,8 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Stated
   const isErrorField = name === 'err' || name === 'error';
   const isFlag = typeof value === 'boolean';
   const understood = (): Status | null => {
-    // The status is unknown for a read with `ok: false` (either "not found" or "no reply"), and for a write with a
-    // `found` field.
+    // Two cases give no status. On a read, `ok: false` could mean "not found" or "no reply". On a write, a `found`
+    // field does not say whether it succeeded.
     if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
     if (isFlag) return flag[value ? 0 : 1];
     if (isErrorField && value === 0) return 'ok';
@@ -189,8 +189,8 @@ export function answerOf(
   const { status } = outcome;
   const { value } = fields;
   const isOnlyKnown = Object.keys(fields).every((name) => FLAGS.has(name));
-  // Recorders often omit an empty `Value`, so its absence is an error only if an unrecognised field might hold the
-  // value.
+  // Recorded histories often omit an empty `Value`. Treat a missing one as an error only if there is an unrecognised
+  // field that might hold it.
   if (status === 'ok' && reads && value === undefined && !isOnlyKnown) {
     throw new RecordError('missing', line, { field: 'Output.Value' });
   }

@@ -184,7 +184,7 @@ function asWritten({ request, answer: { status, value }, line }: Exchange): Tran
 
 /** Splits a client's overlapping operations into processes that each run one operation at a time. */
 class Processes {
-  /** Per client: the number of Jepsen processes assigned to it, and when each one's last operation ends. */
+  /** Per client: how many processes it has been split into, and when each one's last operation ends. */
   private readonly clients = new Map<string, { count: number; ends: Map<string, Time> }>();
 
   take(client: string, from: Time, to: Time | null): string {

@@ -38,11 +38,11 @@ export interface RecordProblem {
   readonly kind: RecordProblemKind;
   /** 1-based line in the file. */
   readonly line: number;
-  /** 0-based event index if the history is on a single line, otherwise null. */
+  /** The 0-based index of the faulty event, if the whole history is on one line. Otherwise null. */
   readonly event: number | null;
   /**
-   * Values to insert into the error message. `since` refers to an earlier line of the file (or to an earlier event, if
-   * the whole history is on one line).
+   * Values to insert into the error message. If there is a `since`, it is an earlier line number, or an event number
+   * when the whole history is on one line.
    */
   readonly parameters: Readonly<Record<string, string | number>>;
 }

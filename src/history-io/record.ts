@@ -13,8 +13,8 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
       /** Source line of each event, or null if the history is on a single line. */
       readonly lines: readonly number[] | null;
       /**
-       * The same history with each ambiguous operation status taken as answered instead of unknown. Absent if no status
-       * is ambiguous.
+       * Set if the file has unrecognized statuses that may be replies or timeouts. It is the same history with those
+       * statuses read as replies.
        */
       readonly ifAnswered?: ReadRecord;
     })

@@ -20,7 +20,7 @@ interface TimedEvent {
   readonly time: Micros;
 }
 
-/** Serializes the run's histories. EDN uses Jepsen transactions; `updates` keeps the original operations. */
+/** Serializes the run's histories. For EDN, operations become Jepsen transactions unless `updates` is set. */
 export function runText(seen: ObservedRun, format: WrittenFormat, updates = false): string {
   const histories = runHistories(seen);
   return writeHistories(
@@ -29,7 +29,7 @@ export function runText(seen: ObservedRun, format: WrittenFormat, updates = fals
   );
 }
 
-/** Converts a register history to Jepsen's transaction format. Other histories (`unchecked`) are returned unchanged. */
+/** Converts a history to Jepsen's transaction format, unless its model is `unchecked` (not a register). */
 const forJepsen = (history: TimedHistory): TimedHistory =>
   history.model === 'unchecked' ? history : asTransactions(history);
 

@@ -23,11 +23,11 @@ export interface LoggedNote extends NoteRecord {
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
-/** True if the message reached its receiver, even one that rejected it because it was down or overloaded. */
+/** True if the message reached its receiver, even if the receiver was down or overloaded and rejected it. */
 export const reached = ({ flight: { fate, death } }: Passage): boolean =>
   fate === 'delivered' || death?.why === 'down' || death?.why === 'overload';
 
-/** Logs a run's messages and events. Clones of a simulation share it, so run only the one given to `begin`. */
+/** Logs a run's messages and events. A simulation's clones share its log, so do not advance them. */
 export class RunLog implements Observer {
   private readonly passagesById = new Map<number, Mutable<Passage>>();
   /** For each replica state transition (by id), the id of the message that triggered it. */

@@ -40,7 +40,7 @@ export class Warnings {
   readonly all: RecordWarning[] = [];
   private readonly subjects = new Map<RecordWarningKind, Set<string | number>>();
 
-  /** Warnings of one kind are deduplicated by their first parameter. */
+  /** Adds a warning, unless one with the same kind and first parameter exists or that kind is at its limit. */
   add(kind: RecordWarningKind, line: number | null, parameters: RecordWarning['parameters'] = {}) {
     const subjects = this.subjects.get(kind) ?? new Set();
     const [subject = ''] = Object.values(parameters);

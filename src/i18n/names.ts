@@ -14,10 +14,7 @@ export const homeName = (words: Messages, client: string, site: string): string 
 export const fibreName = (words: Messages, id: string): string => nameOrId(words.fibres, id);
 export const cutName = (words: Messages, id: string): string =>
   Object.hasOwn(words.cuts, id) ? nameOrId(words.cuts, id) : placeName(words, id);
-/**
- * Joins the display names of partition sides. A side that `table` lacks is named after the sites in its id, such as
- * "a+b".
- */
+/** Lists the names of a partition's sides. An id that is not in `table` is read as site ids joined by "+". */
 function sidesName(
   words: Messages,
   table: Readonly<Record<string, string>>,

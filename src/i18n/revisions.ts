@@ -16,12 +16,12 @@ export function revisionText(words: RevisionMessages, replay: Replay): string {
   const differences = names.flatMap(([name, told]) => (since.includes(name) ? [told] : []));
   const isMigrated = replay['migrated'] === 1;
   const made = words.made({ newer }) + (isMigrated ? ` ${words.migrated}` : '');
-  // The replay matched the original up to the share link's playhead. A run migrated from an older engine may still
-  // diverge later, so it is not reported as identical.
+  // The replay matches the original up to the shared playback position. Do not call a migrated run identical, since it
+  // may still diverge later.
   if (replay['same'] === 1) return isMigrated ? made : `${made} ${words.same}`;
   return [
     made,
-    // `replay` has no `same` field until the shared run has been replayed.
+    // `same` is set only once the shared run has been replayed and compared with the original.
     ...('same' in replay ? [words.replayed({ now: at('now'), was: at('was') })] : []),
     ...(differences.length === 0 ? [] : [words.since({ differences })]),
   ].join(' ');

@@ -14,7 +14,10 @@ export interface CableCurve {
 
 const SEGMENTS = 40;
 
-/** A quadratic curve between two nodes. `bow` offsets its control point sideways, as a fraction of their distance. */
+/**
+ * A quadratic curve between two nodes. `bow` is the control point's sideways offset, as a fraction of the distance
+ * between them.
+ */
 export const bowedCable = (
   fibre: string,
   ends: { readonly a: string; readonly b: string },

@@ -1,4 +1,4 @@
-/** Moves a replica's value label ("sign") to another side of its node if it would cover or be covered by something. */
+/** Moves a replica's value label ("sign") to another side of its node to avoid overlaps. */
 import type { SignSpot } from '../atlas/mumbai.ts';
 import { contains, distance, grown, holds, overlaps, squareAround } from './geometry.ts';
 import type { Rect } from './geometry.ts';
@@ -35,7 +35,7 @@ export function clashesOf({ width, height, unit, nodes, cables, people, overlays
 /** Minimum length of an inter-city cable, in drawing units. Shorter cables count as being within one city. */
 const LONG_CABLE = 4;
 
-/** Counts the inter-city cables whose midpoint is under `rect`. Scripted cuts are drawn at the midpoint. */
+/** Counts the inter-city cables whose midpoint, where a scripted cut would be drawn, is under `rect`. */
 export const cutsUnder = (rect: Rect, { cables, unit }: Surroundings): number =>
   cables.filter(
     ({ points }) =>
@@ -60,8 +60,8 @@ export function buriedShare(
 }
 
 /**
- * Penalties for a label's candidate positions; the lowest total wins. A position also costs 1 for each place it ranks
- * below the first choice.
+ * Penalties used to choose a label's position; the lowest total wins. Each step down the list of preferred positions
+ * adds 1.
  */
 const COSTS = { unreadable: 10_000, hidden: 1000, crossed: 20 } as const;
 /** Maximum placement passes. One is not enough, since moving a label can obstruct one placed earlier. */

@@ -18,8 +18,8 @@ export const smoothed = (ring: readonly Point[], rounds: number): Point[] => {
 };
 
 /**
- * Smooths an open polyline (Chaikin's algorithm). `smoothed` treats it as a closed ring, so the two points that join
- * its ends are dropped.
+ * Smooths an open polyline (Chaikin's algorithm). `smoothed` expects a closed ring, so this drops the two points on the
+ * closing edge.
  */
 export const smoothedLine = (line: readonly Point[], rounds: number): Point[] => {
   let points = [...line];

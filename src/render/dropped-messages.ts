@@ -1,4 +1,4 @@
-/** Times the cross that marks a dropped message. Uses wall-clock time, so it is visible at any speed. */
+/** Fades the crosses that mark dropped messages, in wall-clock time so that they show at any speed. */
 import type { DroppedMessageCross } from './paint.ts';
 import type { DotModel } from './map-model.ts';
 
@@ -12,7 +12,7 @@ export type DroppedMessageMarks = Map<number, { readonly dot: DotModel; readonly
 const opacityAt = (age: number): number =>
   age < APPEAR ? age / APPEAR : age < HOLD ? 1 : Math.max(0, 1 - (age - HOLD) / FADE);
 
-/** Records newly dropped messages and returns the crosses still visible at wall time `now` (ms), one per cable. */
+/** Updates `dropped` and returns the crosses marking lost messages, one per cable, at wall time `now` (ms). */
 export const crossesAt = (
   dropped: DroppedMessageMarks,
   dots: readonly DotModel[],

@@ -4,7 +4,7 @@ import { distance, grown, overlaps, pathOf } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
-/** Radius, in drawing units, of the storm that users drag over links to make them lossy. */
+/** Radius of the storm, a marker that users drag over links to make them lossy. In drawing units. */
 const STORM_UNITS = 5;
 const STORM_SHARE = 0.16;
 

@@ -9,7 +9,7 @@ export interface Marker {
   readonly rect: Rect;
   /** True for a replica's value label, which can move to another side of its node if it does not fit. */
   readonly movable?: boolean;
-  /** True if controls overlaid on the map may cover this marker, as for a point on a cable. */
+  /** True if the map's overlaid controls are allowed to cover this marker. */
   readonly passes?: boolean;
 }
 

@@ -3,16 +3,13 @@ import { textWidth } from './text-width.ts';
 
 export interface Piece {
   readonly text: string;
-  /** A value is drawn in a row of equal character cells. This piece starts at cell `at` and spans `cells` of them. */
+  /** The index of this piece's first character cell in the label. `cells` is how many cells it spans. */
   readonly at: number;
   readonly cells: number;
   readonly isWord: boolean;
 }
 
-/**
- * Relative to the digits' font size: `WORD` is the font size of words in a value, and `CELL` is the width of one
- * digit's cell.
- */
+/** The font size of words, and the width of one digit's cell, as fractions of the digits' font size. */
 const WORD = 0.6;
 const CELL = 0.6;
 

@@ -117,7 +117,7 @@ const PART_UNIT = 17;
  */
 export type PresenterScale = boolean | 'part';
 
-/** A label's font size in pixels, given its `usual` size in drawing units. Presenter view uses a larger one. */
+/** Converts a label's `usual` font size from drawing units to pixels. Presenter view gets a larger size. */
 export const plateType = (
   { room: presenter, unit }: Pick<MapLayout, 'room' | 'unit'>,
   usual: number,
@@ -150,7 +150,7 @@ const MARGINS = { wide: { x: 1.2, y: 2 }, phone: { x: 0.4, y: 0.15 }, bare: { x:
 
 type Spotted = readonly { readonly sign: SignSize; readonly usual: SignSpot }[];
 
-/** A map projection that fits the network and its labels into the viewport, even if land is cropped. */
+/** Returns a map projection that fits the network and its labels in the viewport. The coastline may not fit. */
 const fitProjection = (
   atlas: MapAtlas,
   signs: Spotted,
@@ -250,7 +250,7 @@ const seaNameSpot = (nodes: Readonly<Record<string, Point>>, unit: number): Poin
   return north && south ? { x: 1.4 * unit, y: (north.y + south.y) / 2 } : null;
 };
 
-/** On a phone, a map whose height-to-width ratio is below this uses its alternative label positions. */
+/** On a phone, the map uses alternative label positions if its height-to-width ratio is below this. */
 const LOW = 0.8;
 
 function arrange(

@@ -40,7 +40,7 @@ export interface SignModel {
   readonly isOtherService?: boolean;
   /** True if `value` is a count of unfinished multi-step payments rather than a stored value. */
   readonly isFlow?: boolean;
-  /** The text to show if the displayed service cannot reach this host; otherwise undefined. */
+  /** A warning text, set only if the service being displayed cannot reach this host. */
   readonly cutOff?: string;
   readonly isNegative?: boolean;
   /** True if the replica is missing an acknowledged write. Drawn as a folded corner. */
@@ -111,8 +111,8 @@ export interface DotModel {
 export interface MapModel {
   readonly signs: readonly SignModel[];
   /**
-   * Each lagging follower's replication lag, from 0 to 1, by map node. Not part of `signs`, because small maps omit
-   * some replicas' labels.
+   * Replication lag by map node, scaled from 0 to 1. Separate from the value labels (`signs`), because a small map
+   * omits some of those.
    */
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];

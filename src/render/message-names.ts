@@ -4,7 +4,7 @@ import type { DotModel } from './map-model.ts';
 const LEAST_MS = 700;
 const WEIGHTS = ['hero', 'related', 'background'] as const;
 
-/** The message labels on the map, keyed by their text: each one's last position, and when it appeared. */
+/** Maps the text of each message label on the map to its last position and the time when it appeared. */
 export type NamesShown = Map<string, { readonly dot: DotModel; readonly since: number }>;
 
 /**

@@ -243,7 +243,7 @@ const labelCorner = (
   return tries.reduce((best, corner) => (hidden(corner) < hidden(best) ? corner : best));
 };
 
-/** `isName` marks a protocol message name, drawn less prominently than the label of a user's request. */
+/** A text label on the map. `isName` is set for protocol message names, which are drawn less prominently. */
 interface Label {
   readonly at: Place;
   readonly text: string;

@@ -1,4 +1,4 @@
-/** Places the map's floating labels: partition side names ("chips"), the quorum counter and the cut preview. */
+/** Places the map's floating labels: names of partition sides, the quorum counter and a cut's preview. */
 import type { Point, Rect } from './geometry.ts';
 import {
   centreOf,
@@ -54,8 +54,8 @@ export const chipMetrics = (layout: MapLayout): ChipMetrics => ({
 });
 
 /**
- * A candidate layout for the label of a partition side: where the replica count goes (`copies`), and whether the status
- * text is full or brief (`states`). Null omits that part.
+ * One way to lay out the label for one side of a partition. `copies` places the replica count, and `states` picks the
+ * full or brief status text. Null omits that part.
  */
 interface ChipForm {
   readonly copies: 'below' | 'beside' | 'behind' | null;
@@ -137,10 +137,10 @@ const sidesOf = (layout: MapLayout, { hosts }: ChipModel): Pick<SpotRequest, 'ow
 const placeOf = (layout: MapLayout, { hosts }: ChipModel): Point =>
   middleOf(hosts.flatMap((host) => layout.nodes[host] ?? []));
 
-/** On phones, how far a partition side's label may be from that side, in multiples of `layout.unit`. */
+/** On phones, the maximum distance from one side of a partition to its label, in `layout.unit`s. */
 const CHIP_REACH = 4;
 
-/** Pushes a partition side's label away from the other sides, by this fraction of the distance to their centre. */
+/** A partition side's label is moved outwards by this fraction of the distance from the other sides. */
 const LEAN = 0.2;
 
 /** Places a partition side's label near that side, shrinking it if needed. Falls back to any free spot. */
@@ -167,7 +167,7 @@ const placeChip = (
     [found] = look(form, beside);
     if (found) break;
   }
-  // If the partition side's name does not fit, show only its replica count; the fill pattern identifies the side.
+  // If the side's name does not fit, show only its replica count. The label's pattern identifies the side.
   const unnamed = (found || chip.short === '' ? [] : [chip.copies, chip.short]).flatMap((name) =>
     placeChip(layout, { ...chip, name, short: '' }, FORMS.slice(-1), find),
   );
@@ -211,8 +211,8 @@ const alike = (chips: readonly PlacedChip[]): readonly PlacedChip[] =>
 const COUNTER_REACH = 6;
 
 /**
- * Positions the labels of the partition's sides, and the label that counts a quorum, outside the `reserved` areas. The
- * quorum label is left out if making room for it would shorten a side's label.
+ * Positions the partition side labels and the quorum counter, avoiding the `reserved` areas. Omits the counter if a
+ * side's label would have to shrink to make room.
  */
 export const placePlates = (
   layout: MapLayout,
@@ -255,7 +255,7 @@ export const placePlates = (
     chips.filter(({ chip }) => chip.short === '').length;
   const away = ({ chips }: Plates): number =>
     chips.reduce((sum, { chip, rect }) => sum + distance(placeOf(layout, chip), centreOf(rect)), 0);
-  /** Places the partition sides' labels. Also tries the reverse order, since one label may block another. */
+  /** Places a label for each side of the partition. Labels can block each other, so it tries both orders. */
   const placeInBestOrder = (counterFirst: boolean): Plates => {
     const isClear = (plates: Plates): boolean =>
       misplacedCount(plates) + unnamed(plates) === 0 && plates.chips.length === model.chips.length;
@@ -279,7 +279,7 @@ export const placePlates = (
   const usual = placeInBestOrder(false);
   if (isNear(usual.counter)) return usual;
   const other = placeInBestOrder(true);
-  // `other` gives the quorum counter priority. Reject it if that makes the partition labels worse.
+  // `other` places the quorum counter first. Reject it if it drops, shortens or misplaces partition labels.
   const costs =
     other.chips.length < usual.chips.length ||
     statementCount(other) < statementCount(usual) ||
@@ -291,8 +291,8 @@ export const placePlates = (
 const ABOVE = { mouse: 30, finger: 56 } as const;
 
 /**
- * Positions the tooltip that previews a cut, and returns its top left corner. It goes above the pointer, unless it
- * would hide less of the map elsewhere.
+ * Returns the top left corner for the tooltip that previews a cut: above the pointer, unless another position hides
+ * less of the map.
  */
 export const bubbleCorner = (
   layout: MapLayout,

@@ -185,7 +185,7 @@ export function slantOf(
   return { x1, y1, x2, y2, end: fate === 'delivered' ? 'arrives' : 'waits' };
 }
 
-/** Sizes in pixels: `CROSS` is half the width of a dropped message's cross; `HEAD_*` size the arrowhead. */
+/** Half the width, in pixels, of the cross that marks a dropped message. */
 const CROSS = 4.5;
 const HEAD_LONG = 8;
 const HEAD_WIDE = 3.6;

@@ -55,7 +55,7 @@ export interface SpotRequest {
   readonly avoid: readonly Rect[];
   /** Penalty for a position on land, expressed as pixels of extra distance. */
   readonly onLand: number;
-  /** Penalty per pixel that a label lies further east, in pixels of distance. Favours the sea to the west. */
+  /** Cost added per pixel of a label's x position, which pushes labels west, towards the sea. */
   readonly westward: number;
 }
 
@@ -67,7 +67,7 @@ export const freeSpot = (layout: MapLayout, rows: LandRows, request: SpotRequest
   const obstacles = request.avoid.map((rect) => grown(rect, layout.gap));
   const open: { rect: Rect; cost: number }[] = [];
   const step = STEP * layout.unit;
-  // Slack that lets a label sit midway between two partition sides, even if slightly nearer the other one.
+  // A label may be up to this much nearer to another side of the partition than to the side that it labels.
   const tolerance = step;
   for (let y = margin; y + height <= layout.height - margin; y += step) {
     for (let x = margin; x + width <= layout.width - margin; x += step) {

@@ -12,7 +12,7 @@ export interface StraightStroke {
   readonly marks: readonly CableCutMark[];
 }
 
-/** Where to try crossing each cable with a straight cut, in thousandths of its length, starting from the middle. */
+/** Candidate points for cutting a cable, in thousandths of its length, from the middle outwards. */
 const CANDIDATES = [500, 420, 580, 340, 660, 260, 740, 180, 820];
 
 type Line = readonly [Point, Point];

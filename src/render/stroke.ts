@@ -10,7 +10,7 @@ export interface CableCutMark {
   readonly where: number;
 }
 
-/** A drawn line's end snaps to a link within `SNAP` pixels, or to its own start within `CLOSING` pixels. */
+/** The end of the user's cut line snaps to a link within `SNAP` pixels, or to its own start within `CLOSING` pixels. */
 export const SNAP = { mouse: 12, finger: 22 } as const;
 const CLOSING = { mouse: 18, finger: 30 } as const;
 /** Minimum distance of a cut from a node, in thousandths of the link's length, so that both severed ends are visible. */
@@ -91,7 +91,7 @@ const snapped = (
   return null;
 };
 
-/** Returns where the line that the user drew cuts the intact cables (`whole`). Ending near a cable also cuts it. */
+/** Returns where the user's `line` cuts each intact cable (`whole`), by crossing it or ending near it. */
 export const strokeCuts = (
   line: readonly Point[],
   whole: readonly CableCurve[],
@@ -110,8 +110,8 @@ export const strokeCuts = (
 };
 
 /**
- * Keeps a city intact when the user's stroke cuts it off from all other cities, by dropping the cuts on links to its
- * own racks.
+ * If the user's stroke cuts a city off from all other cities, ignores any cuts between that city and its own racks, so
+ * that the city stays in one piece.
  */
 export const sparingRacks = (
   marks: readonly CableCutMark[],

@@ -10,15 +10,15 @@ const AIR = 3;
 const TOUCHING = 12;
 
 /**
- * Finds the best position for a badge beside a replica's label (`sign`). `isFree` is true if it covers only cables, or
- * nothing.
+ * Finds the best position for a badge beside a replica's label (`sign`). `isFree` is true if the badge covers nothing
+ * but cables there.
  */
 export function tagSpot(
   sign: Rect,
   { width, height }: ViewportSize,
   around: Surroundings,
   taken: readonly Rect[],
-  /** If no spot beside the value label is free, the badge may move this far sideways to get past a node. */
+  /** How far sideways the badge may move from the replica's label, if no spot next to the label is free. */
   reach = 0,
 ): { readonly rect: Rect; readonly isFree: boolean } {
   const [right, bottom] = [sign.x + sign.width, sign.y + sign.height];

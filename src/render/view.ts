@@ -14,7 +14,7 @@ export interface MapViewTransform {
 export const WHOLE: MapViewTransform = { k: 1, x: 0, y: 0 };
 export const CLOSEST = 6;
 export const MIDDLE: Point = { x: 0.5, y: 0.5 };
-/** Zoom factors up to this snap to the whole map, which is drawn unscaled. */
+/** Zoom factors up to this are treated as 1, which shows the whole map. */
 const ALMOST_WHOLE = 1.004;
 
 export const isWholeMap = (view: MapViewTransform): boolean => view.k === 1;

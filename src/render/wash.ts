@@ -21,7 +21,7 @@ interface WashArea {
 
 export interface Washes {
   readonly areas: readonly WashArea[];
-  /** The borders between the sides of a partition. They must be drawn clipped to their landmass. */
+  /** The borders between a partition's sides on the map. Draw `lines` clipped to the landmass `land`. */
   readonly seams: readonly {
     readonly land: string;
     readonly lines: readonly (readonly Point[])[];

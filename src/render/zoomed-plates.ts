@@ -53,7 +53,7 @@ const seenOf = (layout: MapLayout, hosts: readonly string[]): Point[] => {
   return places.length > 0 ? places : ownPoints(layout, hosts).filter(seen);
 };
 
-/** Resamples a zoomed map's cables more densely, so that overlap tests cannot miss a label between two points. */
+/** Adds points along a zoomed map's cables, since overlap with labels is tested only at those points. */
 const closelySampled = (layout: MapLayout): MapLayout => ({
   ...layout,
   cables: layout.cables.map((cable) => ({

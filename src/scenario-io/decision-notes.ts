@@ -32,7 +32,7 @@ export interface DecisionNote {
   readonly parameters: Problem['parameters'];
 }
 
-/** A value or an error. The error is a `Problem` for a wrong type or range, and otherwise a `DecisionNote`. */
+/** A result or an error. A wrong type or range gives a `Problem`; any other error gives a `DecisionNote`. */
 export type Noted<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: DecisionNote | Problem };

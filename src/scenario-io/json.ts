@@ -60,12 +60,12 @@ function unfenced(text: string): string {
 /** Harmless text that the parser would reject: `#` comments and non-standard whitespace. */
 const IGNORED = String.raw`(?:#.*|[^\S \r\n]|[\u200B\uFEFF])+`;
 const COMMENT = String.raw`//.*|/\*[^]*?(?:\*/|$)`;
-/** Matches brackets and `IGNORED` text, plus whole strings and comments so as to skip brackets inside them. */
+/** Finds brackets and `IGNORED` text. Also matches whole strings and comments, to skip what is inside them. */
 const MARK = new RegExp(String.raw`${STRING}|${COMMENT}|([{[])|([}\]])|(${IGNORED})`, 'g');
 
 /**
- * Replaces `#` comments and non-standard whitespace with spaces, so that offsets stay the same. `deepAt` is the offset
- * at which nesting gets too deep for the recursive parser, or null.
+ * Blanks out `#` comments and non-standard whitespace, preserving offsets. If the text nests too deeply for the parser,
+ * returns that offset as `deepAt`.
  */
 function plain(text: string): { readonly text: string; readonly deepAt: number | null } {
   const parts: string[] = [];

@@ -42,10 +42,7 @@ function lineOfList(text: string, path: string): number | null {
   return line;
 }
 
-/**
- * Returns a problem if the JSON holds a list that is too long. Null if it does not, or if the text is not strict JSON
- * and needs the full parser.
- */
+/** Returns a problem if the JSON holds a list that is too long. Text that is not strict JSON is not checked. */
 export function overlongList(text: string): Problem | null {
   let value: unknown;
   try {

@@ -105,7 +105,7 @@ function linedUp(text: string): Row[] {
     return { spans, cells: spans.map(({ cell }) => cell), line: i + 1 };
   });
   let head: (typeof rows)[number] | undefined;
-  /** Column index by character offset in the header row: one map for cell starts, one for cell ends. */
+  /** Two maps from a character offset to a column: one for where header cells start, one for where they end. */
   let edges: Map<number, number>[] = [];
   for (const row of rows) {
     const [name, ...values] = row.spans;
@@ -182,8 +182,8 @@ const filled = ({ cells }: Row): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 
 /**
- * Realigns a triangular table whose header row lacks its empty top-left cell. Returns any top-left text that was
- * treated as a caption instead of a site name.
+ * Realigns a triangular table whose header row lacks the empty top-left cell. Returns the top-left texts that it took
+ * to be captions rather than site names.
  */
 function restoreCorners(rows: Row[]): Noted<string[]> {
   const corners: string[] = [];

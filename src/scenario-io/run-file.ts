@@ -151,7 +151,8 @@ function without(name: string, value: unknown): unknown {
 }
 
 /**
- * A saved run's playhead in microseconds, or null if it is missing or invalid. Validation rejects an invalid one later.
+ * Returns a saved run's playhead in microseconds, or null if it is missing or invalid. Validation rejects an invalid
+ * one later.
  */
 function playheadOf(value: unknown): Micros | null {
   if (typeof value !== 'object' || value === null || !('scenario' in value)) return null;

@@ -24,7 +24,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
     keysOf(id, Object.keys(initial)),
   );
   const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
-  // A settings preset may select any built-in data type, so include the payment stages (`flow`) of them all.
+  // Include the state machine (`flow`) of every built-in data type, since a preset may select any of them.
   const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
   const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
   const rules = Object.values(services).flatMap(({ policy }) => policy?.rules ?? []);
@@ -69,7 +69,7 @@ function keysOfRecord(record: SystemRecord): string[] {
 
 const ALWAYS_USED = /^(name|about|why|summary|choices|(said|measured)\.\d+)$/;
 
-/** The `$name` placeholders that the app fills in for the sentence with this text key. */
+/** Returns the placeholders, such as `$payer`, that may appear in the case study text with this key. */
 function namesFor(key: string): readonly string[] {
   const settings = ['$limit', '$batch'];
   if (key.startsWith('stage.'))

@@ -15,16 +15,13 @@ export interface ScenarioWarning {
      * longitude of `a` were swapped.
      */
     | 'exchanged'
-    /** The whole run lasts only `given` µs. */
+    /** The run's whole duration (`given` µs) is implausibly short. */
     | 'too-short'
     /** A client's deadline (`given` µs) is shorter than the fastest round trip (`least` µs). */
     | 'no-time'
     /** The election timeout is too short: it is `given` µs, but a round trip to a majority takes at least `least` µs. */
     | 'no-leader'
-    /**
-     * A timeline entry is implausibly early (`given` µs). An entry at exactly 1 µs is allowed, and means "from the
-     * start".
-     */
+    /** A timeline entry is implausibly early, at `given` µs. Exactly 1 µs is exempt: it means "from the start". */
     | 'too-soon'
     /** A cut has no effect on clients, because it is healed at `given` µs, before the first request. */
     | 'in-vain'
@@ -34,7 +31,7 @@ export interface ScenarioWarning {
     | 'twice'
     /** The case study defines a text under the key `name`, but nothing uses that text. */
     | 'unused-text'
-    /** A case study's sentence uses the placeholder `name`, which is not available to that sentence. */
+    /** A case study's text contains a placeholder, `name`, for which no value is supplied. */
     | 'unknown-name';
   readonly path: string;
   /** Values for the warning's message. For a likely unit error, `perhaps` suggests the intended time, in µs. */
@@ -58,7 +55,7 @@ export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[]
   ];
 }
 
-/** Suggests that the user meant ms rather than µs, if that would make `given` at least `least`. */
+/** Suggests that `given` was meant as ms, not µs, if that would bring it up to the minimum `least`. */
 const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
   given * 1000 >= least ? { perhaps: given * 1000 } : {};
 

@@ -5,8 +5,8 @@ const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 const VALUE = new Map(Array.from(ALPHABET, (letter, value) => [letter, value]));
 
 /**
- * The output size is checked after every `STEP` compressed bytes. The step is small because inflating can expand data
- * about 1,000 times.
+ * Data is inflated this many bytes at a time, with a size check after each chunk. Chunks are small because inflating
+ * can expand data about 1,000 times.
  */
 const STEP = 1024;
 

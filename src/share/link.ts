@@ -131,13 +131,13 @@ export function encodeLink(
 
   const text = JSON.stringify(tuple);
   const fragment = `1.${toBase64Url(compress(text, DICTIONARY_1))}`;
-  // Characters stand in for bytes here. That is close enough, as ids are ASCII and free text is short.
+  // The limit is in bytes, but the character count is close enough: ids are ASCII and free text is short.
   const inflates = text.length <= INFLATED_MAX;
   if (inflates && fragment.length <= LINK_LENGTH_MAX) return { ok: true, value: fragment };
   return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });
 }
 
-/** Reads a bare fragment, `#fragment`, or a whole URL. */
+/** Decodes a share link, given as a whole URL or as its fragment with or without the `#`. */
 export function decodeLink(text: string): Decoded {
   if (text.length > LINK_LENGTH_MAX + 2_000) {
     return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });

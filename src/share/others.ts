@@ -14,7 +14,7 @@ import { readNumber, readText } from './values.ts';
 export interface LinkBranch {
   readonly name: string | null;
   readonly run: Run;
-  /** Simulated time at which the user left this branch. `shownUntil` is how far it had been played. */
+  /** In simulated time: where the user left this branch (`leftAt`) and the furthest it played (`shownUntil`). */
   readonly leftAt: Micros;
   readonly shownUntil: Micros;
 }
@@ -78,7 +78,7 @@ function readOther(fields: readonly unknown[], first: DecodedBaseRun): LinkResul
   return readRun(packed, first.onMigrated, known.slice(0, prefixLength.value), validated);
 }
 
-/** Encodes the side-by-side runs as deltas from the main run; an empty list becomes 0. */
+/** Encodes the side-by-side runs by how they differ from the main run. An empty list is encoded as 0. */
 export function packCompared(runs: readonly Run[], first: BaseRun): LinkResult<unknown> {
   return packAll('compare', runs, COMPARED_MAX, (run) => packOther(run, first));
 }

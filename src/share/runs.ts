@@ -57,7 +57,7 @@ export function focusableKeys(run: Run): readonly NonNullable<Scenario['shown']>
   );
 }
 
-/** Packs a run without its first `skip` interventions. Fails if the run is invalid. */
+/** Packs a run for a share link, omitting its first `skip` interventions. Fails if the run is invalid. */
 export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
   const scenario = scenarioOf(run);
   if (!scenario.ok) return scenario;

@@ -42,7 +42,7 @@ test('`decide --html` escapes site names, and the report includes a command line
   });
 });
 
-test('`decide` exits with 1 if no consistency level qualifies, and its CSV is safe from formula injection @prove', async () => {
+test('`decide --csv` escapes spreadsheet formulas, and exits with 1 if no consistency level qualifies @prove', async () => {
   const { stdout, code } = await decide('--levels', 'LOCAL_QUORUM', '--csv');
   expect(code).toBe(1);
   expect(stdout).toContain("LOCAL_QUORUM,none,'=1+1,1,");
@@ -60,7 +60,7 @@ test('`decide` exits with 2 and names the two sites if their round-trip time is 
   expect(stderr).toContain('=1+1–C is missing');
 });
 
-test('`decide --json` lists warnings about the latency table, even with --sites @prove', async () => {
+test('`decide --json` includes warnings about its input, such as a skipped row of the latency table @prove', async () => {
   const uneven = join(folder, 'uneven.csv');
   writeFileSync(uneven, ',A,B\nA,,20\nB,30,\nAverage,30,20\n');
   const options = ['--sites', 'A,B', '--levels', 'raft', '--runs', '1', '--json'];

@@ -73,7 +73,7 @@ test('simulate --incident --html prints a page in the chosen language @prove', a
   expect(stdout).toContain('1 में से 1 रिक्वेस्ट में गड़बड़ हुई।');
 });
 
-test('the `battery` command reports six passed fault tests for a correct scenario, and exits with 1 for a buggy one @prove', async () => {
+test('the `battery` command’s fault tests pass for a correct scenario and fail for one with an injected bug @prove', async () => {
   const sound = await commandJson<{ tests: { verdict: string }[] }>('battery', ownFile());
   expect(sound.tests.map(({ verdict }) => verdict)).toEqual(Array(6).fill('kept'));
   expect(JSON.stringify(sound)).not.toMatch(/"unexplained":[1-9]/);
@@ -90,7 +90,7 @@ test('the `battery` command reports six passed fault tests for a correct scenari
   });
 });
 
-test('swarm --scenario reports the number of runs if it finds no violation, and exits with 1 if it finds one @prove', async () => {
+test('`swarm --scenario` exits with 0 if it finds no violation, and with 1 if it finds one @prove', async () => {
   const options = ['swarm', '--scenario', ownFile(), '--runs', '10'];
   const safe = await command(options);
   expect(safe.stdout).toContain('A violation\n  None in 10 runs.');

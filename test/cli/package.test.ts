@@ -56,7 +56,7 @@ const INSTALL_SOURCES = [
 
 const commands = new Map<unknown, Promise<string>>();
 
-/** Prepares each installation source (tarball or git) once, for both the local and the global install test. */
+/** Caches each installation source (tarball or git), so that the local and global install tests share it. */
 function installCommand(prepare: (source: string) => Promise<string>): Promise<string> {
   if (!commands.has(prepare))
     commands.set(prepare, prepare(join(scratch, 'sources', prepare.name)));
@@ -194,6 +194,6 @@ test('the prepare script builds nothing when the repository installs its own dep
   const prepare = (npm_command: string, npm_config_local_prefix: string) =>
     shell('node src/cli/prepare.mjs', clone, { npm_command, npm_config_local_prefix });
   expect(await prepare('ci', clone)).toEqual({ code: 0, stdout: '', stderr: '' });
-  // In another project, `prepare` must build. Vite is missing here, so its error shows that a build began.
+  // When another project installs the package, `prepare` must build. The error about missing Vite shows that it tried.
   expect((await prepare('ci', scratch)).stderr).toContain("'vite'");
 });

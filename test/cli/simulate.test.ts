@@ -141,7 +141,7 @@ describe('the `simulate` command with a single run', () => {
       mode: 'cp',
       traceHash: waiting.traceHash,
     });
-    // The --strategy flag overrides both the settings preset and the mode in a share link.
+    // When replaying a share link, --strategy overrides the mode and the preset that the link contains.
     const other = await commandJson<RunReport>(...again, '--strategy', 'guess');
     expect(other.traceHash).toBe(guessing.traceHash);
     const name = 'no-older-than-told';
@@ -263,7 +263,7 @@ describe('simulate: exported files', () => {
     expect(forks(events)).toBe(0);
   });
 
-  test('a history exported in AP mode contains several successful updates of the same version @prove', async () => {
+  test('a history exported in AP mode shows a fork: two successful updates that replaced the same version @prove', async () => {
     expect(forks((await historyOf('ap')).events)).toBeGreaterThan(0);
   });
 

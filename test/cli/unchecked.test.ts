@@ -69,7 +69,7 @@ test('concurrent CRDT sales beyond the stock are reported as overselling, not as
   expect(overselling!.first).toMatchObject({ at: 1, blame: [0], found: 1000, expected: 900 });
 });
 
-test('when orders are paid from an account in another service, they are not reported as overselling @prove', () => {
+test('orders paid from another service’s account are not mistaken for overselling @prove', () => {
   const { simulation } = reported('paytm', [], {}, 40_000);
   expect(simulation.history.some(({ service }) => service.startsWith('orders'))).toBe(true);
   expect(domainOfRun(simulation).overselling!.first).toBeNull();

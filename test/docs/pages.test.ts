@@ -76,7 +76,7 @@ test('every page of the manual can be reached from the README', () => {
 
 describe('the JSON examples in the engine’s manual, each merged into a complete scenario', () => {
   const [complete] = blocksOf(pageAt('src/engine/scenario/README.md').text, 'json');
-  // Skip JSON examples of lessons and metrics, which are not scenarios. test/lesson runs the lesson example.
+  // Skip the pages on lessons and metrics, whose JSON examples are not scenarios.
   const examples = PAGES.filter(({ path }) =>
     /^src\/engine\/(?!lesson\/|reading\/)/.test(path),
   ).flatMap(({ path, text }) =>

@@ -191,6 +191,6 @@ test('every Tab stop shows a focus indicator, and the Tab order follows the layo
     if (stop === null) break;
     if (stops.at(-1) !== stop) stops.push(stop);
   }
-  // The first stop is the share link's banner. It is outside the map, side column and bar, hence `elsewhere`.
+  // `elsewhere` is the banner shown when a share link is opened, which comes first in the Tab order.
   expect(stops).toEqual(['elsewhere', 'map', 'side', 'bar']);
 });

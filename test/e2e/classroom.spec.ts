@@ -38,7 +38,7 @@ const showCode = (page: Page) => page.getByRole('button', { name: 'QR code' }).c
 const codeOf = (page: Page) => page.getByRole('dialog', { name: 'QR code of this link' });
 
 if (HAS_SECOND_LOOPBACK) {
-  test('a link shared from 127.0.0.1 uses the network address, so its QR code works on another device @prove', ({
+  test('a share link made on 127.0.0.1 uses the machine’s network address, so its QR code works on another device @prove', ({
     page,
     browser,
   }) =>

@@ -57,7 +57,7 @@ test('the tool that recommends a consistency level prints a two-page report whos
   await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
 });
 
-test('the tool that recommends a consistency level names a missing round-trip time, and starts once it is entered @prove', async ({
+test('the consistency-level advisor reports a missing round-trip time and waits until it is entered @prove', async ({
   page,
 }) => {
   await page.goto('./?decide');

@@ -257,7 +257,7 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`the Paytm case study’s payment methods and conflicts fit: ${language} @prove`, async ({
+    test(`each payment method of the Paytm case study fits, with and without the Reconciliation panel: ${language} @prove`, async ({
       page,
     }) => {
       await presetLanguage(page, language, false);

@@ -183,7 +183,7 @@ test('switching the consistency mode replays the same faults and payments', asyn
       proof.cause.unsent({ ...missed, fibres, holder: 'Nariman Point' }),
     ];
     await expect(why).toContainText(new RegExp(causes.map(escaped).join('|')));
-    // The table lists the payment that both sides started from, and the two conflicting payments.
+    // The table lists the last payment before the partition, and the two conflicting payments.
     await why.getByText(proof.asTable).click();
     await expectRows(visit, [ASHA_50, [asha, pays({ amount: 400 }), words.outcome.paid], RAVI_300]);
   });

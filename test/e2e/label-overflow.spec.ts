@@ -5,8 +5,8 @@ import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 /**
- * Lists the texts (selector `within`) that overflow the right edge of their background (selector `ground`), and by how
- * many px.
+ * Lists each text (selector `within`) that sticks out to the right of its background (selector `ground`), with the
+ * overflow in px.
  */
 const crossing = (places: Locator, ground: string, within: string): Promise<string[]> =>
   places.evaluateAll(

@@ -154,7 +154,7 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
   });
 }
 
-/** Partitions South Mumbai under light traffic, and pauses once its availability is shown. */
+/** Cuts off South Mumbai under light traffic, and pauses playback once that side's availability appears. */
 async function partitioned(visit: Visit): Promise<void> {
   const { page } = visit;
   await on.skip(visit, { traffic: true });
@@ -198,7 +198,7 @@ for (const viewport of SIZES) {
     }
 
     for (const { id } of LANGUAGE_CHOICES) {
-      test(`a partitioned run fits the screen and passes axe in light and dark: ${id} @prove`, async ({
+      test(`a partitioned run fits the screen and passes accessibility checks in both themes: ${id} @prove`, async ({
         page,
       }) => {
         const visit = await on.visit(page, id);

@@ -67,7 +67,7 @@ test('the metrics panel and its charts work by keyboard @prove', async ({ page }
   await expect(more).toBeFocused();
 });
 
-test('clicking a metrics chart selects that second, and the run can play while the panel is open @touch @prove', async ({
+test('clicking a point on a metrics chart selects that second of the run @touch @prove', async ({
   page,
 }) => {
   await openNumbers(page, 'ap');

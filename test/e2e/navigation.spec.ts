@@ -131,7 +131,7 @@ test('reload, Back and Forward work for every page when hosted under a sub-path 
   }
 });
 
-test('Back returns from a case study to the gallery, and from the India map to the guided intro @prove', async ({
+test('the browser’s Back button returns from a case study to the gallery @prove', async ({
   page,
 }) => {
   await page.goto('./');

@@ -156,7 +156,7 @@ test('with reduced motion, every press of Next in the guided intro shows a new c
     await expect.poll(said).not.toBe(before);
   }
   expect(all.join(' ')).toContain('BKC appends Asha’s payment of ₹100 as log entry');
-  // Most network messages must get no caption; otherwise there would be twice as many captions.
+  // Keep the intro short: captioning every network message would double the number of captions.
   expect(all.length).toBeLessThan(13);
 });
 

@@ -46,7 +46,7 @@ export async function reloadFreePlay(page: Page): Promise<void> {
   await waitForFreePlay(page);
 }
 
-/** Waits until the page is in free play with its run loaded. Loading closes any panel opened earlier. */
+/** Waits for free play and its run to load. Call this before opening a panel, since loading closes panels. */
 export async function waitForFreePlay(page: Page): Promise<void> {
   const stage = page.locator('main.stage');
   await expect(stage).toHaveAttribute('data-beat', 'free');

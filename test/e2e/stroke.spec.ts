@@ -142,7 +142,7 @@ test('cutting a link that has a detour reroutes messages, and a toast shows the 
 
   await draw(mouse(page), await lineAcross(page, ['dadar-sion-rail']));
   await expectCut(visit, ['mahim-causeway', 'dadar-sion-rail']);
-  // The detour from Nariman Point via Vashi to BKC takes 24.5 + 19.5 = 44 ms, 24 ms more than the 20 ms cut link.
+  // The detour Nariman Point - Vashi - BKC takes 24.5 + 19.5 ms; the link that was cut took 20 ms.
   const more = {
     via: placeName(words, 'vashi'),
     extra: 24_000,

@@ -183,7 +183,7 @@ describe('the waiting room, which queues requests and admits them at a fixed rat
   });
 
   test.each(['same', 'new'] as const)(
-    'a cloned simulation continues exactly like the original when retries use the id policy `%s`',
+    'a cloned simulation continues exactly like the original when clients retry (request id on retry: %s)',
     (id) => {
       const service = { serviceMicros: ms(10), retry: { backoff: [ms(200), ms(400)], id } };
       const hosts = HOSTS.map((host) => ({
@@ -204,7 +204,7 @@ describe('the waiting room, which queues requests and admits them at a fixed rat
   );
 });
 
-test('with a queue limit that applies only to client requests, excess requests are rejected and none times out', () => {
+test('when a host’s queue limit counts only client requests, overload causes rejections instead of timeouts', () => {
   const [inputs, requests] = (['inputs', 'requests'] as const).map((queueCounts) => {
     const hosts = HOSTS.map((id) => ({ id, site: id, queue: 2, queueCounts }));
     return ran(crowded(60, 500, 8000, { serviceMicros: ms(8) }, { hosts }), 10_000);

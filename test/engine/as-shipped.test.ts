@@ -149,7 +149,7 @@ describe('applying real databases’ defaults (`asShipped`) when some settings a
   it('Cassandra’s defaults do not override the read and write levels that the user set in tunable mode', () => {
     const settings = [{ path: 'services.main.read', value: 'ALL' }];
     expect(shipped({ mode: 'tunable', settings })).toMatchObject({ read: 'ALL', n: 3 });
-    // W = 4 needs more than Cassandra's default of three replicas, so N stays at 5.
+    // Cassandra's default of N = 3 is too small for W = 4, so the scenario keeps its own N = 5.
     const four = [{ path: 'services.main.write', value: 4 }];
     expect(shipped({ mode: 'tunable', settings: four })).toMatchObject({ write: 4, n: 5 });
   });
@@ -177,7 +177,7 @@ const POWER: Scenario = {
   ],
 };
 
-test('with the real systems’ defaults (`asShipped`), a host that loses power forgets a write that it acknowledged at ONE', () => {
+test('with real-world default settings, a crash loses a write that was acknowledged at consistency level ONE', () => {
   const outcomes = (settings: Run['settings']): unknown[] =>
     simulated({ scenario: POWER, settings }, ms(8000)).history.map(({ outcome, data, seen }) => [
       outcome,

@@ -56,7 +56,7 @@ test('after a mode switch, reading a pre-switch version is a violation once a ne
   ).toBe(7);
 });
 
-test('each version written before a mode switch may appear once without a recorded write; later versions may not', () => {
+test('the checker accepts a version with no recorded write only once, and only if it predates the mode switch', () => {
   const inheritance = new PreSwitchVersions();
   const appears = (...ordinals: readonly number[]) =>
     ordinals.map((ordinal) => inheritance.appears(operationId(0, ordinal)));

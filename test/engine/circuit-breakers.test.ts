@@ -19,7 +19,7 @@ const timeouts = (count: number, from: Breakers, now: number): Breakers =>
 const letsIn = (breakers: Breakers, now: number): boolean =>
   entered(breakers, ['bank', 'other'], now) !== null;
 
-test('a circuit breaker stays closed while the number of timeouts is below its threshold, and a reply resets the count', () => {
+test('a circuit breaker stays closed while the number of consecutive timeouts is below its threshold', () => {
   expect(letsIn(timeouts(2, NO_BREAKERS, 0), 1)).toBe(true);
   const again = timeouts(2, closeBreaker(timeouts(2, NO_BREAKERS, 0), 'bank'), 0);
   expect(letsIn(again, 1)).toBe(true);
@@ -44,6 +44,6 @@ test('a half-open circuit breaker stays half-open until its own trial request en
   expect(letsIn(trying, 1000)).toBe(false);
   expect(letsIn(timeouts(1, trying, 110), 1000)).toBe(false);
   expect(letsIn(recordBreakerTimeout(trying, 'bank', TRIAL, SETTINGS, 150), 250)).toBe(true);
-  // Passing `false` reports that the earlier trial request has ended, so the breaker admits a new one.
+  // If the trial request is no longer in progress (last argument `false`), the breaker admits another.
   expect(entered(trying, ['bank'], 200, false)).not.toBeNull();
 });

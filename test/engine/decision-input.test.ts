@@ -140,7 +140,7 @@ describe('parsing a table of round-trip times between sites', () => {
     expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
   });
 
-  test('warns if a time within a site exceeds one between sites, which suggests shifted columns', () => {
+  test('warns if a site’s round trip to itself is longer than that to another site', () => {
     const { warnings } = pasted('\tB\tC\nB\t30\nC\t25\t40');
     expect(warnings).toEqual([
       expect.stringContaining('within B, 30 ms, is longer than the one to C'),
@@ -156,7 +156,7 @@ describe('parsing a table of round-trip times between sites', () => {
     [[3, 3, 1], undefined],
     [[2, 2, 2], undefined],
   ])(
-    'with %j replicas per site, the even-split warning appears only if one site holds exactly half',
+    'given the replica counts %j, a warning appears only if one site holds exactly half of the replicas',
     (replicas, parameters) => {
       const sites = replicas.map((n, i) => ({ ...DEFAULT_DECISION.sites[i]!, replicas: n }));
       const { warnings } = fromFile(JSON.stringify({ version: 1, kind: 'decision', sites }));

@@ -41,8 +41,8 @@ describe(
   () => {
     const NO = Infinity;
     /**
-     * Each row is [failure, quorum round-trip times, Raft latencies with the leader in Mumbai]. Each list holds the
-     * expected time in ms for each of the three cities.
+     * Each row is a failure, the expected quorum round trips, and the expected Raft latencies if Mumbai leads. Both
+     * lists give one time in ms per city.
      */
     const CALCULATED = [
       ['none', [25, 30, 25], [25, 55, 50]],
@@ -84,7 +84,7 @@ describe(
       },
     );
 
-    test('for money, consistency levels that lose writes are ruled out, and the rest are ranked by latency', () => {
+    test('when the data is money, levels that lose writes are ruled out, and the fastest of the rest is chosen', () => {
       const { standings, chosen, byLatency, forgone } = engine.recommend(plan, grid());
       expect(standings.map(({ struck }) => struck)).toEqual([null, null, 'breaks', 'breaks']);
       expect([chosen?.level, byLatency, forgone?.level]).toEqual(['RAFT', true, 'LOCAL_QUORUM']);
@@ -120,13 +120,13 @@ describe(
       ]);
     });
 
-    test('refusing Delhi’s 10 payments a second for an hour costs ₹36,000', () => {
+    test('an hour of Raft refusing Delhi’s 10 payments a second is priced at ₹36,000', () => {
       expect(engine.hourCostOf(plan.decision, cell('RAFT', 'off:Delhi')).refused).toBe(36_000);
     });
 
     test('two consistency levels have the same yearly cost at their break-even number of outage hours', () => {
       const prices = { ...DEFAULT_DECISION.prices, machineMonth: 0 };
-      // Add a lost write to LOCAL_QUORUM's fault-free result (row 3). Otherwise it is always cheaper than Raft.
+      // Make LOCAL_QUORUM (row 3) lose a write even without faults, or it would always be cheaper than Raft.
       const [calm, ...others] = grid()[3]!;
       const sites = calm!.sites.map((site) => ({ ...site, lostWrites: 1 }));
       const cells = grid().with(3, [{ ...calm!, sites }, ...others]);
@@ -271,7 +271,7 @@ const CEILINGS = [
 ] as const;
 
 test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
-  'for the %s level, the measured maximum throughput is within 10 % of the value predicted from its message count @prove',
+  'at level %s, peak throughput is within 10 % of the figure predicted from the messages per request @prove',
   { timeout: LONG },
   (level, counted) => {
     const decision = decisionWith({ machine: { rate: 500, busyPercent: 50 } });

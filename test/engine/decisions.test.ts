@@ -54,7 +54,7 @@ describe('giving an id to a scripted event in a scenario’s timeline', () => {
     invariants: [{ name: 'converged', promisedIn: ['hands-off'] }],
   };
 
-  test('the id does not change the event’s effect, and lets the event be switched off', () => {
+  test('the id lets the event be switched off, and otherwise changes nothing', () => {
     expect(hashOf(scripted)).toBe(hashOf(having(toCp)));
     expect(hashOf(scripted, { strategy: 'hands-off' })).toBe(hashOf(having()));
     expect(hashOf(scripted)).not.toBe(hashOf(having()));
@@ -71,7 +71,7 @@ describe('giving an id to a scripted event in a scenario’s timeline', () => {
     expect(await hash(runWith(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('a settings preset loses its guarantee if an event that it disables is re-enabled', () => {
+  test('a preset that disables an event no longer guarantees its invariant once that event is re-enabled', () => {
     const isPromised = (more = {}) =>
       played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
@@ -87,7 +87,7 @@ describe('giving an id to a scripted event in a scenario’s timeline', () => {
       'timeline.0.service',
     ],
   ])(
-    'when a run overrides the event with %j, validation fails and reports the kind and path of the problem',
+    'overriding the event with the invalid settings %j gives an error with the problem’s kind and path',
     (settings, kind, path) => {
       expect(problemOf(scripted, settings)).toMatchObject({ kind, path });
     },

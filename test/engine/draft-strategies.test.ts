@@ -18,7 +18,7 @@ const merging = builtIn('merging')!;
 
 const set = (path: string, value: Setting['value']): Setting => ({ path, value });
 
-/** A scenario whose settings presets (`strategies`) use every kind of reference to an id, such as a host's. */
+/** A scenario whose settings presets (`strategies`) refer to every kind of id: hosts, clients and so on. */
 const NAMED: Scenario = {
   ...merging,
   name: 'named',
@@ -84,7 +84,7 @@ test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))
   },
 );
 
-test('a preset that selects keys by prefix still applies to a key after a rename removes that prefix', () => {
+test('a settings preset that matches keys by prefix still applies to a key that is renamed without that prefix', () => {
   const shop: Scenario = {
     ...merging,
     services: {
@@ -126,7 +126,7 @@ test('removing a key, service or client also removes it from every strategy (a n
   expect(bare.invariants?.flatMap(({ promisedIn }) => promisedIn)).not.toContain('say-how-old');
 });
 
-test('a setting path such as `clients.2.deadline` is renumbered when the editor changes its item’s index', () => {
+test('an index in a setting path such as `clients.2.deadline` is updated when an edit shifts that list item', () => {
   const { timeline } = played;
   const client = merging.clients.findIndex(({ id }) => id === 'kabir');
   const act = timeline.findIndex(({ kind }) => kind === 'heal');

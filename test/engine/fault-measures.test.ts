@@ -52,7 +52,7 @@ test('when blocking messages between two hosts makes a read stale, the reported 
   expect(died.every(({ from, to }) => from === NARIMAN && to === ANDHERI)).toBe(true);
 });
 
-test('a stale read on a host isolated by a message block is attributed to the block, even if no write was sent to that host', () => {
+test('a stale read is blamed on the fault that blocks the host’s messages, even if the missed write was never sent there', () => {
   const simulation = play(3500, [
     pairs('block', 1000, ...allOf('andheri')),
     pay(2500, 'asha'),
@@ -77,13 +77,13 @@ test('a stale read caused by a held message is attributed to that message being 
   const simulation = play(3500, acts);
   const cause = causeOf(simulation) as { lag: number };
   expect(cause).toMatchObject({ kind: 'lag', waited: 'held' });
-  // `lag` runs from the write reaching the first replica (by 2,050 ms) to the stale reply (about 2,302 ms).
+  // `lag` is the time between the write's first arrival (by 2,050 ms) and the stale reply (about 2,302 ms).
   expect(cause.lag).toBeGreaterThan(240 * MS);
   expect(cause.lag).toBeLessThan(300 * MS);
   expect(simulation.history.at(-1)!.seen?.data).toBe(500);
 });
 
-test('when a read reaches a paused replica before a write does, the read is stale and the pause is reported as the cause', () => {
+test('a stale read caused by a paused replica is attributed to the pause', () => {
   const simulation = play(3500, [
     { kind: 'pause', at: 1995 * MS, host: 'andheri' },
     pay(2000, 'asha'),
@@ -111,7 +111,7 @@ test('with clock skew, last-writer-wins discards a payment in favour of an earli
   ]);
 });
 
-test('a request to a paused replica is left out of the formal availability metrics if the pause outlasts the request', () => {
+test('a request does not count toward formal availability if its replica stays paused until the request times out', () => {
   const paused = play(4000, [
     { kind: 'pause', at: 1500 * MS, host: 'nariman-point' },
     pay(2000, 'asha'),
@@ -125,7 +125,7 @@ test('a request to a paused replica is left out of the formal availability metri
     { kind: 'resume', at: 2400 * MS, host: 'nariman-point' },
   ]);
   const one = { answered: 1, closed: 1 };
-  // If the replica resumes in time to answer, the request counts toward total availability but not sticky availability.
+  // The request counts once answered, but not toward `sticky`: its replica was paused when it was sent.
   expect(resumed.measures().formal).toEqual({ total: one, sticky: none, majority: one });
 });
 
@@ -177,6 +177,6 @@ test('a client that is moved to the other side of a partition uses its new host'
     { answered: 2, closed: 2 },
     { answered: 1, closed: 1 },
   ]);
-  // Client Asha's original replica never received the payment that she made at the Andheri site.
+  // Back on her original replica, the client does not see the payment that she made on the other side.
   expect(home!.seen?.data).toBe(600);
 });

@@ -48,11 +48,11 @@ describe('the invariant that payments neither create nor destroy money', () => {
     expect(report.invariants.map(({ breaches }) => breaches)).toEqual([0, 0]);
   });
 
-  test('when money is debited after its payment has already failed, it counts as lost, not as in transit', () => {
+  test('money debited after its payment has failed counts as lost, not as in transit', () => {
     const pairs = (hosts: string[]): [string, string][] =>
       hosts.flatMap((from) => machines('delhi').map((to): [string, string] => [from, to]));
-    // Find the payment coordinator's leader, so as to delay its debit request until the next leader has reversed the
-    // payment.
+    // Find the leader of the payment coordinator. Its debit request will be held back until a new leader has reversed
+    // the payment.
     const leader = reported('upi', [], {}, 3000).simulation;
     const { host } = leader.replicas.find(
       ({ slot, service }) => service === 0 && leader.facts(slot)!.role === 'leader',
@@ -83,10 +83,10 @@ describe('the invariant that payments neither create nor destroy money', () => {
     [5200, [{ account: KABIR, rupees: 200, balance: -200 }]],
     [5000, []],
   ])(
-    'an overdraft is reported only if a saga cancels a credit that was already spent (payee pays Rs %i)',
+    'cancelling a saga’s credit causes an overdraft only if the payee has already spent it (payee spends Rs %i)',
     (amount, spentCredits) => {
-      // The saga cancels the credit because its reply was lost. The payee spends the money before the cancellation
-      // arrives.
+      // The reply to the credit is lost, so the saga cancels the credit. The payee spends the money before the
+      // cancellation arrives.
       const acts: Intervention[] = [
         ...lostAnswer,
         { kind: 'cut', at: ms(5000), fibres: ['bank-delhi-line'] },

@@ -76,7 +76,7 @@ test.each([
   },
 );
 
-test('the money conservation check ignores accounts that hold items, and detects a lost refund', () => {
+test('the money conservation check passes for a normal order and fails if a refund is lost', () => {
   const breaches = (run: Run) =>
     simulateRun(run, null).report.invariants.find(({ name }) => name === 'money-conserved')!
       .breaches;

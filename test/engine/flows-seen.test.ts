@@ -16,7 +16,7 @@ test('in a retry storm, the displayed payment counts match the engine’s own ta
   expect(seen.inFlight).toBe(money!.onTheWay);
   expect(seen.unfinished.slice(0, 3)).toEqual(signs.slice(0, 3));
   expect(seen.checks.length).toBeGreaterThan(10 * seen.requests.length);
-  // `seen.checks` lists the last second's status polls, and each pending payment is polled twice a second.
+  // A pending payment is polled twice a second, and `seen.checks` lists the polls of the last second.
   expect(seen.checks.length).toBeLessThanOrEqual(2 * tally.werePending);
   expect(seen.links.find(({ callee }) => callee === 'bank-bengaluru')!.overdue).toBeGreaterThan(
     100,

@@ -130,7 +130,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(answers({ each: 100 })).toEqual(['ok', 'returned', 'returned']);
   });
 
-  test('when the next stage of a payment repeats a call, the repeated call gets its own timeout', () => {
+  test('a call repeated by a payment’s next stage gets a fresh timeout', () => {
     const again = { call: ['credit'], timeout: ms(800), onOk: 'paid', onDeclined: 'refunding' };
     const twice = outbox(
       { ...again, onTimeout: 'again' },

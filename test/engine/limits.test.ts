@@ -33,7 +33,7 @@ test('during a partition, a payment over the spending limit fails and lowers ava
   expect(report.reasons).toEqual({ 'partition-limit': 2, insufficient: 1 });
 });
 
-test('a payment over the limit for uncoordinated spending is refused even when there is no partition', () => {
+test('a payment above a ledger’s `limit` is refused even when there is no partition', () => {
   const acts = [pays(1000, 'north', 251), pays(2000, 'north', 250)];
   const { answers } = reported(merged({ kind: 'ledger', limit: 250 }), acts);
   expect(answers).toEqual(['failed partition-limit', 'ok']);

@@ -40,7 +40,7 @@ describe('the metric of whether a Raft majority is available counts only voters'
   });
 
   test.each(['joint', 'single-server'] as const)(
-    'the metric counts the new voters after a membership change (method: %s)',
+    'after a %s membership change, the majority is counted among the new voters',
     (way) => {
       const hosts = [...SOUTH, 'vashi'];
       const named: Intervention = { kind: 'members', at: ms(1000), service: 'main', hosts };

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { FoundViolation, ViolationCause } from '../../src/engine/measure/measures.ts';
 import { MeasureHarness } from '../property/measure-harness.ts';
 
-/** Identifies the test's first replication message, as a violation's cause would name it. */
+/** The fields of a `ViolationCause` that identify the first replication message in a test. */
 const FIRST_COPY = { flight: 1, sender: 0, replica: 1 };
 
 function onlyViolation(harness: MeasureHarness): FoundViolation {
@@ -52,7 +52,7 @@ test('a stale read is attributed to lag when the replication message was still i
   harness.wait(5_000);
   harness.check(1);
   harness.deliver(copy);
-  // The write arrives 25 ms after the read is invoked. The read is served 1 µs after it is invoked.
+  // The lag is 1 µs short of 25 ms because it counts from when the read is served, not invoked.
   expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'lag', lag: 24_999, missed: paid });
 });
 
@@ -81,7 +81,7 @@ test('a stale read is attributed to overload when a full queue rejected the repl
   expect(onlyCause(harness).kind).toBe('overload');
 });
 
-test('a stale read is attributed to clock skew if the newer write arrived but lost to an older write’s timestamp', () => {
+test('a stale read is attributed to clock skew if a newer write was discarded for having a lower timestamp', () => {
   const harness = new MeasureHarness();
   // Replica 1's clock is a minute ahead.
   const ahead = harness.write(1, 100, 61_000_000);
@@ -129,7 +129,7 @@ test('a stale read is attributed to a lost hint only if the hint was meant for t
   expect(onlyCause(noted(2))).toMatchObject({ kind: 'lag' });
 });
 
-test('a stale read served by several replicas is blamed on the replica that the write should have reached first', () => {
+test('when several replicas serve a stale read, the cause names the one that the write should have reached first', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1, 90_000), 'loss', 0);

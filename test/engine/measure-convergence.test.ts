@@ -10,8 +10,8 @@ test('replicas have converged once all hold the newest version that existed at t
   harness.hold(1, north, 0);
   expect(harness.measures().convergedAt).toBeNull();
   harness.heal(0);
-  // Delivering `north`, the newest version at the heal, makes the replicas converge. The next payment makes them differ
-  // again, but leaves `convergedAt` set.
+  // Delivering the newer payment (`north`) makes the replicas converge. A further payment makes them differ again, but
+  // does not reset `convergedAt`.
   harness.deliver(harness.send(north, 1, 0));
   harness.pay(2);
   expect(harness.measures().convergedAt).toBe(harness.now - 1);

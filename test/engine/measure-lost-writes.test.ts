@@ -25,7 +25,7 @@ test('after a partition heals, last-writer-wins loses the payments made on one s
   }
 });
 
-test('a write replaced by its descendant is not lost', () => {
+test('a write overwritten by a causally later write is not reported as lost', () => {
   const harness = new MeasureHarness();
   const first = harness.pay(0);
   harness.deliver(harness.send(first, 0, 1));
@@ -40,7 +40,7 @@ test('a write replaced by its descendant is not lost', () => {
   expect(harness.measures().agree).toBe(true);
 });
 
-test('when an acknowledged write is discarded for its lower timestamp, it is reported as lost to clock skew', () => {
+test('an acknowledged write that loses to an earlier write from a fast clock is reported as lost to clock skew', () => {
   const harness = new MeasureHarness();
   const ahead = harness.pay(1, 61_000_000);
   for (const to of [0, 2]) harness.deliver(harness.send(ahead, 1, to));

@@ -12,7 +12,7 @@ test.each(['ledger', 'counter'] as const)(
     for (const host of scenario.hosts) host.disk = { kind: 'constant', micros: ms(200) };
     for (const client of scenario.clients) client.deadline = ms(500);
     const { simulation } = reported(scenario, [
-      // The payment at `west` reaches only `east`. The one at `north` is never replicated and is lost in a crash.
+      // The payment made at `west` replicates only to `east`. The one made at `north` is lost in a crash.
       isolation('block', 100, 'north', ['west']),
       pays(500, 'west', 20),
       isolation('block', 950, 'east', ['west']),

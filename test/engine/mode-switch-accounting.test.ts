@@ -16,7 +16,7 @@ const PAYMENTS = 9;
 const mode = fc.constantFrom<Mode>('cp', 'ap', 'tunable');
 const time = fc.integer({ min: ms(1000), max: ms(8000) });
 
-/** Every fault is repaired at 9 s. */
+/** Generates a partition, a host outage or no fault at all. Every fault ends at 9 s. */
 const faults = fc.oneof(
   fc.constant<Intervention[]>([]),
   time.map((at) => partition(ISLAND, at, ms(9000))),
@@ -60,8 +60,8 @@ test('under random mode switches and faults, every acknowledged payment is eithe
 
 test('switching from Raft with payments still unapplied in the log does not falsely report a lost write', () => {
   const interventions: Intervention[] = [
-    // These payments are never sent. They use up operation ids, which seed the random delays, so that the timing
-    // reproduces the bug.
+    // These payments are never sent. They only use up operation ids: ids seed the random delays, and the bug needs this
+    // exact timing.
     ...['ravi', 'asha'].flatMap((client) => [1, 4, 8].map((n) => pay(ms(1000), client, n))),
     switchTo('cp', ms(1000)),
     pay(1_298_994, 'ravi', 256),
@@ -163,7 +163,7 @@ describe('which replicas are reported as being behind after a mode switch', () =
   const paid = Array.from({ length: 20 }, (_, i) => pay(ms(1000) + 40_000 * i, 'asha', 1));
   const later = pay(ms(6000), 'ravi', 10);
 
-  test('a cut-off minority is reported as behind, even if its log from before the switch is the longer one', () => {
+  test('a cut-off minority is reported as behind even if it logged more entries before the switch', () => {
     const waits = pay(ms(3000), 'asha', 50);
     expect(
       behind(simulationOf('ap', [...paid, cut, waits, switchTo('cp', ms(4000)), later])),

@@ -40,15 +40,15 @@ test('on a mode switch, the state that a Raft replica hands over includes its un
   ]);
 });
 
-test('after a switch to Raft, a version from before the switch counts as older than any in the log until it is logged', () => {
+test('after a switch to Raft, a version that is not yet in the log counts as older than one that is', () => {
   const brings = [[version('x', 7)], [version('x', 8), version('y', 9), version('z', 10)]];
   const cluster = new Cluster({ size: 2, brings });
   cluster.timeout(0);
-  // Elect replica 0 (pre-vote, then vote). It sends replica 1 a no-op and the versions that it inherited.
+  // Elect replica 0 (pre-vote, then vote). It sends replica 1 a no-op and its own pre-switch versions.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   cluster.deliver(0, 1);
   cluster.deliver(0, 1);
-  // Replica 1 forwards its pre-switch versions. The message serves no client request, so its operation id is 0.
+  // Forwarding versions from before the switch is not part of any client operation, so `serves` returns 0.
   expect(cluster.protocol.serves(cluster.take(1, 0, 'forward').message)).toBe(0);
   const left = exportVersions(cluster.state(1), createMerging(createRegisters({}), [0, 1]));
   expect(left.map(({ key, value }) => [key, value.data])).toEqual([

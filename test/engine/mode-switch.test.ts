@@ -121,7 +121,7 @@ describe('a replica that misses a mode switch', () => {
     },
   );
 
-  test('does not overwrite newer payments with its own unreplicated payment, even after missing two switches', () => {
+  test('does not overwrite newer data with its own unreplicated write, even after missing two switches', () => {
     const alone = (['crash', 'restart'] as const).map((kind, i) => ({
       kind,
       at: ms(1005 + 6000 * i),
@@ -185,8 +185,8 @@ test.each([
         if (from >= 0 && to >= 0) kinds[dueAt < at ? 'before' : 'since'].add(kind);
       },
     };
-    // Resume paused hosts at the instant of the switch, so that their overdue timers send messages just before it takes
-    // effect.
+    // Resume the hosts at the instant of the switch, so that their overdue timers leave messages of the old mode in
+    // flight.
     const run = runWith(first, [
       ...all('pause', ms(1000)),
       ...all('resume', at),
@@ -230,7 +230,7 @@ describe('a switch to AP during a partition, when custom quorums are too large f
     expect(south).toMatchObject({ name: 'south', statement: 'answers-alone' });
   });
 
-  test('if the run began in CP mode, the switch keeps the custom quorums and the minority side stays unavailable', () => {
+  test('leaves the minority side unavailable if the run began in CP mode, because the quorums are kept', () => {
     const simulation = after('cp');
     expect(outcomes(simulation)).toEqual(['failed', 'failed', 'failed']);
     const [south] = groupsIn(simulation, ISLAND);
@@ -250,7 +250,7 @@ test('a replica paused through two mode switches converges after it resumes', ()
   expect(simulation.measures().convergedAt).toBeGreaterThanOrEqual(ms(6000));
 });
 
-test('switching to the current mode is rejected if the user does it, and has no effect if a script does', () => {
+test('switching to the mode already in force changes nothing', () => {
   const simulation = played('cp', ms(1000), []);
   expect(simulation.intervene(switchTo('cp', ms(1001)))).toEqual({ kind: 'changes-nothing' });
   expect(simulation.intervene(switchTo('ap', ms(1001)))).toBeNull();
@@ -307,7 +307,7 @@ describe('switching the consistency mode mid-run', () => {
     });
   });
 
-  /** Simulates 9 s and counts the paid and pending payments. `left` lists the distinct totals debited at the replicas. */
+  /** Runs for 9 s and counts paid and pending payments. `left` is the set of totals that replicas debited. */
   function paidOff(
     run: Run,
     parts: FullEngineParts,
@@ -367,8 +367,8 @@ describe('switching the consistency mode mid-run', () => {
     const before = simulated(runWith('cp', [payment], seed), ms(1500));
     const [{ finishedAt, outcome }] = before.history as [OperationRecord];
     const leader = ALL.find((slot) => before.facts(slot)?.role === 'leader');
-    // The test needs a commit that only the leader knows of. If the client's replica (0) were a follower, it would
-    // learn of the commit by relaying the reply.
+    // The test needs a commit known only to the leader, so the client's replica (0) must lead. A follower would learn
+    // of the commit by relaying the reply.
     if (leader !== 0 || outcome !== 'ok') return null;
     const gone = finishedAt + 1;
     const acts = [payment, crash(gone, 'nariman-point'), switchTo('ap', gone)];

@@ -33,7 +33,7 @@ describe('inferring the reads-from relation of an imported history', () => {
     expect([late.linearizable, late.of('sequential')]).toEqual(['violated', 'ok']);
   });
 
-  test('if a read could come from either of two later writes, sequential and causal consistency are undecided', () => {
+  test('a read that matches two later writes leaves sequential and causal consistency undecided', () => {
     const rows = [...did(1, 'read', 7), ...did(1, 'write', 7), ...did(0, 'write', 7)];
     const { linearizable, of } = judged(0, rows);
     expect([linearizable, of('sequential'), of('causal')]).toEqual([
@@ -135,7 +135,7 @@ describe('checking that all reads after the last write agree', () => {
     expect(agreement('A w x 1\nA r x 1\nB r x 0\nA r x 1').operations).toEqual([2, 3]);
   });
 
-  test('is inconclusive if an update’s outcome is unknown, but not if the update was declined', () => {
+  test('is inconclusive if an update’s outcome is unknown, but passes if that update was declined', () => {
     const { records } = imported(litmus('A u x 0 1\nA r x 1\nB r x 1'))!;
     const ended = (outcome: 'declined' | 'unknown') =>
       convergenceOfReads(records.map((one, at) => (at === 0 ? { ...one, outcome } : one))).verdict;
@@ -156,7 +156,7 @@ test('a staleness proof names the oldest write that the read missed', () => {
   expect(proofOfLag(refused, 4)).toMatchObject({ operations: [3, 4], support: [] });
 });
 
-test('bounded staleness accepts a read exactly at its version (k) and time (t) bounds, and rejects one beyond', () => {
+test('the bounded staleness check accepts a read exactly at its bounds, and rejects one beyond either bound', () => {
   const { records } = imported(litmus('A w x 1\nA w x 2\nB r x 0'))!;
   const lookup = (id: number) => records.find((record) => record.id === id);
   const first = (k: number, t: number) => recencyOf(eventsOf(records), lookup, { k, t }).first;

@@ -92,7 +92,7 @@ test.each([
   ['async', 1],
   ['blocking', 0],
 ] as const)(
-  'after a write reaches only one replica, with %s read repair the number of non-monotonic reads is %i',
+  'a write that reaches only one replica, under %s read repair, leads to %i non-monotonic reads',
   (readRepair, back) => {
     const pairs = DIRECTED_PAIRS.filter(([from]) => from === 'kochi');
     const clients = [client('meera', 'kochi'), client('anil', 'kochi'), client('uma', 'pune')];
@@ -103,7 +103,7 @@ test.each([
         { kind: 'block', at: ms(2050), pairs },
         { kind: 'unblock', at: ms(2070), pairs },
         check(ms(2100), 'anil'),
-        // Uma's read starts after Anil's read returns (2142 ms), but before his read repair arrives 20 ms later.
+        // Start a second read after the first returns (2142 ms) but before its read repair lands, 20 ms later.
         check(ms(2142 + wait), 'uma'),
       ];
       expect(backwards(scenarioWith({ readRepair }, clients, timeline), 1).back).toBe(back);

@@ -11,8 +11,8 @@ import { check, ms, SECOND, simulationOf } from './runs.ts';
 import { clientAt, constant, scenarioFrom } from './scenarios.ts';
 
 /**
- * `PHONE` is the round-trip time between a client and its replica. `INSIDE` is the tolerance in latency assertions,
- * which allows for network hops within a city.
+ * `PHONE` is the round-trip time between a client and its replica. `INSIDE` is the latency tolerance for hops within a
+ * city.
  */
 const PHONE = ms(2);
 const INSIDE = ms(0.3);

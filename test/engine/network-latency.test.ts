@@ -86,7 +86,7 @@ test('the `remoteExtra` delay is added to every message between regions', () => 
   expect(between(seen, 'ac')).toEqual([115_000]);
 });
 
-test('an invalid latency between two sites, or an invalid initial Raft state, is rejected with the name of the field', () => {
+test('an invalid path latency or initial Raft state is rejected with an error that names the field', () => {
   const problem = (parts: Partial<Scenario>): string[] => {
     const parsed = parseScenario(row(parts));
     return parsed.ok ? [] : [parsed.problem.kind, parsed.problem.path];

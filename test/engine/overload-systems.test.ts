@@ -77,8 +77,8 @@ describe('the IRCTC case study: railway ticket booking under overload', () => {
 });
 
 describe('the `big-billion-days` case study of an overloaded online sale', () => {
-  // Columns: an operator's decision, the minute it is postponed to, the minute of measurement, and the metric that
-  // should drop.
+  // Each row: an operator decision, the minute to postpone it to, the minute to measure at, and the metric that
+  // postponing should lower.
   const DECISIONS = [
     ['stock-to-ap', 25, 50, 'promised'],
     ['pay-to-ap', 70, 80, 'paid'],
@@ -93,7 +93,7 @@ describe('the `big-billion-days` case study of an overloaded online sale', () =>
   });
 
   test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
-    'postponing the operator decision %s lowers its related metric, and cancelling the decision lowers it further @prove',
+    'the operator decision %s helps most when made on time, less when postponed, and least when cancelled @prove',
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],

@@ -125,7 +125,7 @@ describe.each(['cp', 'ap'] as const)(
 
 describe('the time that a host takes to process a message', () => {
   test.each(['cp', 'ap'] as const)(
-    'under %s, a processing time of zero is the default, and the queue limit then has no effect on the run',
+    'under %s, processing takes no time by default, so the queue limit has no effect',
     (mode) => {
       const hash = (settings: Run['settings']): string => {
         const simulation = createSimulation({

@@ -118,7 +118,7 @@ test('validation rejects a payment coordinator in AP mode, an unknown bank and a
   );
 });
 
-test('a switch of the payment coordinator to AP, and a payment to an account at no bank, are both rejected', () => {
+test('the payment coordinator cannot be switched to AP, and a payee must have an account at a bank', () => {
   const simulation = played(SECOND);
   const at = 2 * SECOND;
   expect(

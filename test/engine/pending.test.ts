@@ -82,7 +82,7 @@ describe('a client with a pending payment', () => {
     expect(run.history).toHaveLength(1);
   });
 
-  test('polls the status at 90, 180 and 360 s and then stops, if it follows the payment network’s (NPCI) schedule @prove', () => {
+  test('polls the status after 90, 180 and 360 s under the payment network’s (NPCI) schedule, then stops @prove', () => {
     const run = begun([cut(2), pay(3)], within('switch.checks', CHECKS.rule));
     const next = [20, 94, 184, 364].map((time) => at(run, time).phones['meera']!.learned!.nextAt);
     expect(next).toEqual([s(93), s(183), s(363), null]);
@@ -126,7 +126,7 @@ describe('a client with a pending payment', () => {
   });
 });
 
-test('a circuit breaker opens, lets one trial request through, reopens when that fails, and closes once a reply arrives', () => {
+test('a circuit breaker reopens after a failed trial request, and closes after a successful one', () => {
   const acts = [cut(2), pay(3), pay(10, 'kabir'), pay(11, 'kabir', 'meera'), pay(15, 'kabir')];
   const settings = within('switch.raft.breaker', { after: 1, pause: s(5) });
   const run = begun([...acts, heal(22), pay(40, 'kabir')], settings);
@@ -173,7 +173,7 @@ describe('a bank that can process one debit or credit per second', () => {
     expect(moneyIn(run)!.change(ADDRESS.divya)).toBe(300);
   });
 
-  test('if the coordinator limits its calls to the bank, it refuses the second of two overlapping payments', () => {
+  test('a payment is refused as `overload` when the coordinator is at its limit of concurrent calls to the bank', () => {
     const run = begun(both, [...slow, ...within('switch.raft.limits', { 'bank-bengaluru': 1 })]);
     expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'overload', stage: null, way: [] });
   });
@@ -247,14 +247,14 @@ describe('the payment properties that the randomized (swarm) tests check', () =>
   });
 });
 
-test('a payment’s status shows the bank’s debit and refund even though the bank’s replies were lost', () => {
+test('the simulator tracks a bank’s debit and refund of a payment even when the bank’s replies are lost', () => {
   const { pairs } = oneWayCutBlock(upi, ANSWERS_LOST);
   const run = begun([{ kind: 'block', at: s(2), pairs }, pay(3, 'divya', 'meera')]);
   expect(at(run, 5).phones['divya']!.posted).toMatchObject({ taken: true, returned: false });
   expect(at(run, 25).phones['divya']!.posted).toMatchObject({ taken: false, returned: true });
 });
 
-test('validation rejects a limit on an unknown bank, and a `capacity` setting on the `cards` service', () => {
+test('validation rejects a Raft setting that names an unknown service or does not apply to its service', () => {
   const problemOf = (run: Run) => {
     const resolved = resolveScenario(run);
     return resolved.ok ? null : resolved.problem.path;

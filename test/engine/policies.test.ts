@@ -208,7 +208,7 @@ describe('policy rules that force a takeover (a replica becomes primary without 
     expect(outcomesAt(run, 2, 4200)).toEqual(new Set(['ok']));
   });
 
-  test('when the primary is partitioned rather than crashed, a standby still takes over, causing split brain and lost writes', () => {
+  test('a standby that takes over from a partitioned primary causes split brain and lost writes', () => {
     const run = until(6, withVoters(['a'], [failover], [isolateC(2000), rejoinC(7000)]));
     expect(leaders(run)).toEqual(['a', 'c']);
     run.runUntil(ms(9000));
@@ -245,7 +245,7 @@ describe('a policy reacts only to what its replica can observe, not to the actua
   const seenBy = (host: number, fault: Intervention, rules: PolicyRule[]) =>
     until(5, runWith({ rules }, [fault])).policyChanges.filter(({ slot }) => slot === host);
 
-  test('a crashed, paused, partitioned or send-blocked peer triggers the same `silent` condition', () => {
+  test('a peer counts as `silent` whether it has crashed, is paused, is partitioned or cannot send', () => {
     const faults: Intervention[] = [
       { kind: 'crash', at: ms(1500), host: 'c' },
       { kind: 'pause', at: ms(1500), host: 'c' },
@@ -335,11 +335,11 @@ describe('metrics that rate the decisions of an adaptive consistency policy', ()
     return { a: at('a'), c: at('c') };
   };
 
-  test('a rule is rated `needless` if it fired when QUORUM would have worked, and `blind` if it did not fire when needed', () => {
+  test('a policy rule is rated `needless` for a false alarm, and `blind` for missing an outage', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)])).toEqual({ a: ['needless'], c: ['blind'] });
   });
 
-  test('a policy rule is not rated as a false alarm or as missing an outage until five seconds have passed', () => {
+  test('a policy’s decision is not judged to be wrong until five seconds have passed', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)], 6)).toEqual({ a: [], c: [] });
   });
 
@@ -382,7 +382,7 @@ describe('validation of adaptive policy settings', () => {
     });
   });
 
-  test('rejects a scripted or manual switch to Raft if a policy rule sets consistency levels', () => {
+  test('rejects a switch to Raft during a run if a policy rule sets consistency levels', () => {
     const toRaft: Intervention = { kind: 'switch', at: ms(500), service: 'main', mode: 'cp' };
     expect(problemOf(runWith({ rules: [SILENT] }, [toRaft]))?.parameters['how']).toBe('no-levels');
     expect(createSimulation(runWith({ rules: [SILENT] })).intervene(toRaft)).not.toBeNull();

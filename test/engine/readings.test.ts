@@ -99,7 +99,7 @@ describe('metrics computed from a run with a partition', () => {
     expect(value({ measure: 'lastRead', client, to: read.invokedAt + 1 })).toBe(read.seen!.data);
   });
 
-  test('the partition metrics report its duration, its largest side and the number of readable replicas', () => {
+  test('metrics report the partition’s duration, the size of its largest side and the number of readable replicas', () => {
     const during = valueIn(at(20, island));
     const readings: Reading[] = [
       { measure: 'partitionTime' },
@@ -119,7 +119,7 @@ describe('metrics computed from a run with a partition', () => {
     expectCount(early, { measure: 'open' }, open);
   });
 
-  test('an arithmetic expression over metrics gives the right value and lists the operations behind it', () => {
+  test('metrics can be combined with minus, min, max, times, plus and ratio', () => {
     const [all, ok] = [{ measure: 'requests' }, { measure: 'ok' }] as const;
     const others = closed.filter((one) => !isOk(one));
     expectCount(run, { op: 'minus', of: [all, ok] }, others);
@@ -171,7 +171,7 @@ describe('consistency metrics', () => {
     expectCount(lying, { measure: 'ageViolations' }, stale);
   });
 
-  test('of two concurrent writes, the earlier one is counted as lost, and all replicas end up holding the later one', () => {
+  test('the earlier of two concurrent writes is counted as lost', () => {
     const [four] = run.history.filter(({ op }) => op.key === 'platform');
     expectCount(run, { measure: 'lostWrites', key: 'platform' }, [four!]);
     const holding = (platform: number, of: Simulation) =>

@@ -89,7 +89,7 @@ const cases = [1, 2, 3].flatMap((centres) =>
 );
 
 test.each(cases)(
-  'with 1 of $centres datacentres cut off, availability is as predicted ($machines hosts and $copies replicas each)',
+  'cutting off 1 of $centres datacentres ($machines hosts, $copies replicas each) gives the predicted availability',
   ({ centres, copies, machines }) => {
     for (const level of LEVELS) {
       const simulation = simulationOf({

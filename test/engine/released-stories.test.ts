@@ -65,7 +65,7 @@ it('list and text edits made during a partition all survive the merge', () => {
 });
 
 it.each([7, 8])(
-  '“likes” converge after a partition, and are lost only under last-write-wins (seed %i)',
+  'CRDT “likes” survive a partition, but last-write-wins loses some (seed %i)',
   (seed) => {
     const { likes, lost, lowest, highest } = shown(merging, 'together', seed);
     expect({ lost, lowest, highest }).toEqual({ lost: 0, lowest: likes, highest: likes });

@@ -22,7 +22,7 @@ const utf16 = (text: string, isLittle: boolean): Uint8Array => {
   for (let i = 0; i < text.length; i++) view.setUint16(2 * i, text.charCodeAt(i), isLittle);
   return new Uint8Array(view.buffer);
 };
-/** Encodes as Windows-1252, which matches Latin-1 here except for the dash. */
+/** Encodes as Windows-1252. In these tests, only the en dash is encoded differently than in Latin-1. */
 const windows = (text: string): Uint8Array =>
   Uint8Array.from(text, (letter) => (letter === '–' ? 0x96 : letter.charCodeAt(0)));
 

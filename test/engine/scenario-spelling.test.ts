@@ -62,7 +62,7 @@ describe.each([...BUILT_IN, RICH])(
       },
     );
 
-    test('normalizing the spelling of a scenario that is already spelled correctly changes nothing', () => {
+    test('normalization does not change a scenario that is already in canonical form', () => {
       expect(respelledScenario(scenario)).toEqual(scenario);
     });
   },
@@ -89,7 +89,7 @@ test('opening a run file corrects the letter case of its names and converts quot
   expect(opened(typed)).toEqual(clean);
 });
 
-test('parsing fixes the case of operation names and converts numeric strings to numbers, but leaves user text unchanged', () => {
+test('parsing normalizes operation names and numeric strings without altering free text', () => {
   const upi = builtIn('upi')!;
   const [payer, payee] = upi.clients;
   const paying = (name: string, fields: object) => {
@@ -139,7 +139,7 @@ describe('scenario input that is still invalid after its spelling is normalized'
     });
   });
 
-  test('an invalid value in a field whose spelling was normalized is rejected, with its line and the allowed limit', () => {
+  test('a negative `DetectionDelay` is rejected, and the error gives the line number and the allowed range', () => {
     const { version, detectionDelay: _, ...rest } = mumbai;
     expect(refusal({ version, DetectionDelay: '-4', ...rest })).toMatchObject({
       path: 'detectionDelay',

@@ -116,7 +116,7 @@ test('the check for faster-than-light links accounts for `remoteExtra` and for l
   expect(scenarioWarnings(own)).toEqual([]);
 });
 
-test('the latency warning gives the distance and minimum fibre latency between sites on opposite sides of the earth', () => {
+test('the warning about an impossibly low latency is calculated correctly for sites on opposite sides of the earth', () => {
   const far = structuredClone(builtIn('mumbai')!);
   Object.assign(far.sites[0]!, { lon: 0, lat: 0 });
   Object.assign(far.sites[1]!, { lon: 180, lat: 0 });

@@ -94,7 +94,7 @@ it('the Paytm case study’s metrics for overdrafts and lost debits match the wa
   ]);
 });
 
-it('the metrics for card sales declined after approval and for queued bank transfers agree with the account balances @prove', () => {
+it('the metrics for card sales and bank transfers agree with the account balances @prove', () => {
   const { run, value } = play('paytm', {}, 45);
   const owed = (asked: string, service: string): number =>
     sum(run.history.filter((one) => one.service.startsWith(asked)).map(paid)) -

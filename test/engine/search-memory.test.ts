@@ -10,7 +10,7 @@ test('the linearizability search’s cache recognizes every search state added t
   expect(known.compared).toBeGreaterThanOrEqual(before + all.length);
 });
 
-test('the linearizability search revisits a state only if it has used fewer unknown-outcome operations of some kind', () => {
+test('the linearizability search revisits a state only if it used fewer indeterminate operations of some kind to get there', () => {
   const known = new Configurations();
   expect(known.add([5, 3], [1, 2])).toBe(true);
   expect(known.add([5, 3], [1, 3])).toBe(false);
@@ -21,7 +21,7 @@ test('the linearizability search revisits a state only if it has used fewer unkn
 test('the linearizability search’s cache tells apart two search states whose hashes collide', () => {
   const known = new Configurations();
   expect(known.add([0, 0], [])).toBe(true);
-  // Chosen to collide with [0, 0]; update it if the hash function changes.
+  // This state's hash collides with that of [0, 0]. Pick new numbers if the hash function changes.
   expect(known.add([1, -423013408], [])).toBe(true);
   expect(known.compared).toBe(1);
 });

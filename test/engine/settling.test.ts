@@ -97,7 +97,7 @@ describe('violations of eventual consistency', () => {
     expect(eventually({ at: HEAL + ms(3000), dynamo: NO_REPAIR })).toBe('violated');
   });
 
-  test('if a bug makes anti-entropy skip keys, a violation is reported, but only after the replicas have had time to sync', () => {
+  test('anti-entropy that skips keys is reported as a violation once the replicas have had time to sync', () => {
     const keys = Array.from({ length: 24 }, (_, i) => `wallet-${i}`);
     const change = { kind: 'pay', amount: 1 } as const;
     const asked = keys.map((key, i): Intervention => {

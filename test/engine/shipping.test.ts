@@ -69,7 +69,7 @@ describe('a Raft learner that receives log entries at fixed intervals', () => {
     },
   );
 
-  test('receives every log entry immediately once it is made a voter', () => {
+  test('receives log entries immediately if it is configured as a voter instead', () => {
     const simulation = played({ ...ASYNC, members: ['a', 'b'] }, []);
     expect(value(simulation, 'latency', { percentile: 100 })).toBeLessThan(100);
   });
@@ -140,7 +140,7 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
 
   test('requests queued during a stalled leadership transfer are served after the leader itself forces a takeover', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
-    // The transfer's target, `b`, replies at 3,028 ms but is cut off before it gets the first payment.
+    // The transfer stalls: its target, `b`, is cut off before the first payment is replicated to it.
     const timeline = [
       transfer(3 * S, 'b'),
       asks(3025 * MS, 'a', 'pay'),
@@ -152,7 +152,7 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
     expect(outcomes(played(raft, timeline, 4 * S, { clients }))).toEqual(['ok', 'ok']);
   });
 
-  test('writes that a takeover rolled back are still reported as lost after a later switch to AP', () => {
+  test('writes rolled back by a takeover remain reported as lost after a switch to AP', () => {
     const toAp = { kind: 'switch', at: 9 * S, service: 'main', mode: 'ap' };
     const simulation = played(
       ASYNC,
@@ -356,7 +356,7 @@ describe('session consistency for reads that Raft replicas serve locally', () =>
   });
 });
 
-test('a client’s scripted move is dropped if a settings preset puts the client in a service that lacks the target host', () => {
+test('a scripted move of a client to a host is skipped if a preset gives the client a service that is not on that host', () => {
   const scenario = sites({}, [{ kind: 'move', at: S, client: 'client-0', host: 'b' }]);
   const run = runOf({
     ...scenario,
@@ -373,7 +373,7 @@ test('a client’s scripted move is dropped if a settings preset puts the client
   expect(timelineUnder('other')).toEqual([]);
 });
 
-test('reading back another client’s writes from a learner replica can return stale data, unless session guarantees are on', () => {
+test('a client that reads back another client’s writes from a Raft learner can miss them, unless session guarantees are on', () => {
   const { clients } = sites({}, []);
   const { workload: _, ...traveller } = {
     ...clients[1],

@@ -29,7 +29,7 @@ test('if a run’s settings select several strategies (named presets of settings
   expect(boardsOf([choose('say-how-old'), choose('guess')])).toEqual({ mode: 'ap' });
 });
 
-test('a run’s own mode and settings override its preset (`strategy`), regardless of their order', () => {
+test('a run’s own mode and settings override those of its preset, even if the preset is listed after them', () => {
   expect(boardsOf([choose('guess')], { mode: 'tunable' }).mode).toBe('tunable');
   const dynamo = { age: true, darkAfter: 5_000_000 };
   const own = { path: OLD, value: 5_000_000 };
@@ -114,7 +114,7 @@ test('a strategy (a named preset of settings) is accepted if its settings are va
   expect(parseScenario(scenario).ok).toBe(true);
 });
 
-test('an invariant can be declared as guaranteed only under settings presets that the scenario defines', () => {
+test('a scenario is rejected if an invariant refers to a settings preset that it does not define', () => {
   const { strategies: _, ...without } = trains;
   expect(parseScenario(trains).ok).toBe(true);
   expect(parseScenario(without)).toMatchObject({

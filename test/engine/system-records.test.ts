@@ -173,7 +173,7 @@ describe('the message shown at the end of a case study’s run', () => {
     [1, ['some']],
     [2, ['many', 'some']],
   ])(
-    'for the metric value %s, shows the first matching message, and also the next match if the first sets `continues`',
+    'is chosen by matching the messages’ conditions against a metric’s value, here %s',
     (n, keys) => {
       expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
     },

@@ -6,7 +6,7 @@ import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
 import { simulated } from './runs.ts';
 
-test('an expected result given as a range tolerates 3 outliers in 100 runs, but one given as an exact value tolerates none', () => {
+test('an expected range tolerates 3 outliers in 100 runs, but an expected exact value tolerates none', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
   expect(borneOut({ range: [0, 10] }, nearly)).toMatchObject({ holds: true, within: 97 });
   expect(borneOut({ range: [0, 10] }, [...nearly.slice(1), 11]).holds).toBe(false);
@@ -14,7 +14,7 @@ test('an expected result given as a range tolerates 3 outliers in 100 runs, but 
   expect(borneOut({ range: [0, 4] }, [3, 3, 9]).holds).toBe(false);
 });
 
-test('a case study’s expected mean is checked only if there are at least 100 runs', () => {
+test('a case study’s claim about a metric’s mean is checked only if there are at least 100 runs', () => {
   const claim = { range: [0, 5], mean: [1, 2] } as const;
   expect(borneOut(claim, [0, 0]).holds).toBe(true);
   expect(borneOut(claim, Array<number>(100).fill(0)).holds).toBe(false);
@@ -74,7 +74,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
 });
 
 test('a case study’s expected result is not met if the fault that it depends on is never triggered', () => {
-  // Drop the two-phase commit preset (`strategy`), so that the fault, which waits for a prepare, never fires.
+  // The fault is triggered by a two-phase commit prepare, so it never fires without that preset (`strategy`).
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
   expect(borneOut(claim, [...measureClaims(system, claim, 1).values()]).holds).toBe(false);
@@ -84,7 +84,7 @@ test.each([
   ['trains', 'cut-ap'],
   ['upi', 'two-phase'],
 ])(
-  'for the case study %s and its run %s, the public API gives the same metrics as the internal definition',
+  'the deprecated `SYSTEMS` export measures the same values as the case study %s, in its run %s',
   (name, run) => {
     const position = SYSTEMS.findIndex(({ scenario }) => scenario.name === name);
     const [{ runs, claims, unmeasured }, system] = [

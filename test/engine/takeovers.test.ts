@@ -59,7 +59,7 @@ describe.each([
       },
     );
 
-    test('an automatic takeover overrides an earlier one if the replica taking over knows about it', () => {
+    test('an automatic takeover overrides an earlier takeover that the replica knows about', () => {
       const crash = { kind: 'crash', at: 2 * S, host: 'a' };
       expect(leaders(under([failover('b', S)], [takeover(S, 'c'), crash]))).toEqual(['b']);
     });
@@ -137,7 +137,7 @@ describe('a multi-step payment during the failover of a service that it calls', 
     },
   );
 
-  test('during split brain, a metric can select the acknowledged payments whose debits the new primary lacks', () => {
+  test('during split brain, the `notApplied` filter finds the acknowledged payments that the new primary has not debited', () => {
     const simulation = played(shop(100_000), 3900 * MS);
     const { operations } = evaluate({ measure: 'ok', notApplied: ['debit'] }, simulation);
     expect(operations).toEqual(missingFromBooks(simulation));

@@ -146,7 +146,7 @@ test('a transaction that reads 1, 2, then 1 again is reported as the cause of a 
   expect(rc).toMatchObject({ verdict: 'violated', proof: { operations: [0, 1, 2], blame: 0 } });
 });
 
-test('the proof of a real-time conflict between two updates includes the write whose value both read', () => {
+test('when two updates read the same value, the proof of the violation includes the write of that value', () => {
   const { records } = imported(litmus('A w x 1\nA u x 1 2\nB u x 1 3'))!;
   const proof = new WeakModels(transactionsOfRecords(records)).proofInTime([1, 2]);
   expect(proof).toMatchObject({ kind: 'cycle', operations: [0, 1, 2], blame: 2 });
@@ -159,7 +159,7 @@ test('reading the value of a failed write is reported as a `thin-air` read', () 
       records.map((one, at) => (at === refused ? { ...one, outcome: 'failed' as const } : one)),
     ).rungs;
   };
-  // The `cas` that writes 1 is marked as failed below, so the update that read 1 saw a value that nobody wrote.
+  // Below, the first `cas` is marked as failed. The update that then reads 1 sees a value never written.
   const fork = drawn('update-register', 0)`
     [------]  cas [0, 1]
      [-]      update 2 → [1, 2]

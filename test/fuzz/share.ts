@@ -1,6 +1,6 @@
 /**
- * One fuzzing process: `node share.mjs READER FROM TO MEASURED` feeds the parser READER one input per seed from FROM to
- * TO, and prints JSON. V8 coverage counts the work for the first MEASURED inputs.
+ * One fuzzing process. `node share.mjs READER FROM TO MEASURED` gives the parser READER one input for each seed from
+ * FROM to TO, and prints JSON. Only the first MEASURED inputs have their cost measured.
  */
 import { Session } from 'node:inspector/promises';
 import { Dice } from '../../src/engine/swarm/dice.ts';
@@ -12,13 +12,13 @@ export interface ShardResult {
   /** The first few crashes, each with the seed that reproduces its input. */
   readonly crashes: readonly string[];
   readonly crashed: number;
-  /** The most work done for one input, and that input's seed. */
+  /** The highest work (code blocks executed) that any input needed, and that input's seed. */
   readonly work: { readonly most: number; readonly seed: number };
   /** Heap growth in bytes, measured from after the first 1,000 inputs to the end. */
   readonly grown: number;
 }
 
-/** Long inputs may take proportionally more work, so their work is counted per this many characters. */
+/** Long inputs may need proportionally more work, so their work is measured per this many characters. */
 const WORK_UNIT = 40_000;
 
 const [name, from, to, measured] = process.argv.slice(2);

@@ -106,7 +106,7 @@ describe('inference of a key’s initial value from a history', () => {
   const asTable = (...steps: string[]): string[] =>
     steps.flatMap((step) => [`0 invoke txn [${step}]`, `0 ok txn [${step}]`]);
 
-  test('a value read first counts as the key’s initial value, even if it is later written to another key', () => {
+  test('a value that is read before any write is the key’s initial value, even if another key is later set to it', () => {
     expect(verdictAndWarnings([...reads('rice', '6'), ...writes('tea', 6)])).toEqual(['ok']);
     expect(verdictAndWarnings(asTable('[:read "rice" 6]', '[:write "tea" 6]'))).toEqual(['ok']);
   });
@@ -167,7 +167,7 @@ describe('a bank history with many transfers pending at its first read', () => {
       ),
     );
 
-  test('is checked only from that read onwards, with a warning', () => {
+  test('is checked only from the first read onwards, with a warning that the initial balances are unknown', () => {
     expect(bank('{:a 37, :b 63}')).toMatchObject({
       judgement: { verdict: 'ok' },
       warnings: [{ kind: 'unknown-balances' }],

@@ -16,7 +16,7 @@ const reads = (process: number, value: string | number): string[] => done(proces
 const final = (process: number, value: string | number): string[] =>
   reads(process, `${value}, :final? true`);
 
-test('a Maelstrom history’s keys can be detected from a compare-and-set or a transaction, without any plain read', () => {
+test('a Maelstrom history is recognised as having several keys even if it contains no plain read', () => {
   const keyed = (key: number) =>
     edn(...done(0, 'write', '[8 1]'), ...done(0, 'cas', `[${key} [1 2]]`));
   expect(judged(keyed(8)).judgement.verdict).toBe('ok');
@@ -148,7 +148,7 @@ describe.each([
     }
   });
 
-  test('the report suggests this model for a non-linearizable history only if the history converges', () => {
+  test('a non-linearizable history’s report suggests checking against this model only if the history converges', () => {
     const converging = judged(edn(...cases[0]![1].flat()));
     expect(converging.judgement.verdict).toBe('violated');
     expect(checkedText([converging], en, says.rules)).toContain(`--model ${model}`);

@@ -1,6 +1,6 @@
 /**
- * Checks that importers never silently misread an operation's status. After a status is changed or a field is added,
- * the import must get the right verdict, fail or warn.
+ * Checks that importers never silently misread an operation's status. Each test alters a status or adds a field, and
+ * expects the correct verdict, an error or a warning.
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';

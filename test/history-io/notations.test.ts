@@ -91,7 +91,7 @@ describe('reading histories in Jepsen’s EDN format', () => {
 });
 
 describe('reading a history in Jepsen’s text log format', () => {
-  test('a log in Porcupine’s variant gets the `cas-strict` model, where a failed CAS means that the value differed', () => {
+  test('Porcupine’s variant of the log is parsed, and uses the `cas-strict` model', () => {
     const text = `INFO  jepsen.util - 0\t:invoke\t:read\tnil
 INFO  jepsen.util - 1\t:invoke\t:cas\t[1 0]
 INFO  jepsen.util - :nemesis\t:info\t:start\t"Cut off {:n1 #{:n2}}"

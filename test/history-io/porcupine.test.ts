@@ -95,7 +95,7 @@ describe.each([
     }
   });
 
-  test('when a get finds nothing and reports an unrecognized error, it counts as unanswered', () => {
+  test('a get that finds nothing and reports an unrecognized error is treated as unanswered', () => {
     const lost = get({ Found: false, Err: 'broken pipe' });
     expect(verdictAndWarnings(write(put('a'), get({ Value: 'a' }), lost))).toEqual([
       'ok',
@@ -104,7 +104,7 @@ describe.each([
   });
 
   test.each([[{ Ok: false }], [null], [undefined], [{ Value: '', Status: 'served' }]])(
-    'a get with the ambiguous output %j makes the verdict unknown only if the verdict depends on that get',
+    'a get with the ambiguous output %j makes the verdict unknown only if its meaning would change the verdict',
     (output) => {
       const [doubtful, fresh, stale] = [get(output), get({ Value: 'a' }), get({ Value: 'z' })];
       expect(verdictAndWarnings(write(doubtful, put('a'), fresh))).toEqual(['ok', 'unread-status']);

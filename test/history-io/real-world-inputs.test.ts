@@ -19,7 +19,7 @@ test('each key of an imported history can have a different inferred initial valu
 
 describe('a history that reads a value whose only write failed', () => {
   const text = edn('0 invoke write 3', '0 fail write 3', '1 invoke read nil', '1 ok read 3');
-  test('is a violation, and the result reports that the initial value was assumed to be null', () => {
+  test('is a violation, assuming an initial value of null', () => {
     const { judgement, assumed } = judged(text);
     expect([judgement.verdict, assumed]).toEqual(['violated', { value: null }]);
   });
@@ -86,7 +86,7 @@ describe('importing a history from a plain-text log', () => {
     ].join('\n');
     expect(judged(text).judgement).toMatchObject({ model: 'cas-jepsen', verdict: 'ok' });
   });
-  test('a log in Porcupine’s format is checked strictly: a failed compare-and-set proves that the value did not match', () => {
+  test('in a Porcupine log, a failed compare-and-set is taken as proof that the value did not match', () => {
     const text = EVENTS.map((event) => `INFO  jepsen.util - ${event}`).join('\n');
     expect(judged(text).judgement).toMatchObject({ model: 'cas-strict', verdict: 'violated' });
   });
@@ -244,7 +244,7 @@ describe('history import edge cases', () => {
     });
   });
 
-  test('in a history with independent keys, lists with the same name under different keys are checked separately', () => {
+  test('lists with the same name are checked separately if they belong to different independent keys', () => {
     const rows = ['A', 'B'].flatMap((key) =>
       [
         ['append', 'x', 1],
@@ -259,7 +259,7 @@ describe('history import edge cases', () => {
     expect(judged(JSON.stringify({ id: 'a', events })).judgement.verdict).toBe('ok');
   });
 
-  test('handles nanosecond timestamps, timed-out operations and a missing output value', () => {
+  test('reads Porcupine operations that have nanosecond timestamps', () => {
     const at = '171463891742300';
     const operation = (f: string, call: string, output: string, end: string): string =>
       `{"ClientId":0,"Input":{"Op":"${f}","Key":"k","Value":"v"},"Call":${call},"Output":${output},"Return":${end}}`;

@@ -43,7 +43,7 @@ describe.each(all)(
       expect(keys(messages).toSorted()).toEqual(keys(all[0]![1]).toSorted());
     });
 
-    it('every consistency message has all its placeholders filled, and uses the language’s script and the digits 0-9', () => {
+    it('every message has its placeholders filled and uses the language’s script, with Latin digits', () => {
       for (const [path, text] of renderAll(messages)) {
         expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|विभाजन|बँटवारा/);
         expect(text.length, path).toBeGreaterThan(1);

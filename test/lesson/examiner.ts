@@ -3,8 +3,8 @@ import type { OpenExaminer } from '../../src/worker/batch/client.ts';
 import { examiner } from '../../src/worker/batch/examine.ts';
 
 /**
- * Creates a fake lesson worker. It ignores requests to recheck answers under other seeds unless `withSeeds` is set,
- * because they take twenty times the work.
+ * Creates a fake lesson worker. Rechecking answers under other seeds takes twenty times the work, so it is skipped
+ * unless `withSeeds` is set.
  */
 export function examinerHere(withSeeds = false) {
   const waiting: (() => void)[] = [];

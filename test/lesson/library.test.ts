@@ -158,7 +158,7 @@ describe('the lesson that challenges the learner to beat the CAP theorem', () =>
     ]);
   });
 
-  test('if its partition is removed, the quiz’s correct answer becomes “Yes, if Delhi waits for the repair”', () => {
+  test('its quiz’s correct answer changes if the partition is removed from the lesson', () => {
     const steps = beat.steps.map((step) => ({
       ...step,
       acts: step.acts?.filter(({ kind }) => kind !== 'cut') ?? [],
@@ -170,7 +170,7 @@ describe('the lesson that challenges the learner to beat the CAP theorem', () =>
 });
 
 test.each(TALKS)(
-  'the parts of the %i-minute classroom talk add up to that length, and all of the talk’s lesson steps exist',
+  'the schedule of the %i-minute classroom talk adds up to that length and refers only to existing lesson steps',
   (talk) => {
     expect(SHEET.reduce((sum, row) => sum + minutesOf(row, talk), 0)).toBe(talk);
     expect(stopsOf(talk).filter(({ lesson, step }) => !lesson.steps[step])).toEqual([]);

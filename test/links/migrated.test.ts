@@ -56,7 +56,7 @@ test.each<[string, Partial<Run>, object]>([
     { scenario: { ...SHARES, strategies: { other: [set('kind', 'wallet')] } }, settings: CHOSEN },
     { kind: 'wallet', join: 'last-writer' },
   ],
-])('outdated settings for the data type `shares` are migrated in an old run, but rejected in a new one (%s)', (_, written, stock) => {
+])('outdated settings are migrated in a run from an old engine revision, but rejected in a current run (%s)', (_, written, stock) => {
   const run = old(written);
   const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
   const stored = openSavedRun(JSON.stringify(run), 0);

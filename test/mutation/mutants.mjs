@@ -69,8 +69,8 @@ function ofExpression(code, node) {
 }
 
 /**
- * Negates a condition, except a binary, logical or unary expression, where that is redundant. A condition that guards
- * an early exit is also replaced with `false`.
+ * Returns a condition's mutants: its negation (redundant for binary, logical and unary expressions, so skipped there),
+ * and `false` if it guards an early exit.
  */
 function ofCondition(code, node) {
   const { test, type, consequent, alternate } = node;

@@ -40,7 +40,7 @@ describe(
   { timeout: 600_000 },
   () => {
     test.each(['mumbai', 'india'])(
-      'finds two concurrent QUORUM payments that conflict without any fault, in scenario %s @prove',
+      'in scenario %s, finds a violation caused by two concurrent QUORUM payments without any fault @prove',
       (scenario) => {
         const { found } = search(
           { scenario, mode: 'tunable', settings: [{ path: 'crowd.size', value: 12 }] },

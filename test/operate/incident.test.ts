@@ -148,7 +148,7 @@ describe('the root-cause analysis in the incident report', () => {
       'mode-switch',
     ],
   ])(
-    'the fault “%s” is attributed to the expected cause category and no other',
+    'attributes every request harmed by “%s” to a single category of cause',
     (_, run, kind, reason) => {
       const { classes, wrong, causes } = incidentOf(run);
       expect(causes.map((cause) => cause.reason)).toContain(reason);

@@ -120,7 +120,7 @@ test.each([
   },
 );
 
-test('with six replicas split 3 + 3, a QUORUM write’s reply says that it reached 3 of 6 replicas and needed 4', () => {
+test('a QUORUM write that reaches only half of the replicas reports how many it reached and how many it needed', () => {
   const nodes = new Cluster(6, { regions: ['a', 'a', 'a', 'b', 'b', 'b'] });
   nodes.run(SECOND, OTHER_CITY_CUT_OFF);
   const id = nodes.invoke(0, write(500));

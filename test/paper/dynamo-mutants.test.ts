@@ -9,10 +9,7 @@ import { Cluster, groups, MS, pay, read, SECOND, write } from '../trace/dynamo/c
 import type { Given } from '../trace/dynamo/cluster.ts';
 import { chosenValueSurvives, onlyOneRivalPays, serial } from './paxos-steps.ts';
 
-/**
- * One check per injectable bug. Each tests the property that its bug would break, and returns true if that property
- * holds.
- */
+/** For each bug that can be injected, a function that returns true if the property it would break still holds. */
 const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
   'hints-count-towards-quorum': (given) => minorityRefuses(given),
   'quorum-of-reachable': (given) => minorityRefuses(given),
@@ -83,7 +80,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, given);
     nodes.invoke(0, pay(100));
     nodes.now += MS;
-    // This write of 400 lands before the pending payment of 100 reads the balance, so 300 must remain.
+    // 400 is written before the pending payment of 100 reads the balance, so the balance must end at 300.
     nodes.perform(1, write(400));
     return nodes.held().every((data) => data === 300);
   },
@@ -171,7 +168,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, { ...given, ...alone });
     nodes.run(SECOND);
     nodes.invoke(0, write(500));
-    // Replica 2 misses the write but gets heartbeats. Its read must be fresh, or report being 1 s or more old.
+    // Replica 2 misses the write. A read there must return it anyway, or admit to being at least 1 s stale.
     nodes.drop(0, 2);
     nodes.run(SECOND);
     const id = nodes.invoke(2, read());
@@ -193,7 +190,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
       nodes.restart(1);
     });
   },
-  // Both proposers read the same clock value, so their ballots could collide.
+  // Two Paxos proposers start at the same clock time, so with this bug their ballots can be equal.
   'ballot-used-twice': (given) => onlyOneRivalPays(serial(3, given)),
   'accepted-value-ignored': (given) => chosenValueSurvives(serial(3, given)),
 
@@ -208,7 +205,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 
 const ONE = { read: 'ONE', write: 'ONE', initial: { wallet: 0 } } as const;
 
-/** Makes one change, then a concurrent change at each of two replicas. True if both end up with all three. */
+/** True if two replicas each end up with three changes: one made earlier, and two made concurrently. */
 function writtenTogether(given: Given, kind: Kind, changing: (name: string) => Change): boolean {
   const nodes = new Cluster(2, { ...given, ...ONE, kindOf: () => kind });
   const change = (replica: number, name: string): void => {

@@ -27,7 +27,7 @@ test('randomly chosen quorums are uniformly distributed and reproducible from th
     const [reads, writes] = [askedIn(nodes, 'read'), askedIn(nodes, 'write')];
     for (const asked of [reads, writes]) {
       for (const pair of ['01', '02', '12']) {
-        // Each of 3 replica pairs is expected 80 times in 240. Allow 37, which is five standard deviations.
+        // Each of the 3 replica pairs should be drawn 80 times in 240, give or take 37 (5 standard deviations).
         expect(Math.abs(asked.filter((each) => each === pair).length - 80)).toBeLessThan(37);
       }
     }
@@ -173,7 +173,7 @@ test('a duplicated read repair acknowledgement counts once', () => {
   expect(nodes.replies.get(id)?.seen?.data).toBe(500);
 });
 
-test('speculative retry asks a replica in the datacentre that is short of its quorum', () => {
+test('at EACH_QUORUM, a speculative retry goes to the datacentre that still lacks a quorum', () => {
   const regions = ['a', 'a', 'a', 'b', 'b', 'b'];
   const nodes = new Cluster(6, {
     ...NO_REPAIR,

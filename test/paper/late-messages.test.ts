@@ -54,7 +54,7 @@ test('a compacted Raft log returns no more entries than requested', () => {
   expect(entriesFrom(log, log.first + 1, 1)).toEqual([log.entries[1]]);
 });
 
-test('a Raft replica’s preset initial term and log survive a crash', () => {
+test('a Raft replica that is configured to start with a term and a log still has them after a crash', () => {
   const members = [0, 1];
   const past = { term: 1, log: [1], elapsed: 0 };
   const config = { ...raftConfig(members), past };

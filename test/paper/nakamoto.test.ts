@@ -48,15 +48,15 @@ const lostIn = (run: Simulation) => run.measures().lostWrites.map(({ version }) 
 describe('a mining race between miners with 10 % and 90 % of the hash power', () => {
   const RUNS = PROVE ? 100_000 : 3000;
   /**
-   * Probability that a miner with 10 % of the hash power catches up after z = 1 to 6 blocks: exact (Rosenfeld 2014),
-   * and as printed in the Bitcoin paper.
+   * The probability that the 10 % miner catches up after z = 1 to 6 blocks. `EXACT` is from Rosenfeld (2014) and
+   * `PRINTED` from the Bitcoin paper.
    */
   const EXACT = [0.2, 0.056, 0.01712, 0.005456, 0.0017818, 0.0005914];
   const PRINTED = [0.2045873, 0.0509779, 0.0131722, 0.0034552, 0.0009137, 0.0002428];
   /** Stop once the 10 % miner is this many blocks behind. Its chance of catching up is then only 1 in 9^8. */
   const HOPELESS = 8;
 
-  /** The 90 % miner's chain height at the last moment when the 10 % miner was not behind. */
+  /** Runs one race and returns the stronger miner's chain height when the weaker one was last level or ahead. */
   function lastLevel(seed: number): number {
     const settings = { hashPower: { small: 1, large: 9 }, heartbeat: 3600 * SECOND };
     const scenario = twoMiners(settings, [cut(1)]);
@@ -74,7 +74,7 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
   }
 
   test(
-    `in ${RUNS} races, the 10 % miner catches up after 1 to 6 blocks as often as the exact formula predicts @prove`,
+    `over ${RUNS} races, the 10 % miner catches up with the other as often as the exact formula predicts @prove`,
     { timeout: 600_000 },
     () => {
       const lasts = Array.from({ length: RUNS }, (_, index) => lastLevel(index + 1));
@@ -84,8 +84,8 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
           return Math.abs(count - p * RUNS) / Math.sqrt(RUNS * p * (1 - p));
         });
       for (const deviation of deviations(EXACT)) expect(deviation).toBeLessThan(3);
-      // The Bitcoin paper prints approximate probabilities. With PROVE set, there are enough races to show that they
-      // are off by over 3 standard deviations.
+      // The Bitcoin paper's figures are approximations. Only the long test (`PROVE`) runs enough races to tell them
+      // from the exact ones.
       if (PROVE) for (const deviation of deviations(PRINTED)) expect(deviation).toBeGreaterThan(3);
     },
   );
@@ -191,7 +191,7 @@ describe('Nakamoto consensus after a partition', () => {
   });
 });
 
-test('a blockchain payment counts as rolled back exactly when it was confirmed but is missing from the balances @prove', () => {
+test('the rolled-back blockchain payments are exactly those that were confirmed but are missing from the final balances @prove', () => {
   let total = 0;
   for (let seed = 1; seed <= (PROVE ? 100 : 5); seed++) {
     const run = simulated(ledgersRun(LEDGERS, { strategy: 'chain' }, seed));
@@ -224,7 +224,7 @@ test('a blockchain payment counts as rolled back exactly when it was confirmed b
   expect(total).toBeGreaterThan(100);
 });
 
-test('a service can switch out of a blockchain mode, keeping its balances, but not into one', () => {
+test('a service can switch out of a blockchain mode and keep its balances, but cannot switch into one', () => {
   const to = (mode: string) =>
     ({ kind: 'switch', at: 60 * SECOND, service: 'main', mode }) as Intervention;
   for (const mode of ['cp', 'ap']) {
@@ -240,7 +240,7 @@ test('a service can switch out of a blockchain mode, keeping its balances, but n
   expect(() => createSimulation(runOf({ scenario: twoMiners({}, [to('bft')]) }))).toThrow(/mode/);
 });
 
-test('validation of a blockchain scenario rejects hash power for an unknown host, and data types other than wallets', () => {
+test('a blockchain scenario is rejected if it gives hash power to an unknown host or has a key that is not a wallet', () => {
   const paths = (scenario: Scenario) => scenarioProblems(scenario).map(({ path }) => path);
   expect(paths(twoMiners({ hashPower: { huge: 5 } }))).toEqual([
     'services.main.nakamoto.hashPower.huge',

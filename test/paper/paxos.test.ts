@@ -255,7 +255,7 @@ describe('a Paxos operation that writes nothing (regression tests for Cassandraâ
     ['a declined payment', pay(700), 'declined'],
     ['a failed compare-and-set', cas(INITIAL + 1, 5), 'failed'],
   ])(
-    'if %s does not see an earlier proposal, that proposal cannot be committed later',
+    'once %s has completed without seeing an earlier proposal, that proposal can no longer be committed',
     (_, op, outcome) => {
       const nodes = serial();
       proposePayment(nodes, 0, 400);

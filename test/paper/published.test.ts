@@ -15,8 +15,8 @@ vi.setConfig({ testTimeout: 900_000 });
 interface SmokeCheck {
   readonly runs: number;
   /**
-   * Ids of the published results that the smoke check must reproduce within tolerance. For the other results, an
-   * inconclusive check is enough.
+   * Ids of the published results that this short check must confirm. For the others, an inconclusive result also
+   * passes.
    */
   readonly settles: readonly string[];
   /** A deliberate mistake in one scenario. The experiment must detect it within `runs` runs. */
@@ -80,8 +80,8 @@ function part({ published, scenarios }: Experiment, name: string) {
 type Part = ReturnType<typeof part>;
 
 /**
- * Returns the published results that the experiment fails to reproduce. Rows in `settles` must be confirmed at 2
- * standard deviations; the others must not be refuted at 4.
+ * Returns the published results that the experiment fails to reproduce. A row in `settles` must be confirmed at 2
+ * standard deviations. Any other row fails only if refuted at 4 standard deviations.
  */
 function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   const samples = Array.from({ length: runs }, (_, i) => runExperiment(asked, i + 1));

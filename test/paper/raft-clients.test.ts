@@ -126,7 +126,7 @@ describe('Raft client sessions, which deduplicate retries (§8, dissertation 6.3
 });
 
 describe('Raft client requests during elections and partitions', () => {
-  test('a replica in a leaderless minority refuses a request and reports that it can reach only 2 of 5 replicas', () => {
+  test('a replica in a minority with no leader refuses a request and reports how many replicas it can reach', () => {
     const cluster = new Cluster({ size: 5, initial: { x: 500 } });
     cluster.elect(2);
     cluster.cut(...island);
@@ -151,7 +151,7 @@ describe('Raft client requests during elections and partitions', () => {
     expect(cluster.value(0)).toBe(500);
   });
 
-  test('a reachability probe does not count peers that answered only an earlier probe', () => {
+  test('when a replica probes which peers it can reach, peers that answered only an earlier probe do not count', () => {
     const cluster = new Cluster({ size: 5 });
     cluster.perform(0, read);
     cluster.now = 100_000;
@@ -163,7 +163,7 @@ describe('Raft client requests during elections and partitions', () => {
     expect(answers(cluster, id)).toMatchObject([{ gathered: { have: 1, of: 5, need: 3 } }]);
   });
 
-  test('a late reply to an earlier reachability probe is not counted', () => {
+  test('a replica that probes which peers it can reach ignores late replies to its previous probe', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.invoke(0, read);
     cluster.deliver(0, 1);

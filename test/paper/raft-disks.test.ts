@@ -51,7 +51,7 @@ const played = (scenario: Scenario): Simulation => simulated({ scenario, seed: 3
 
 test('under Raft, a payment’s latency is one disk write plus the network round trips', () => {
   const { latency } = played(slowDiskScenario([25, 25, 25], 500 * MS)).measures();
-  // Expect 25 ms for the disk write plus 4 ms per round trip: one trip from the leader's site, two from elsewhere.
+  // The disk write takes 25 ms. Round trips add 4 ms at the leader's site, and 8 ms at other sites.
   expect(latency.write.p50).toBeGreaterThanOrEqual(29 * MS);
   expect(latency.write.p50).toBeLessThanOrEqual(34 * MS);
 });

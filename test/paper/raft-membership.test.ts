@@ -30,7 +30,7 @@ describe('Raft membership changes by joint consensus (§6)', () => {
     ['a majority of only the old configuration', [0, 1], false],
     ['majorities of both configurations', [0, 1, 3], true],
   ])(
-    'a leader that reaches %s (replicas %s) can commit and be re-elected: %s',
+    'can a leader that reaches %s (replicas %s) commit and be re-elected? %s',
     (_, reached, decides) => {
       const cluster = three();
       cluster.cut(
@@ -96,7 +96,7 @@ describe('Raft single-server membership changes (dissertation 4.1)', () => {
   });
 });
 
-test('a new leader does not revert a membership change whose request it missed', () => {
+test('a new leader keeps a membership change even if only the old leader was asked to make it', () => {
   const cluster = three();
   cluster.configure([0, 1], [1, 2]);
   cluster.configure(ALL, [0]);
@@ -108,7 +108,7 @@ test('a new leader does not revert a membership change whose request it missed',
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('a membership request that a stale leader sees as a no-op takes effect once that leader is re-elected', () => {
+test('a stale leader remembers a membership request that seemed to change nothing, and applies it when re-elected', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;
@@ -142,7 +142,7 @@ test('Raft dissertation 4.2.2: a leader commits its own removal without counting
   cluster.configure([1, 2]);
   for (const id of [1, 2]) cluster.exchange(0, id);
   expect(groups(cluster, 0)).toEqual([[1, 2]]);
-  // With replica 1's copy alone, the removal stays uncommitted: the leader's own copy does not count.
+  // The removal stays uncommitted until replica 2 has it too, as the leader's own copy does not count.
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   expect(cluster.state(0).commitIndex).toBe(2);
   expect(cluster.state(0).role.kind).toBe('leader');

@@ -214,8 +214,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       for (const id of [2, 3]) cluster.exchange(1, id);
       cluster.cut([0, 3, 4], [1, 2]);
       cluster.stabilize();
-      // Replica 0 steps down on its first timeout and loses the election on its second, as replica 3 has already voted
-      // in that term. It wins on the third, inside `elect`.
+      // Replica 0 needs three timeouts. On the first it steps down, on the second it loses because replica 3 has
+      // already voted, and on the third (inside `elect`) it wins.
       cluster.timeout(0);
       cluster.timeout(0);
       cluster.stabilize();

@@ -27,7 +27,7 @@ function snapshotOf(index: number, term: number): RaftMessage {
   return { kind: 'install-snapshot', term: 5, round: 1, snapshot, ids: [9], serves: 0 };
 }
 
-test('§7 log compaction keeps half a snapshot interval of entries for lagging followers', () => {
+test('§7 log compaction keeps the newest entries (half a snapshot interval) for lagging followers', () => {
   const cluster = ahead(8);
   expect(retained(cluster, 0)).toEqual([6, [1, 1, 1, 1]]);
   expect(retained(cluster, 1)).toEqual([6, [1, 1, 1, 1]]);
@@ -89,7 +89,7 @@ test('Figure 13, rule 1: a replica rejects a snapshot from a stale term and repl
   const cluster = new Cluster({ size: 2, journals: [logOf(9, []), logOf(9, [1])] });
   cluster.inject(0, 1, snapshotOf(7, 5));
   expect(retained(cluster, 1)).toEqual([0, [0, 1]]);
-  // Without `refused`, a sender that has since become leader of term 9 would take the reply for a success.
+  // The reply must say `refused`: if its recipient now leads term 9, the term alone would signal success.
   expect(cluster.take(1, 0).message).toMatchObject({ term: 9, refused: { conflictIndex: 2 } });
 });
 

@@ -24,7 +24,7 @@ const NAMES = new Map<unknown, string>([
   [null, 'nil'],
 ]);
 
-/** A driver for one replica, whose messages to itself arrive at once. At height 1, replica r leads round r. */
+/** Runs one replica on its own. Its messages to itself arrive at once. At height 1, replica r leads round r. */
 function replica(self = 3, byzantine: number[] = [], seed?: number) {
   const config = {
     replicas: [0, 1, 2, 3],
@@ -105,7 +105,7 @@ test('any two quorums share a correct replica, and the correct replicas alone ar
   expect([4, 7, 10].map(quorumAmong)).toEqual([3, 5, 7]);
 });
 
-test('Algorithm 1, lines 22, 36, 49: each step needs 2f + 1 votes, and the client is answered after the last step', () => {
+test('Algorithm 1, lines 22, 36, 49: a replica precommits after 2f + 1 prevotes and decides after 2f + 1 precommits', () => {
   const one = replica();
   one.step({ kind: 'invoke', request: payment(1) });
   one.proposal(0, A);
@@ -201,7 +201,7 @@ test('Algorithm 1, line 36: prevotes that arrive after a nil precommit make the 
   expect(one.state()).toMatchObject({ locked: null, valid: { block: A, round: 0 } });
 });
 
-test('Algorithm 1, lines 34, 44, 47, 57: a round times out only after 2f + 1 votes, and the next round’s timeout is longer', () => {
+test('Algorithm 1, lines 34, 44, 47, 57: vote timeouts start only after 2f + 1 votes, and timeouts grow with each round', () => {
   const one = replica();
   one.step({ kind: 'invoke', request: payment(1) });
   expect([...one.timers]).toEqual([['propose', 300]]);

@@ -148,7 +148,7 @@ test.each([
   },
 );
 
-test('the simulator does not match a staleness model that has its write-ack and read-response delays swapped @prove', () => {
+test('the comparison with the WARS staleness model fails if two of the model’s delays are swapped @prove', () => {
   const legs = { ...LEGS, a: LEGS.s, s: LEGS.a };
   const predicted = wars({ read: 2, write: 1, legs, copies: 3, after: AFTER });
   expect(differing(systemOf(3, 2, 1), rowsOf(predicted, AFTER))).not.toEqual([]);
@@ -166,8 +166,8 @@ test('the simulator matches the WARS model of quorum staleness across three data
   const legs = {
     w: (to: number) => copy() + far(0, to),
     a: (to: number) => usual() + far(0, to),
-    // Delay of a read request to replica `to`. Each trial starts with `to` = 0, and moves the reader to the next
-    // datacentre.
+    // Delay of a read request to replica `to`. The reader moves to the next datacentre on each new trial, which begins
+    // with `to` = 0.
     r: (to: number) => {
       if (to === 0) reader = (reader + 1) % 3;
       return usual() + far(reader, to);

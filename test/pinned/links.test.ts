@@ -8,7 +8,7 @@ import { HALF_DONE_WRITE, HALF_DONE_WRITE_AT, HALF_DONE_WRITE_NAME } from '../..
 /** The violation must occur within this many µs of the playback position stored in the share link. */
 const SOON = 250_000;
 
-test('the example share link for a partially replicated write opens the recorded run, shortly before its first violation', () => {
+test('the share link that demonstrates a partial write opens its run shortly before the first violation', () => {
   const text = readFileSync(new URL('half-done-write.json', import.meta.url), 'utf8');
   const run = parseRun(JSON.parse(text));
   if (!run.ok) throw new Error(`${run.problem.kind} at ${run.problem.path}`);

@@ -82,8 +82,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       const total = (rates: readonly (number | null)[]): number =>
         Math.round(sum(rates.slice(0, whole).map((rate) => rate ?? 0)) * seconds);
       const { messages } = until;
-      // The sums cover only the chart's completed columns. Until the first column is complete, they are 0, even if
-      // messages were sent at time 0.
+      // Only complete chart columns are summed, so both totals are 0 until the first one is complete.
       expect([total(sent), total(died)]).toEqual(
         whole === 0 ? [0, 0] : [messages.sent, messages.lost],
       );
@@ -138,7 +137,7 @@ test('a chart shades a fault’s band as ongoing exactly while a fault of that k
   });
 });
 
-test('in a chart, a pause’s shading ends when the host crashes, and a clock skew’s shading ends when the clock is reset', () => {
+test('in a chart, a crash ends the shading for a pause, and a clock reset ends the shading for clock skew', () => {
   const simulation = createSimulation({ ...crowd('ap'), scenario: 'mumbai' });
   const scenario = {
     ...simulation.scenario,

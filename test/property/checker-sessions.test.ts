@@ -104,7 +104,6 @@ describe('detecting session guarantee violations', () => {
     const blame = driver.read(1, 'wallet', INITIAL);
     expect(driver.found).toMatchObject([
       { guarantee: 'monotonic-writes', client: 1, blame, expected: first, via: second },
-      // Writes-follow-reads is not violated, because the writer had read only initial versions.
     ]);
     expect(driver.kinds).toEqual(['monotonic-writes']);
   });
@@ -122,7 +121,7 @@ describe('detecting session guarantee violations', () => {
     expect(driver.kinds).toEqual(['writes-follow-reads']);
   });
 
-  test('the version that an update saw is checked like a read, even if the update was declined', () => {
+  test('an update that sees a stale version violates a session guarantee, even if it is declined', () => {
     const driver = new SessionDriver();
     const paid = driver.update(0, 'wallet', INITIAL);
     driver.update(0, 'wallet', INITIAL);
@@ -179,7 +178,7 @@ describe('session guarantees with failed or concurrent writes', () => {
       driver.update(0, 'wallet', INITIAL);
       const theirs = driver.update(1, 'wallet', INITIAL);
       driver.read(0, 'wallet', theirs);
-      // Client 0 read the version with the higher id, which is the older one only if `sign < 0`.
+      // With `sign < 0`, the servers rank the version that client 0 read as older than its own write.
       expect(driver.found.map(({ basis }) => basis)).toEqual(sign < 0 ? ['versions'] : []);
       const { undecided } = driver.checker.status(0)['read-your-writes'];
       expect(undecided).toBe(sign === 0 ? 1 : 0);

@@ -228,7 +228,7 @@ describe('counting how many acknowledged characters a text CRDT has lost', () =>
   const missingCount = (held: Content, ...words: readonly string[]) =>
     missing!(held, words.map(confirmed), initial(0));
 
-  test('an inserted string counts as lost unless the text has its own copy of those letters, in the same order', () => {
+  test('an inserted string counts as lost if its letters are reordered or belong to another insertion', () => {
     expect(missingCount(page('on '), 'on ')).toBe(0);
     expect(missingCount(page('no '), 'on ')).toBe(3);
     expect(missingCount(page('on ', 'no '), 'on ', 'on ', 'no ')).toBe(3);
@@ -236,7 +236,7 @@ describe('counting how many acknowledged characters a text CRDT has lost', () =>
     expect(missingCount(page('once '), 'on', 'once ')).toBe(2);
   });
 
-  test('a fully merged text has lost no characters, and an unmerged one at most those typed at other replicas', () => {
+  test('a replica lacks only characters typed at other replicas, and lacks none after a full merge', () => {
     const word = fc.constantFrom('a', 'b', 'ab', 'ba', 'aba');
     const places = fc.tuple(fc.nat(CITIES - 1), word, fc.nat(20));
     forAll(fc.array(places, { minLength: 1, maxLength: 20 }), (steps) => {

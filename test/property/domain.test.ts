@@ -48,14 +48,13 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     );
     const { first, worst } = judgeBank(init, operations);
     expect([first?.at, worst?.at, first?.blame]).toEqual([0, 1, []]);
-    // The worst violation is the earliest read whose total is furthest off. The read `missing` lacks only an empty
-    // account, so its total is correct.
+    // Of equally wrong totals, the earliest is the worst. `missing` omits an account but has the right total.
     const missing = didRead(1, { a: 50, b: 50 });
     const less = didRead(1, { a: 49, b: 50, c: 0 });
     expect(judgeBank(init, operationsFrom(...missing, ...less, ...less)).worst?.at).toBe(1);
   });
 
-  test('detects a missing account, and also a negative balance unless overdrafts are allowed', () => {
+  test('detects missing accounts and disallowed overdrafts', () => {
     const owing = operationsFrom(...didRead(1, { a: -10, b: 60, c: 50 }));
     expect(judgeBank(init, owing).first).toMatchObject({
       kind: 'negative',
@@ -105,7 +104,7 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     ).toEqual([3]);
   });
 
-  test('a wrong total is blamed on at least one transfer, and on no more transfers than were half applied', () => {
+  test('a wrong total is blamed on between 1 and N transfers, where N is the number of half-applied transfers', () => {
     const names = ['a', 'b', 'c'] as const;
     const transfer = fc.record({
       from: fc.nat(2),
@@ -188,7 +187,7 @@ describe('the set invariant checker', () => {
     expect(judgeSet(taken)).toMatchObject({ verdict: 'unknown', neverRead: 0 });
   });
 
-  test('when two reads are concurrent, the one invoked later decides whether an element counts as lost', () => {
+  test('an element is not lost if, of two concurrent reads, the one invoked later sees it', () => {
     const add = done(1, 'add', 1);
     const late: Row = [2, 'ok', 'read', []];
     const slow = operationsFrom(...add, [2, 'invoke', 'read'], ...didRead(3, [1]), late);
@@ -228,7 +227,7 @@ describe('checking reads of a counter against its adds', () => {
     expect(between.first).toMatchObject({ found: 12, expected: 10, blame: [0, 1] });
   });
 
-  test('if too many adds are pending to try every subset, any read between the lowest and highest possible sum is accepted', () => {
+  test('with too many pending adds to enumerate, accepts any read between the lowest and highest possible sum', () => {
     const open = [-2000, -3, ...Array.from({ length: 50 }, (_, at) => at + 1)].map(
       (amount, at): Row => [at, 'invoke', 'add', amount],
     );
@@ -258,7 +257,8 @@ test('the unique-id check detects an id that was generated twice', () => {
     first: { at: 2, blame: [0], of: '"n1-1"', found: 2, expected: 1 },
   });
   expect(judgeUniqueIds(operations.slice(0, 2)).verdict).toBe('ok');
-  // Failed requests yield no id to check. If two concurrent requests return the same id, the later reply is blamed.
+  // Failed requests return no id, so the verdict is `unknown`. A duplicate id is reported on the request that finishes
+  // last.
   const refused: Row[] = [
     [1, 'invoke', 'generate'],
     [1, 'fail', 'generate'],

@@ -163,7 +163,7 @@ test.each(SOUND)(
       const next = withWalletName(scenario, service, key, name);
       expect(problemsOf(next)).toEqual([]);
       expect(withWalletName(next, service, name, key)).toEqual(scenario);
-      // A key cannot be removed while a multi-step transaction uses it. In 'migration', that applies to every key.
+      // It is an error to remove a key that a multi-step transaction uses. In 'migration', all keys are used.
       const isCalled =
         scenario.name === 'migration' ||
         JSON.stringify(scenario.services).includes(`"key":"${key}"`);

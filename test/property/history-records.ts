@@ -1,4 +1,4 @@
-/** Generates a well-formed two-key history from random numbers. Most operations' results are arbitrary. */
+/** Generates a well-formed history on two keys from random numbers. Most results in it are arbitrary. */
 import { History } from '../../src/engine/history/recorder.ts';
 import type { OperationInvocation } from '../../src/engine/history/recorder.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';

@@ -187,8 +187,8 @@ test('a slow disk delays only the syncs that start while it is slow', () => {
     ...two([], [set(100, 'disk', 450, 0), set(800, 'disk', 0, 0)]),
     acts: [writer, idle],
   });
-  // The sync begun at 500 µs is slow and ends at 950. The write at 900 waits for it, but its own sync then takes no
-  // time, because the disk is fast again. Both messages arrive 100 µs later.
+  // The slow sync runs from 500 to 950 µs. The write at 900 µs waits for it, then syncs instantly. Both writes'
+  // messages therefore leave at 950 µs and take 100 µs.
   expect(lines.filter((line) => line.includes('gets'))).toEqual([
     '110 1 gets r10 from 0',
     '1050 1 gets r500 from 0',

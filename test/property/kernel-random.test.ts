@@ -152,7 +152,7 @@ test('a sampled delay is a whole number of microseconds, and never decreases as 
   });
 });
 
-test('a delay’s sample mean matches the expected value used for routing', () => {
+test('for each kind of delay distribution, the mean of many samples is close to the computed expected value', () => {
   const delays: Delay[] = [
     { kind: 'constant', micros: 700 },
     { kind: 'uniform', min: 16_000, max: 18_000 },

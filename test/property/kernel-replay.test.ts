@@ -202,7 +202,7 @@ test('with the same seed, each keyed random draw has the same value even if the 
   expect(common.filter((key) => first.get(key) === other.get(key)).length).toBeLessThan(3);
 });
 
-test('no two messages share the same random latency sample, however their causal chains branch and merge', () => {
+test('every message gets its own random latency draw, even when messages flood the network', () => {
   const keys: string[] = [];
   const recorder = ({ purpose, key }: RecordedDraw): void => {
     if (purpose === 'latency') keys.push(key.join(' '));

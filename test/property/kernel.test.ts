@@ -33,7 +33,7 @@ test('replicas start in id order at time 0 and see their host’s clock offset',
   expect(clocks).toEqual([0, -70, 1, -70]);
 });
 
-test('messages sent after a journal write wait for the disk sync; timers and inputs do not', () => {
+test('a disk sync delays the messages sent after a journal write, but not timers or inputs', () => {
   const first = at({
     100: (_state, _input, out) => {
       out.send(1, record('before'));
@@ -157,7 +157,7 @@ test('a crash loses unsynced journal records and the sends that were waiting for
   ]);
 });
 
-test('after a restart, outgoing messages are not held up by an unsynced journal record that was lost in the crash', () => {
+test('after a restart, outgoing messages do not wait for a disk write that the crash discarded', () => {
   const act = at({
     100: (_state, _input, out) => out.persist(record('lost')),
     3000: (_state, _input, out) => out.send(1, record('free')),

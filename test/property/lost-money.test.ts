@@ -19,7 +19,7 @@ function played(planned: readonly Intervention[], settings: Run['settings'] = []
   const simulation = createSimulation({ ...run, engineRevision: 2 });
   simulation.runUntil(60 * SECOND);
   const { history } = simulation;
-  // A payment of unknown outcome may or may not have applied, so skip the run.
+  // Skip the run if a payment's outcome is unknown, since it may or may not have taken effect.
   if (history.some(({ outcome }) => outcome === 'unknown')) return null;
   const balances = simulation.replicas.map(({ slot }) => simulation.held(slot, WALLET)?.data);
   expect(new Set(balances).size).toBe(1);

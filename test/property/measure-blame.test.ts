@@ -67,8 +67,8 @@ test('no violation is blamed on clock skew or an injected bug in a run that has 
 }, 600_000);
 
 /**
- * An AP run with `n` replicas per key and no read repair, in which `host` goes down at `at` for 3 s. Hinted handoff
- * covers an outage of exactly that length.
+ * An AP run with `n` replicas per key and no read repair. `host` is down for 3 s from `at`, and the hint window is also
+ * 3 s.
  */
 function oneCrash(n: number, seed: number, host: string, at: number): Run {
   const settings = [
@@ -80,7 +80,7 @@ function oneCrash(n: number, seed: number, host: string, at: number): Run {
   return runOf({ scenario: 'mumbai-island-cut', mode: 'ap', settings, seed, interventions });
 }
 
-test('when only a fallback replica stored a lost write, the loss is blamed on a concurrent write, not on clock skew', () => {
+test('a write stored only on a fallback replica is reported as lost to a concurrent write, not to clock skew', () => {
   const simulation = simulated(oneCrash(4, 40_974, 'vashi', 7_133_673), 11 * SECOND);
   const lost = simulation.measures().lostWrites.find(({ at }) => at === 10_192_923);
   expect(lost).toMatchObject({ key: 'wallet-2', data: 19_728, cause: 'concurrent-lww' });
@@ -89,10 +89,10 @@ test('when only a fallback replica stored a lost write, the loss is blamed on a 
   expect(winner.finishedIndex).toBeGreaterThan(write.invokedIndex);
 });
 
-test('a read that misses a write hinted for a crashed replica is blamed on the crash, not on clock skew', () => {
+test('a read that misses a write because a replica crashed is blamed on the crash, not on clock skew', () => {
   const simulation = simulated(oneCrash(2, 97_325, 'vashi', 13_169_549), 17 * SECOND);
   const found = simulation.measures().violations.find(({ at }) => at === 774);
-  // Replica 3 owns the key. Because it crashed, the write was stored on a fallback replica.
+  // The key's replica 3 had crashed, so the write went to a fallback replica as a hint.
   expect(found).toMatchObject({ kind: 'order', cause: { kind: 'crash', replica: 3 } });
   const [seen, missed] = found!.versions.map((version) => simulation.operation(version)!);
   expect(seen!.finishedIndex).toBeLessThan(missed!.invokedIndex);

@@ -131,13 +131,13 @@ test('the share of fresh reads covers the last ten seconds, while the count of s
   expect(harness.measures().staleReads).toBe(1);
 });
 
-test('availability metrics ignore requests that reach no replica, and majority availability also ignores the minority side', () => {
+test('availability metrics leave out the requests that no system could have answered', () => {
   const harness = new MeasureHarness();
   harness.pay(0);
   harness.cut(0);
   // This request's replica can reach only itself, so it does not count for majority availability.
   harness.pay(0);
-  // The replica is up, but this request never reaches it. No system could answer, so no availability metric counts it.
+  // This request never reaches its live replica. No system could answer it, so it must not count.
   const lost = harness.invoke(1, { f: 'read', key: 'wallet' });
   harness.complete(lost, { outcome: 'unknown' });
   harness.crash(2);

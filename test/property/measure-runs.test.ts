@@ -93,8 +93,8 @@ test('under random faults, the metrics match values recomputed from the history 
     expect(measures.lostWrites.filter(({ cause }) => cause === 'skew')).toEqual([]);
     for (const { cause } of measures.violations) {
       if (cause.kind !== 'cut') continue;
-      // A violation caused by a cut must name the link that dropped the message or, if no message was dropped, the
-      // partition's links.
+      // A violation caused by a cut must name the link that dropped the message. If there is no such message, it must
+      // name the partition's links.
       const named = cause.flight === undefined ? cause.cut! : [cause.fibre!];
       expect(named.length).toBeGreaterThan(0);
       for (const fibre of named) expect(fibres[fibre]).toBeDefined();
@@ -163,8 +163,7 @@ test('after a heal, every acknowledged payment is either an ancestor of the fina
       const counted = ancestors(held, simulation.history, false);
       for (const { id, op, outcome } of simulation.history) {
         if (op.key !== key || op.f !== 'update' || outcome !== 'ok') continue;
-        // Each payment either is an ancestor of the final version or is reported lost, and a lost payment must not
-        // count in the balance.
+        // A payment that is reported as lost must also be missing from the balance.
         if (!descends.has(id)) expect(listed).toContain(id);
         if (listed.has(id)) expect(counted).not.toContain(id);
       }

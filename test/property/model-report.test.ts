@@ -79,6 +79,6 @@ test('on random histories, satisfying a consistency model implies satisfying all
       }
     }
   });
-  // Check that the histories tell many pairs of models apart. Random histories may miss some pairs.
+  // Many pairs of models, though not necessarily all, must get different verdicts on some history.
   expect(apart.size).toBeGreaterThan(10);
 });

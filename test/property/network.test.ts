@@ -253,7 +253,7 @@ test('a request to a crashed replica fails with the reason `replica-down`', () =
   expect(watcher.lines).toContain('110 request dies of down on -1 at -1');
 });
 
-test('kernel.cuts reports the cut position of each link', () => {
+test('`kernel.cuts` reports where along each link it is cut, or -1 if the link is intact', () => {
   const { kernel } = startKernel(line([], [cut(10, 1, 250), cut(20, 1, 900), heal(30, 1)]));
   const seen = [5, 10, 20, 30].map((t) => {
     kernel.runUntil(t);

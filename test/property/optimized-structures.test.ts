@@ -66,7 +66,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'if the writes’ timestamps are only supplied %s a stale read, the read-your-writes verdict is %s',
+  'when the checker learns the writes’ timestamps %s a stale read, the read-your-writes verdict is %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
@@ -126,7 +126,7 @@ test('`timerOf` returns the right timer name for each operation id, even when id
   expect(ids.map(timerOf)).toEqual(ids.map((id) => `operation/${id}`));
 });
 
-test('replicas share the cached result of a log entry only if they held the same value before applying it', () => {
+test('the cached result of a log entry is reused only by replicas that apply it to the same value', () => {
   const machine = createRegisters({ a: 100 });
   const paying = (ordinal: number, amount: number) => {
     const op = { f: 'update', key: 'a', change: { kind: 'pay', amount } } as const;

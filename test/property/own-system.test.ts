@@ -120,7 +120,7 @@ test.each([
   ['"stage.payed": "Done"', 'unused-text', 'stage.payed'],
   ['"stage.paid": "$payer paid $payeee"', 'unknown-name', '$payeee'],
 ])(
-  'when a case study file has the faulty text entry %s, it opens with a warning that gives the entry’s line number',
+  'a case study file with the faulty text entry %s opens with a warning that gives its line number',
   (entry, kind, name) => {
     const file = FILE.replace('"name": "Cricket score",', (first) => `${first}\n${entry},`);
     const line = file.split('\n').indexOf(`${entry},`) + 1;
@@ -139,7 +139,7 @@ test.each(BUILT_IN_SYSTEMS)(
   },
 );
 
-test('a case study’s base scenario can be recovered from a run of one of its variants, even via a share link', () => {
+test('a share link to a variant of a case study still allows the base scenario to be recovered', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
   const cell = gridRun(record, RUN, 'wait', 'whole');
   const opened = openText(runFileText(cell));

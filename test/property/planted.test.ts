@@ -30,7 +30,7 @@ test('accepts a correct bank history and detects an injected wrong total', () =>
   forAll(60, numbers, fc.integer({ min: 1, max: 50 }), (ns, made) => {
     const { events, init } = recordedFrom('bank', ns, { lies: 0, losses: 0 });
     const found = judged({ events });
-    // A history may be uncheckable (`broken`) only because no early read shows the initial balances.
+    // The checker may give up (`broken`) only if no early read reveals the initial balances.
     if (found.kind === 'broken') {
       expect(found.problem.kind).toBe('no-beginning');
       return;

@@ -6,7 +6,7 @@ import { forAll } from '../for-all.ts';
 
 const FAR = 2 ** 40;
 
-/** How far ahead an event is scheduled: the same time, almost the same time, hours or weeks. */
+/** A scheduling delay in µs: zero, a tiny one, or one of hours or weeks. */
 const ahead = fc.oneof(
   fc.constant(0),
   fc.nat(3),

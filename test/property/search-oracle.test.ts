@@ -16,7 +16,7 @@ import type { PlainModel } from './plain-search.ts';
 import { MODELS, recordedFrom } from './random-histories.ts';
 import { forAll } from '../for-all.ts';
 
-/** Number of random histories per model. The total is 7,000 if `PROVE` is set, and 700 otherwise. */
+/** Number of random histories per model. */
 const RUNS = process.env['PROVE'] ? 500 : 50;
 const numbers = fc.array(fc.nat(1_000_000), { minLength: 30, maxLength: 130, size: 'max' });
 const shapes = fc.record({
@@ -25,7 +25,7 @@ const shapes = fc.record({
   losses: fc.integer({ min: 0, max: 3 }),
 });
 
-/** Regression case: a history with two violations. The first is visible only by chaining ordering edges. */
+/** Generator input for a past failure: a history whose first violation takes a chain of inferences to find. */
 const DATED_LATE: [number[], { processes: number; lies: number; losses: number }] = [
   [
     164889, 0, 0, 0, 307068, 999943, 0, 56259, 0, 0, 19, 861671, 10, 13, 7, 0, 0, 13, 0, 0, 0, 0, 0,
@@ -80,7 +80,10 @@ test('the random histories that were compared with the brute-force oracle includ
   expect(violated).toBeLessThan(histories / 2);
 });
 
-/** Builds a history of just `operations`. A mutex becomes a compare-and-set register, so that writes can be added. */
+/**
+ * Builds a history that contains only `operations`. A mutex becomes a compare-and-set register, because `operations`
+ * may include blind writes.
+ */
 function alone(
   { model, init }: RecordedHistory,
   operations: readonly RecordedOperation[],
@@ -98,7 +101,7 @@ function alone(
 }
 
 test.each(MODELS.filter((model) => !isTransactional(model)))(
-  'a counterexample for the %s model is minimal: without any one operation and its readers, it is linearizable',
+  'a counterexample for the %s model is a minimal non-linearizable history',
   (model) => {
     let proofs = 0;
     forAll(4 * RUNS, numbers, shapes, (ns, shape) => {
@@ -110,8 +113,7 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
       const part = new HistorySubset(model, known, sourcesOf(model, known)!, witness!.operations);
       expect(isExplained(alone(history, part.operations))).toBe(false);
       for (const member of witness!.operations) {
-        // The witness is minimal: removing any one operation, and those that may have read from it, makes it
-        // linearizable.
+        // The witness is minimal: removing any one operation, along with its possible readers, makes it linearizable.
         const rest = part.without([member]);
         expect(rest.members).not.toContain(member);
         expect(isExplained(alone(history, rest.operations))).toBe(true);

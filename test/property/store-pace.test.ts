@@ -50,7 +50,7 @@ test('while a user’s operation is in flight, playback drops to 1/25 speed at o
   expect(pace.speed.because).toBe('hand');
 });
 
-test('with background traffic, a user’s request plays in slow motion unless requests in that scenario take seconds', () => {
+test('a user’s request amid background traffic plays in slow motion, except in scenarios with slow requests', () => {
   const waiting = { outlook: { ...QUIET, userOperationOpen: true }, busy: true };
   expect(play(STANDING, 1000, () => waiting).pace.factor).toBe(1 / 25);
   expect(play(STANDING, 1000, () => ({ ...waiting, patient: true })).pace.factor).toBe(1);

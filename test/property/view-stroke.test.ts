@@ -20,7 +20,7 @@ const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({
 }));
 const HOSTS = TEXTS.map(({ host }) => host);
 
-/** Map sizes for 1280x720, 1440x900 and 1920x1080 screens, and two phones in two layouts each. */
+/** The map's size on 1280x720, 1440x900 and 1920x1080 screens, then on two phones with two layouts each. */
 const SIZES: [width: number, height: number][] = [
   [704, 660],
   [792, 840],
@@ -209,7 +209,7 @@ test('connected components match the transitive closure of the uncut links', () 
   forAll(someEdges, fc.array(fc.boolean(), { minLength: 9 }), (edges, cuts) => {
     const cables = edges.map(([a, b], i) => ({ fibre: String(i), a, b }));
     const cut = new Set(cables.filter((_, i) => cuts[i]).map(({ fibre }) => fibre));
-    // Floyd-Warshall as the reference.
+    // Compute the expected reachability with Floyd-Warshall.
     const reach = new Set(names.map((n) => `${n}${n}`));
     for (const { fibre, a, b } of cables) {
       if (!cut.has(fibre)) [`${a}${b}`, `${b}${a}`].forEach((pair) => reach.add(pair));

@@ -234,7 +234,7 @@ describe('dragging across a zoomed map to cut links', () => {
 
 describe('the map’s shading of each side of a partition', () => {
   test.each([ISLAND, WEST])(
-    'covers the same land and sites at any zoom (first cut link: %s) @prove',
+    'covers the same land and sites at any zoom, after cutting links such as %s @prove',
     (...fibres) => {
       const cut = new Set(fibres);
       const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));

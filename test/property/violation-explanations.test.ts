@@ -24,14 +24,17 @@ import { historyOf } from './history-records.ts';
 import { litmus } from './litmus.ts';
 import { forAll } from '../for-all.ts';
 
-/** Converts events to recorded operations. Returns null for a thin-air read, which no cycle explains. */
+/**
+ * Converts events to recorded operations. Returns null if a read saw a value that was never written, since no cycle can
+ * explain that.
+ */
 function recordedBy(events: readonly HistoryEvent[]): RecordedOperation[] | null {
   const told = events
     .filter(({ type }) => type === 'invoke')
     .flatMap((call): RecordedOperation[] => {
       const { process, operation: id, key } = call;
       const end = events.find((one) => one.operation === id && one.type !== 'invoke');
-      // Drop failed operations. Keep an unfinished operation only if another one saw its value.
+      // Drop failed operations. Keep an unfinished write only if another operation saw its value.
       const seen = events.some(
         ({ type, version, seen: saw, operation }) =>
           type === 'ok' && operation !== id && (version === id || saw === id),
@@ -202,12 +205,12 @@ test('when a violation has several ordering cycles, its explanation uses the one
   const edges = [past, old, seen, ...other];
   expect(contradictionOf(edges, 4)).toEqual({ before: [other[1]], after: [other[0]] });
   expect(contradictionOf(edges, 2)).toEqual({ before: [seen, past], after: [old] });
-  // Operation 9 is in no cycle: fall back to the cycle with the stale read.
+  // Operation 9 is in no cycle, so the explanation falls back to the first cycle above.
   expect(contradictionOf(edges, 9)).toEqual({ before: [old, seen], after: [past] });
   expect(contradictionOf([past, old], 0)).toBeNull();
-  // Operation 7 only points into a cycle, so it gets the same explanation as 9, which is in no cycle.
+  // Operation 7 has an edge into a cycle but is not in it, so it is treated like the unrelated operation 9.
   expect(contradictionOf([...edges, step(7, 0, 'session')], 7)).toEqual(contradictionOf(edges, 9));
-  // With two stale reads in a row (`old`, then `older`), the explanation starts from `old`.
+  // If a cycle has two `overwrite` edges in a row, the explanation starts at the first of them.
   const older = step(2, 0, 'overwrite');
   expect(contradictionOf([older, past, old], 9)).toEqual({ before: [old, older], after: [past] });
 });

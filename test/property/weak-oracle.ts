@@ -57,8 +57,8 @@ function explained(
   const co = closure(there, (a, b) => so(a, b) || wr(a, b));
   const isWriter = (i: number): boolean => all[i]!.accesses.some(({ f }) => f === 'write');
   /**
-   * True if the transactions `nodes` have a total order, consistent with `before`, in which each transaction selected
-   * by `judged` reads the latest preceding write of every key that it reads.
+   * True if the transactions `nodes` can be put in an order that respects `before` and in which every `judged`
+   * transaction reads the latest earlier write of each key.
    */
   const latest = (nodes: readonly number[], before: Order, judged: (i: number) => boolean) =>
     someOrder(nodes, before, (i, earlier) =>

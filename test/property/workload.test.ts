@@ -259,7 +259,7 @@ test('a client configured to follow another reads each key that the other wrote 
   );
 });
 
-test('a busy client drops a new request and skips that request’s operation id', () => {
+test('a request made while the client is busy is dropped, but still uses up an operation id', () => {
   const harness = new ClientHarness([CLIENT], ok(100_000));
   const pay = { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 400 } };
   harness.act(5, 0, pay);

@@ -197,7 +197,7 @@ test('each link shows a cross only for its most recently dropped message', () =>
   expect(crosses.map(({ dot: { id } }) => id)).toEqual([2]);
 });
 
-test('the trail drawn during a link-cutting drag is thin at its start, wider afterwards, and the same on every redraw', () => {
+test('the trail of a drag that cuts links tapers towards its start, and looks the same on every redraw', () => {
   const line = Array.from({ length: 50 }, (_, i) => ({ x: 100 + 6 * i, y: 200 }));
   const draw = (): Call[] => {
     const { ctx, calls } = recorder();

@@ -75,7 +75,7 @@ function decoded(text: string): LinkContent {
   return link.value;
 }
 
-test('decoding a share link validates its scenario no more often when many runs share that scenario @prove', () => {
+test('decoding a share link takes no extra validations for runs that use the same scenario @prove', () => {
   const [alone, many] = [longLink('alone', false), longLink('many', true)];
   const one = countValidations(() => decoded(alone));
   const all = countValidations(() => decoded(many));
@@ -84,7 +84,7 @@ test('decoding a share link validates its scenario no more often when many runs 
   expect(all.value.branches).toHaveLength(BRANCHES_MAX);
 });
 
-test('re-encoding a share link and listing its branches serialize each scenario object at most once', () => {
+test('encoding a share link or listing its branches does not serialize the same scenario object twice', () => {
   const { run, ...link } = decoded(longLink('again', true));
   // Clone the runs as `postMessage` would: the main run with its branches, and each compared run alone.
   const held = structuredClone({ run, branches: link.branches });

@@ -112,7 +112,7 @@ test('random longest-chain runs detect a faulty miner that switches to a shorter
   expect(isFound('longest-chain', 'longer-chains-only')).toBe(true);
 });
 
-test('when a blockchain is replayed, a payment that exceeds the balance is counted as overspent and is not applied', () => {
+test('replaying a blockchain skips a payment that exceeds the balance, and counts it as overspent', () => {
   const requests = [1, 2].map(
     (id) =>
       ({

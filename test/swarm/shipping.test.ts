@@ -136,7 +136,7 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
         : input;
 
   test(
-    'the lost-write check detects an injected bug in which snapshots omit their list of operations',
+    'the lost-write check detects an injected bug in which snapshots omit their operations',
     () => {
       const forgets = inSnapshot((snapshot) => ({ ...snapshot, operations: [] }));
       const isWrong = (simulation: Simulation) =>
@@ -270,7 +270,7 @@ describe('Raft reads served from a replica’s local state, in random runs', () 
   });
 
   test(
-    'no read is staler than its bound or reported age, and reads within a session are monotonic @prove',
+    'reads respect their staleness bound and reported age, and are monotonic within a session @prove',
     () => {
       const totals = { reads: 0, staleReads: 0, withoutSessionWentBack: 0 };
       for (const seed of SEEDS) {

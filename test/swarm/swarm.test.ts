@@ -115,7 +115,7 @@ test('randomly generated runs are valid, and every correctness property applies 
     expect(drawRun(seed, profile)).toEqual(run);
     for (const { name } of applicableProperties(run.scenario).promises) given.add(name);
   }
-  // Random runs never enable Dynamo's `age` option (reads report staleness), so add a run to cover its property.
+  // Random runs never make Dynamo report staleness (`age`), so add a run that does.
   const aged = drawRun(1, {
     ...DEFAULT_PROFILE,
     modes: ['ap'],
@@ -132,8 +132,7 @@ test('randomly generated runs are valid, and every correctness property applies 
 });
 
 test('reads are checked for freshness only when read and write quorums overlap across all regions', () => {
-  // Whether read freshness is checked at `level`. Strict quorums, correct clocks and no retries ensure that nothing
-  // else disables the check.
+  // True if read freshness is checked at `level`. The other settings are chosen so as not to disable it.
   const applies = (dynamo: DynamoScenarioSettings, level: ConsistencyLevelName): boolean => {
     const { scenario } = drawRun(1, {
       ...DEFAULT_PROFILE,

@@ -28,7 +28,7 @@ test.each([
     { modes: ['ap', 'tunable'], dynamo: { bug: 'retry-without-dedupe' } },
   ],
 ] as const)(
-  'without client retries, random runs find the injected bug %s only when faults target individual messages @prove',
+  'without client retries, random runs find the injected bug %s only if single-message faults are enabled @prove',
   (_, promise, knobs) => {
     const profile: Profile = {
       ...DEFAULT_PROFILE,

@@ -20,7 +20,7 @@ function digestOf(seed: number): string {
   simulation.runUntil(UNTIL / 2);
   const clone = simulation.clone();
   clone.runUntil(UNTIL);
-  // Omits the chart series: they derive from the hashed history, and test/engine/series checks them.
+  // Leave out the chart data: it is derived from the history, which is hashed, and has its own tests.
   const measures = { ...clone.measures(), periods: undefined, seconds: undefined };
   const serialized = JSON.stringify([clone.traceHash(), clone.history, measures]);
   return createHash('sha256').update(serialized).digest('hex').slice(0, 16);

@@ -53,7 +53,7 @@ test('without a partition, the availability table counts each operation at the s
   ]);
 });
 
-test('in the availability table, a client with no local replica counts toward the side of the replica that serves it', () => {
+test('the availability table counts a client with no local replica under the partition side that serves it', () => {
   const apart = merging.cuts[0]!.fibres;
   const looks = (client: string): Intervention => ({
     kind: 'invoke',

@@ -205,7 +205,7 @@ describe('whether a side of a partition has a majority depends only on its votin
     ]);
   });
 
-  test('after crashes, the map’s caption counts only voters among the working replicas', () => {
+  test('after crashes, the map’s caption says how many of the voters are still working', () => {
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
     expect(pageOf(scenario, [], ['chennaix', 'chennaiy']).says).toMatch(
       /: 3 of 3 replicas with a vote work\.$/,

@@ -77,7 +77,7 @@ test('a comparison during a partition shows which mode is available, which is li
   }
 });
 
-test('for a linearizable run with lost writes, the comparison view explains that no reply revealed the loss @prove', async () => {
+test('the comparison view explains why a run that lost writes can still be linearizable @prove', async () => {
   const house = await renderApp({ free: true });
   act(() => house.actions.showRun(runOf({ scenario: 'adaptive' }), 8_000_000));
   house.until(({ scenario, slice }) => scenario.name === 'adaptive' && slice.time >= 8_000_000);

@@ -71,7 +71,7 @@ it('in the wallet case study, clicking the overdrawn amount opens a list of the 
   await house.eventually(() => expect(house.state().playhead).toBe(first!.invokedAt));
 });
 
-it('the dashboard shows a wallet as overdrawn after its replicas merge, but not once CP mode is selected @prove', async () => {
+it('the dashboard reports an overdraft after payments on both sides of a partition, but not in CP mode @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -107,7 +107,7 @@ it('the M key switches the wallet case study to its next conflict-handling strat
   expect(get.region('Consistency')).toHaveTextContent('Not checked');
 });
 
-it('the Reconciliation panel accounts for the difference between payments and balances @prove', async () => {
+it('the amounts in the Reconciliation panel add up to the total in its last row @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   await user.click(get.radio(/^LWW/));
@@ -197,7 +197,7 @@ it('the trains case study shows the N, R and W controls only in Tunable mode @pr
   }
 });
 
-it('a custom wallet scenario shows the mode selector and the reconciliation result, as the built-in case study does @prove', async () => {
+it('a custom wallet scenario gets a mode selector and a reconciliation result @prove', async () => {
   const {
     services,
     clients,
@@ -220,7 +220,7 @@ it('a custom wallet scenario shows the mode selector and the reconciliation resu
   expect(get.radio(/^AP/)).toBeChecked();
 });
 
-it('a renamed copy of a case study’s scenario inherits its controls and labels, but not its demos @prove', async () => {
+it('a renamed copy of a case study’s scenario keeps the case study’s controls @prove', async () => {
   const house = await openSystem({ ...builtInSystem('upi')!.scenario, name: 'mine' });
   await userEvent.click(await screen.findByRole('radio', { name: /^2PC/ }));
   await house.eventually(() => expect(get.radio(/^2PC/)).toBeChecked());

@@ -153,13 +153,13 @@ test('after a partition heals, the dashboard restarts its availability count @pr
   ]);
 });
 
-test('the dashboard calls a site unavailable if it answered only some of its requests @prove', async () => {
+test('the dashboard can label a site unavailable even though it answered some of its requests @prove', async () => {
   const interventions: Intervention[] = [{ kind: 'crash', at: ms(2000), host: 'vashi' }];
   await pausedAt(20_000, { mode: 'ap', interventions });
   expect(figures('Availability')[1]).toMatch(/^[1-9]\d?\s% Vashi answered, so unavailable$/);
 });
 
-test('after a crash, the dashboard shows the outage at once, while its availability figure still covers the whole run @prove', async () => {
+test('after a crash, the dashboard says “unavailable now” even though availability over the whole run is still high @prove', async () => {
   const interventions = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
     kind: 'crash',
     at: ms(20_000),
@@ -244,7 +244,7 @@ test('clicking a number on the dashboard lists exactly the operations that it co
   expect(opened(/p50$/)).toBe(count - Math.ceil(count / 2) + 1);
 });
 
-test('when the user’s action causes a violation, the dashboard explains that one rather than earlier background ones @prove', async () => {
+test('the dashboard explains a violation that the user caused in preference to earlier ones from background traffic @prove', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
   const house = await pausedAt(6000, { mode: 'ap', interventions });
   expect(house.state().slice.violations[0]!.time).toBeLessThan(ms(4000));
@@ -280,7 +280,7 @@ test('clicking a chart seeks to that time without rescaling the time axis @prove
   }
 });
 
-test('one checkbox hides the AP figures shown beside a CP run, in both the dashboard’s charts and their table @prove', async () => {
+test('in a CP run, one checkbox hides the AP comparison from both the dashboard’s charts and their table @prove', async () => {
   const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
   click('Table');
   const panel = await find.dialog('The charts as a table');

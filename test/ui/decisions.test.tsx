@@ -111,7 +111,7 @@ it('the Decisions panel lists the operator decisions of a scenario file that is 
   await find.button(/^Restore: /);
 });
 
-it('the table that compares modes across network conditions is measured cell by cell, and can be stopped and resumed @prove', async () => {
+it('measuring the table of modes and network conditions can be stopped and resumed @prove', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('whatif', 'Compare all');
   const table = within(within(panel).getByRole('table'));
@@ -152,7 +152,7 @@ it('the table that compares modes across network conditions is measured cell by 
   await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
-it('in the “Compare all” table, a cell’s target can be defined by a metric that the table does not show @prove', async () => {
+it('the “Compare all” table can check a cell against a threshold that is itself a metric, even one not shown @prove', async () => {
   const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
   const [shown] = grid!.cell;
   const file = {

@@ -11,7 +11,7 @@ import { draftIn, openEditorPanel, renderEditor, unfold } from './editor-harness
 import { renderApp } from './render-app.tsx';
 import { change, click, get } from './user.ts';
 
-it('after a scenario has been run, the scenario editor shows the settings and faults that the user added during the run @prove', async () => {
+it('reopening the scenario editor shows the settings and faults that the user added while the scenario ran @prove', async () => {
   const { house, panel, field, draft } = await renderEditor();
   change(field(en.begin.label), 'cities');
   click(en.begin.open, panel);

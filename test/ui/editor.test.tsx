@@ -47,7 +47,7 @@ it('the scenario editor alternately suggests a partition and its repair as the n
   }
 });
 
-it('every kind of event can be selected in the scenario editor’s timeline, and each selection can be undone @prove', async () => {
+it('an event in the scenario editor’s timeline can be changed to any kind @prove', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   click(en.add.act, panel);
@@ -70,7 +70,7 @@ it('every kind of event can be selected in the scenario editor’s timeline, and
   expect(draft().timeline).toHaveLength(1);
 });
 
-it('changing the kind of a timeline event keeps its id and the settings presets that refer to that id @prove', async () => {
+it('changing a timeline event’s kind keeps its id and leaves presets that refer to the event unchanged @prove', async () => {
   const { panel, editor, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   click(en.add.act, panel);

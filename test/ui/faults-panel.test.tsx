@@ -269,7 +269,7 @@ it('the faults panel can transfer leadership and force a failover, and the mapâ€
   expect(leader()).toBe('vashi');
   const { signs } = mapModel(await loadWords('en'), house.state(), [], false);
   const labelOf = (id: string) => signs.find((sign) => sign.host === id)!.label;
-  // The map is crowded with five labels, so each shows the short form of its status.
+  // With five labels on the map, each replica's status is abbreviated.
   expect(labelOf('vashi')).toMatch(/, primary$/);
   expect(labelOf(host)).toMatch(/, lag [\d.]+ s/);
 });

@@ -196,7 +196,7 @@ it('the payment view shows a user-defined multi-step transaction with its own st
   press('0');
   house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
   await find.button(/₹400, till/);
-  // Check that React logged no duplicate-key error when two partition sides share a landmass and pattern.
+  // React must log no errors, such as a duplicate key when the map shades two partition sides alike.
   expect(errors).not.toHaveBeenCalled();
 });
 
@@ -219,7 +219,7 @@ it('the UI shows each city’s net change to a wallet that merges concurrent pay
   await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
-it('the saga view shows every planned step, and shows a lost compensation below the step it was meant to undo @prove', async () => {
+it('the saga view shows a lost compensation in the same column as the step that it should have undone @prove', async () => {
   const house = await open('microservices');
   house.actions.tune([{ path: 'strategy', value: 'refund-once' }]);
   await waitFor(() => expect(house.state().run.settings).toHaveLength(1));

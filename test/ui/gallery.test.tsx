@@ -92,7 +92,7 @@ it('a demo in the trains case study reports how many reads went unanswered on th
   await show(house, 'guess');
   await screen.findByRole('slider');
   const { slice, run, notice } = await show(house, 'wait');
-  // The demo's seek must not show the "viewing the past" notice, which would cover the map.
+  // The demo moves the playhead, but must not cover the map with the "viewing the past" notice.
   expect(notice).toBeNull();
   expect(slice.cuts).toHaveProperty('dadar-andheri');
   expect(slice.operations.filter(({ byHand }) => byHand)).toMatchObject([{ outcome: 'failed' }]);
@@ -211,7 +211,7 @@ it('after a demo, a client’s Pay button defaults to the payee used in that dem
   await find.button('Divya: Pay Meera ₹300');
 });
 
-it('the delivery case study shows how far a courier’s displayed position lags behind or jumps back @prove', async () => {
+it('the delivery case study shows how far the courier’s reported position lags behind the true one @prove', async () => {
   const house = await opened('delivery');
   const closeUp = async () =>
     (await screen.findAllByRole('region', { name: 'Close-up of the route' }))[0]!;

@@ -46,7 +46,7 @@ function openBench(house: RenderedApp) {
 
 const open = (title: string): void => void fireEvent.click(screen.getByText(title));
 
-it('every published result that the experiments panel reproduces has a complete, unique label in every language', async () => {
+it('each published result in the experiments panel has a complete, unique label in every language', async () => {
   for (const { id } of LANGUAGE_CHOICES) {
     const words = await loadLaboratory(id);
     expect(Object.keys(words.experiments)).toEqual(EXPERIMENTS.map((one) => one.id));

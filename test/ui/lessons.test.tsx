@@ -90,7 +90,7 @@ describe('a lesson’s prediction question', () => {
     );
   });
 
-  it('the user cannot cut links until they leave the lesson @prove', async () => {
+  it('the user cannot cut links during a lesson @prove', async () => {
     const { house, app, start, says } = await renderLessonApp();
     await start(pending);
     act(() => app.actions.cut(['airoli']));
@@ -123,7 +123,7 @@ describe('a lesson exercise', () => {
     expect(screen.queryByText('Solved.')).toBeNull();
   });
 
-  it('does not count as solved if the solution in a share link changes the seed @prove', async () => {
+  it('is not solved by a share link whose run uses a different seed from the exercise @prove', async () => {
     const { app, now, settle, says } = await renderLessonApp({
       fragment: solutions['pending twice'],
     });
@@ -137,7 +137,7 @@ describe('a lesson exercise', () => {
     expect(screen.queryByText('Solved.')).toBeNull();
   });
 
-  it('does not count as solved if its goal is met only until a pending reply arrives', async () => {
+  it('does not count as solved if its goal is met while a request is still pending', async () => {
     const run = runOf({
       mode: 'cp',
       interventions: [pay(ms(1100), 'asha', 200), pay(ms(1500), 'asha', 200)],
@@ -174,7 +174,7 @@ describe('a lesson exercise', () => {
     expect(now().phase).toBe('playing');
   });
 
-  it('counts as complete, if it has no solution, once every combination of R and W has been tried @prove', async () => {
+  it('with no solution counts as complete once the learner has tried every combination of R and W @prove', async () => {
     const { house, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
     expect(lessonMainButton()).toHaveTextContent('Skip');
@@ -209,7 +209,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
-  it('“beat the theorem” checks the learner’s chosen replies in two runs, one with a payment and one without @prove', async () => {
+  it('the “beat the theorem” exercise checks the learner’s replies for linearizability, with and without a payment @prove', async () => {
     const { house, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');

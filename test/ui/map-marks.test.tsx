@@ -292,7 +292,7 @@ test('a replica’s map label animates occasional changes of its value but not r
 });
 
 test.each(LANGUAGE_CHOICES)(
-  'in $name, the map legend shows every symbol, and Escape returns focus to its button @prove',
+  'in the language $name, the map legend shows every symbol @prove',
   async ({ id }) => {
     const { words } = await show(appAt('cp', {}, 0), id);
     const { marks } = await loadLegendWords(id);

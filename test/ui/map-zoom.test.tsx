@@ -247,7 +247,7 @@ test('the “Whole map” button resets the zoom', () => {
   expect(whole()).toBeNull();
 });
 
-test('if the map has no handler for view changes, the mouse wheel neither zooms it nor scrolls the page', async () => {
+test('a map without a zoom handler does not zoom on the mouse wheel, but still keeps the page from scrolling', async () => {
   render(<MapStage model={MODEL} label="Map" initialSize={SIZE} wholeMap="Whole map" />);
   expect(await wheel({ x: 300, y: 300 }, { deltaY: -500 })).toBe(false);
   expect(whole()).toBeNull();

@@ -71,7 +71,7 @@ describe('freshness in the Metrics panel', () => {
     expectMatchesEngine(house);
     const dialog = await openNumbers(house);
     expect(dialog).toHaveTextContent('2 of 3 reads of the last 10 seconds were fresh, not stale.');
-    // The one violation is a read by client Asha after the partition healed, which shows that her payment was lost.
+    // The one violation is Asha's read after the heal: it reveals that her payment was lost.
     expect(dialog).toHaveTextContent(/Since the replicas converged at 3\.6 s: 1 violation\./);
     click(/^2 of 3 reads/, dialog);
     const checks = get.dialog('The operations behind it');
@@ -168,7 +168,7 @@ describe('the Metrics panel', () => {
     expect(drawer).toHaveTextContent('1 payment was declined: an answer as well');
   });
 
-  it('reports lost writes with their cause, messages per reply and the time to converge', async () => {
+  it('reports lost writes, message cost and convergence after a partition in AP mode', async () => {
     const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
     const { traffic } = house.state().slice.meters;
@@ -234,7 +234,7 @@ describe('the Metrics panel', () => {
     ]);
   });
 
-  it('shows the same verdict for a session guarantee as the checker gives, even if that verdict is `unknown`', () => {
+  it('shows the checker’s verdict for a session guarantee, including `unknown`', () => {
     fc.assert(
       fc.property(fc.nat(5), fc.nat(5), fc.nat(5), (violations, undecided, fresh) => {
         const session = new SessionState();

@@ -23,7 +23,7 @@ async function shown(): Promise<RenderedApp & { readonly left: number }> {
 }
 
 describe('jumping back to the moment that caused a violation', () => {
-  it('pauses there and names the write that the replica had not seen @prove', async () => {
+  it('pauses playback at that moment and names the write that the replica had missed @prove', async () => {
     const { state, left } = await shown();
     const { cause } = state().moment!.violation;
     expect(state()).toMatchObject({ playhead: cause.at, playing: false, panel: null });
@@ -36,7 +36,7 @@ describe('jumping back to the moment that caused a violation', () => {
     ).toBeInTheDocument();
   });
 
-  it('returns to the previous playback position on Back and resumes the same run @prove', async () => {
+  it('the “Back to” button resumes the same run from where the user jumped @prove', async () => {
     const { state, settle, left } = await shown();
     const { run } = state();
     click(/^Back to/);
@@ -57,7 +57,7 @@ describe('jumping back to the moment that caused a violation', () => {
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
-  it('sending a request from there closes the view of the violation @prove', async () => {
+  it('sending a request after jumping back ends the display of the violation @prove', async () => {
     const { state, until } = await shown();
     const phone = get.region(/^Asha/);
     click(/check the balance/, phone);

@@ -27,7 +27,7 @@ async function open(system: string, seconds: number) {
   return { house, eventually: house.eventually };
 }
 
-it('the train booking case study compares four designs for handling overload, and only AP sells a berth twice @prove', async () => {
+it('of the four overload designs in the train booking case study, only AP sells a berth twice @prove', async () => {
   await open('irctc', 0);
   fireEvent.click(await find.button('Compare all'));
   const table = within(await screen.findByRole('table'));
@@ -52,7 +52,7 @@ it('the train booking case study compares four designs for handling overload, an
   expect(cells).toEqual(rows.flatMap((row) => [row, row]));
 });
 
-it('the train booking case study shows three of its four designs side by side, and each can be swapped out @prove', async () => {
+it('the train booking case study lets the user choose which three of its four designs to compare @prove', async () => {
   const user = userEvent.setup();
   const { house, eventually } = await open('irctc', 9);
   // Wait for the case study to load. Until then, "Side by side" would compare modes instead of its designs.

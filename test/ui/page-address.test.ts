@@ -38,7 +38,7 @@ test('for sharing, a loopback page URL is replaced by the server’s first netwo
 });
 
 test.each(['<!doctype html>', '{}', '[7]', '["mailto:x"]'])(
-  'sharing keeps a loopback page URL if the server replies with the invalid address list %s',
+  'the page URL to share stays on loopback if the server’s list of network addresses is invalid (%s)',
   async (text) => {
     answer.mockResolvedValue(new Response(text));
     expect((await findPageAddress('http://localhost/')).reach).toBe('loopback');

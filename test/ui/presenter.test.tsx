@@ -36,7 +36,7 @@ function walk(house: RenderedApp): readonly string[] {
 }
 
 describe('presenter view, operated with a presentation remote’s keys', () => {
-  it('PageDown steps through the scripted payments, partition and mode changes, then the guided intro @prove', async () => {
+  it('PageDown advances through the scripted events in order, and a caption announces each one @prove', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     press('PageDown');

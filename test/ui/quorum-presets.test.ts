@@ -49,7 +49,7 @@ describe.each([1, 2, 3, 4, 5])('the quorum presets, simulated with seed %i', (se
     });
   });
 
-  test('with the `feeds` preset, a write needs two replicas, and a later read can miss it', () => {
+  test('with the `feeds` preset, a read on the other side of a partition can miss an acknowledged write', () => {
     const stale = [CUT, pay(ms(1500), 'asha', 100), check(ms(2500), 'ravi')];
     expect(play('feeds', ...stale)).toMatchObject({ outcomes: ['ok', 'ok'], lastSeen: 600 });
     const alone = play('feeds', { kind: 'crash', at: ms(400), host: 'worli' }, ...stale);

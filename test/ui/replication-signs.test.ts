@@ -90,7 +90,7 @@ test('on a phone-sized map, no replica label covers another or lies under a butt
   }
 });
 
-test('a follower that is behind never shows a lag of 0.0 s @prove', () => {
+test('a lagging follower’s label shows “<0.1 s” instead of rounding its lag to zero @prove', () => {
   const [sign] = pageAfter().signs(false);
   const role = { role: 'follower', lag: { time: 0, entries: 3 } };
   const { lines } = withReplication(en, sign, role, false).status;

@@ -204,7 +204,7 @@ it('without the Clipboard API, the Share panel copies via execCommand, or select
   expect(selected()).toBe(linkField().value);
 });
 
-it('the Share panel selects the link for copying if native sharing is denied, but not if the user cancels @prove', async () => {
+it('if the browser denies native sharing, the Share panel selects the link’s text for copying by hand @prove', async () => {
   await playing();
   let refusal = 'AbortError';
   const share = vi.fn(() => Promise.reject(new DOMException('no', refusal)));

@@ -15,7 +15,7 @@ const namesOf = ({ lines }: LifelineLayout): string[] =>
   lines.map(({ end }) => (end < 0 ? mumbai.clients[-1 - end]! : mumbai.hosts[end]!).id);
 
 describe('lifelines in the space-time diagram', () => {
-  test('the clients get the outermost lifelines, each on the same side as the replica that it uses', () => {
+  test('the clients’ lifelines are outermost, with the replicas’ between them', () => {
     const names = namesOf(linesBy([]));
     expect([names[0], names.at(-1)]).toEqual(['asha', 'ravi']);
     expect(names.slice(1, -1).toSorted()).toEqual(mumbai.hosts.map(({ id }) => id).toSorted());
@@ -54,7 +54,7 @@ describe('lifelines in the space-time diagram', () => {
     expect(linesBy(acts, { from: ms(1500), to: ms(3000) }).partings).toHaveLength(1);
   });
 
-  test('a replica’s lifeline marks when it was down or paused, and ignores a pause that happens while it is down', () => {
+  test('a replica’s lifeline marks the periods when the replica was down or paused', () => {
     const act = (kind: 'crash' | 'restart' | 'pause' | 'resume', at: number): Intervention => ({
       kind,
       at: ms(at),

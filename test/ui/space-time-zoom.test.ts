@@ -4,7 +4,7 @@ import { zoomDiagramWindow } from '../../src/ui/panels/space-time/zoom.ts';
 
 const LAST = 9_000_000;
 
-/** A diagram that shows 1 s up to `until`. `chosen` is the selected operation's start time, or null. */
+/** A diagram that shows the 1 s ending at `until`. `chosen` is the selected operation's start time, or null. */
 function diagramState(until: number, end: number | null, chosen: number | null): DiagramStoreState {
   const selection = chosen && { kind: 'operation', operation: { invokedAt: chosen } };
   const stretches = [{ from: until - 1_000_000, to: until, width: 1_000_000 }];
@@ -32,7 +32,7 @@ describe('zooming into the space-time diagram', () => {
   });
 });
 
-test('the space-time diagram follows playback again once zooming out shows the latest time played', () => {
+test('zooming the space-time diagram out far enough to show the latest time makes it follow playback again', () => {
   expect(zoomDiagramWindow(diagramState(5_000_000, 5_000_000, null), 0.5, LAST).end).toBe(
     5_500_000,
   );

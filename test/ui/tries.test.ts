@@ -60,7 +60,7 @@ function whileLoading() {
   app.actions.setMode('ap');
   theatre.until(({ mode, playhead }) => mode === 'ap' && playhead > 1_000_000, 300_000);
   app.actions.openStage('edge');
-  // Stop halfway through loading `edge`: its mode (CP) is already set, but the scenario is still `mumbai`.
+  // Stop halfway through loading: the mode has changed to CP, but the old scenario is still shown.
   theatre.until(({ mode }) => mode === 'cp');
   expect(theatre.state().scenario.name).toBe('mumbai');
   return theatre;

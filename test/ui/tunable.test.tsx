@@ -104,7 +104,7 @@ describe('the quorum settings panel', () => {
     expect(levels()).toEqual({ read: 'QUORUM', write: 'ONE', quorum: 'strict' });
   });
 
-  it('clamps R and W when N is lowered, and shows which replicas store the key @prove', async () => {
+  it('lowering N clamps R and W @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     const copies = (): HTMLElement[] =>
@@ -235,7 +235,7 @@ describe('custom read and write quorums', () => {
     expect(settingsOf(house)).toEqual({ 'services.main.write': 4 });
   });
 
-  it('cause a warning when a scenario file uses them to override AP mode’s quorums @prove', async () => {
+  it('trigger a warning when a scenario file sets them in AP mode @prove', async () => {
     const house = await renderFreePlay();
     const main = { ...mumbai.services['main']!, mode: 'ap', write: 'ALL' };
     act(() => {
@@ -258,7 +258,7 @@ describe('custom read and write quorums', () => {
     expect(dialog).toHaveTextContent('Set by this service. The mode’s default: QUORUM.');
   });
 
-  it('their settings panel links to an example in which overlapping quorums violate linearizability @prove', async () => {
+  it('the quorum settings panel links to a run that violates linearizability despite overlapping quorums @prove', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).toHaveTextContent('Overlap alone does not give linearizability:');

@@ -179,7 +179,7 @@ describe('the explanation of a stale read', () => {
     ]);
   });
 
-  test('cites an earlier read that saw the missed payment, if that payment was never acknowledged', () => {
+  test('if the missed payment was never acknowledged, it cites an earlier read that saw the payment', () => {
     const unsure = [
       ...settings('services.main.dynamo.n', 3),
       ...settings('services.main.write', 'ALL'),
@@ -238,7 +238,7 @@ test('the explanation of a violation in background traffic names the links, repl
   expect(said.at(-1)!.cause).toBe(
     'The Mahim causeway, Dadar-Sion rail and harbour cables were cut, causing a network partition: Andheri could not replicate Customer 8’s ₹35 to Worli, so the replica in Worli answered Customer 4 without it.',
   );
-  // The checker resets after a violation, but later violations must still be fully explained.
+  // Every violation must be fully explained, not just the first, although the checker resets after each.
   for (const { headline, must } of said) {
     expect(headline).not.toContain('No order');
     expect(must).not.toBeNull();

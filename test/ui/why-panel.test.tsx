@@ -18,7 +18,7 @@ async function crowd(violationCount: number): Promise<RenderedApp> {
   return house;
 }
 
-/** Plays the interventions until `done`, then opens the "See why" panel. */
+/** Plays a run with these interventions until `done` returns true, then opens the "See why" panel. */
 async function seeWhy(
   mode: Mode,
   interventions: Intervention[],

@@ -23,7 +23,7 @@ function phonesUnder(strategy: string) {
   });
 }
 
-test('under bounded staleness, a failed read leaves the timestamp of the client’s displayed value unchanged', () => {
+test('under bounded staleness, a failed read does not update the as-of time of the value that the client shows', () => {
   const [before, during, dark] = phonesUnder('say-how-old');
   expect(before!.asOf! / SECOND).toBeCloseTo(15, 0);
   expect(during!.asOf! / SECOND).toBeCloseTo(20, 0);

@@ -118,7 +118,7 @@ describe('user actions outside the guided intro', () => {
     expect(harness.state().run.interventions.length).toBe(1);
   });
 
-  test('when a cut only reroutes traffic, the notice names the detour and which link to cut for a partition', () => {
+  test('when a cut only reroutes traffic, a notice names the detour and the link to cut next to cause a partition', () => {
     const harness = freePlay();
     harness.app.actions.cut(['mahim-causeway', 'dadar-sion-rail']);
     harness.until((state) => state.notice !== null);

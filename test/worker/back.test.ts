@@ -236,7 +236,7 @@ test('when the guided intro is started from a panel, closing that panel does not
   expect(page.shown).toBe(OPENING);
 });
 
-test('a share link followed while a panel is open is loaded, and the browser’s Back returns to the previous run', async () => {
+test('after following a share link with a panel open, the browser’s Back button returns to the previous run', async () => {
   const { play, open } = await load();
   play('1');
   open();
@@ -280,7 +280,7 @@ test('with presenter view and a comparison both open, the browser’s Back close
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);
 });
 
-test('autosaving an embedded run removes the `lab` URL parameter and keeps `embed`', async () => {
+test('autosave drops the URL parameter that opens the laboratory, but keeps the one for embedding', async () => {
   show(null, '', '/?lab&embed');
   const { play } = await load();
   play('1');

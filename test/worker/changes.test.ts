@@ -43,7 +43,7 @@ describe('undo and redo of interventions and of changes to mode, settings or see
       harness.until((state) => state.run !== before && isShown(state));
       states.push(undoableState(harness.state()));
     }
-    // Drops the playback position from a state, because each intervention advances it by 1 µs.
+    // Omits the playback position when comparing states, because each intervention advances it by 1 µs.
     const moment = (state: unknown): unknown => (state as unknown[]).slice(0, 4);
     for (const back of [1, 2]) {
       for (const [i, [kind]] of [...steps.entries()].toReversed()) {
@@ -112,7 +112,7 @@ describe('a replay that takes many frames to reach the playhead', () => {
     return harness;
   }
 
-  test('after a mode change, the replay reports progress, keeps the previous run on screen, and can be cancelled instantly', () => {
+  test('after a mode change, leaves the previous run on screen and can be cancelled instantly', () => {
     const harness = playedLong();
     const { actions } = harness.app;
     const before = harness.state();

@@ -213,7 +213,7 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     expect(interventionsOf(harness)[0]).toHaveLength(1);
   });
 
-  test('if made in the past, it still starts a new timeline branch and keeps the original run @prove', () => {
+  test('still starts a new timeline branch if made after rewinding @prove', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -223,7 +223,7 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     playUntil(harness, 5 * SECOND);
     rest(harness);
     const { run, frontier } = harness.state();
-    // Compare with an AP run that lacks the first cut, so that repeating the cut changes only that run.
+    // Add an AP run without the cut. Cutting again then affects that run but is a no-op in the main run.
     actions.compare(beside({ ...of(run, 'ap'), interventions: run.interventions.slice(1) }));
     actions.look(3 * SECOND);
     rest(harness);

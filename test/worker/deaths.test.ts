@@ -74,7 +74,7 @@ test('the run’s state survives workers dying or hanging at random times @prove
   fc.assert(property, { numRuns: RUNS, seed: 6 });
 });
 
-test('when a long run is replayed after its worker dies, the app reports progress and keeps the current time on screen', () => {
+test('while a long run is replayed after a worker crash, the app shows progress and keeps its playback position', () => {
   // Slow the worker (each clock read takes 1 ms), so that the replay takes many frames.
   const harness = freePlay({ lookMs: 1, mailsPerFrame: 4 });
   harness.app.actions.look(ms(30_000));

@@ -33,7 +33,7 @@ export function openDiagramHarness(): DiagramHarness {
       close: () => {
         gone = true;
         closed++;
-        // Worst case: some browsers also report a closed worker as dead.
+        // Mimic the browsers that report a worker as dead even though it was closed on purpose.
         queueMicrotask(() => died('closed'));
       },
     };

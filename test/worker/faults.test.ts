@@ -22,7 +22,7 @@ const FAULTS: readonly UntimedIntervention[] = [
 const hosted = () => hostOf(runWith('ap', [], 3), clockOf(1000));
 
 test.each(FAULTS)(
-  'the fault %o appears in the summary, is refused if repeated, and can be undone and redone',
+  'the fault %o takes effect, is refused if repeated, and can be undone and redone',
   (fault) => {
     const host = hosted();
     const calm = hashAt(host, 4 * SECOND);

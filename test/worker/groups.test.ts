@@ -91,7 +91,7 @@ test('in `tunable` mode, what each side of a partition can serve depends on the 
   expect(statements(all)).toEqual(['only-checks', 'only-checks']);
 });
 
-test('under AP, a partition side is labelled as answering on its own only if it can meet the consistency levels', () => {
+test('under AP, the label on a partition side reflects which consistency levels that side can meet', () => {
   const statements = (changes: Partial<ServiceSettings>): string[] => {
     const main = { ...mumbai.services['main']!, ...changes };
     const scenario = { ...mumbai, services: { main } };
@@ -100,7 +100,7 @@ test('under AP, a partition side is labelled as answering on its own only if it 
   expect(statements({ write: 'TWO' })).toEqual(['answers-alone', 'answers-alone']);
   expect(statements({ write: 'ALL' })).toEqual(['only-checks', 'only-checks']);
   expect(statements({ write: 'QUORUM' })).toEqual(['only-checks', 'can-decide']);
-  // With N = 3, the northern side has just one of the key's replicas, so it reaches W = 2 only with a sloppy quorum.
+  // With N = 3, one side has a single replica of the key, so it reaches W = 2 only with a sloppy quorum.
   const three = { write: 'TWO', dynamo: { n: 3 } } as const;
   expect(statements(three)).toEqual(['answers-alone', 'answers-alone']);
   expect(statements({ ...three, quorum: 'strict' })).toEqual(['can-decide', 'only-checks']);
@@ -210,8 +210,8 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
     ['one-rack', 'cannot-decide'],
     ['other-racks', 'can-decide'],
   ]);
-  // Cut off two of Mumbai's three racks. The larger side has a local quorum in every city but Mumbai, so no single
-  // status describes it.
+  // With two of Mumbai's three racks cut off, only some cities on the larger side have a local quorum, so that side
+  // gets no overall status.
   const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });
@@ -291,7 +291,7 @@ test('for every consistency level, the predicted availability of a partition sid
             expect(here).not.toContain(false);
           } else if (statement !== 'none') expect(here).not.toContain(true);
         }
-        // A 'can-decide' side must be the only side that accepts writes.
+        // If one side has a write quorum (`can-decide`), no other side may accept writes.
         const deciding = groups.filter(({ statement }) => statement === 'can-decide');
         const alone = groups.filter(({ statement }) => statement === 'answers-alone');
         expect(deciding.length).toBeLessThan(2);

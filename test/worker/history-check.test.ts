@@ -53,7 +53,7 @@ describe('checking a history file', () => {
     judge.choose(0);
     judge.judgeAs('register');
     expect(atRest(judge.store.getState())).toBe(false);
-    // Jepsen's model allows reading nil after a write, but the `register` model does not.
+    // The inferred Jepsen model allowed reading nil after a write, but the `register` model does not.
     const { counts, histories } = await until(judge, atRest);
     expect(counts).toMatchObject({ ok: 0, violated: 1 });
     expect(histories[0]).toMatchObject({ finding: 'violated', fits: first.histories[0]?.fits });
@@ -61,7 +61,7 @@ describe('checking a history file', () => {
     expect((await until(judge, atRest)).histories[0]?.fits).toEqual([]);
   });
 
-  test('counts the verdicts of all 10,000 histories, but keeps details only for the first histories of each verdict @prove', async () => {
+  test('counts every verdict in a large file, but keeps details only for the first histories with each verdict @prove', async () => {
     const harness = openCheckHarness(1);
     const judge = createHistoryCheck(harness.open);
     judge.check(fileOf(`${line('good', 1).repeat(9_999)}${line('the last', 0)}`));
@@ -87,7 +87,7 @@ describe('checking a history file', () => {
     expect(harness.closed()).toBe(harness.opened());
   });
 
-  test('selecting a register history shows its consistency verdicts, and selecting a bank history shows its invariant checks', async () => {
+  test('selecting a history shows the checks that suit it: consistency models for a register, invariants for a bank', async () => {
     const judge = createHistoryCheck(openCheckHarness().open);
     const bank =
       '{"id":"bank","model":"bank","init":{"a":5,"b":5},"events":[[0,"invoke","read",null],[0,"ok","read",{"a":5,"b":4}]]}';

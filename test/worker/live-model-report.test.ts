@@ -68,7 +68,7 @@ test('the consistency report is recomputed only after new operations', async () 
 });
 
 test.each([1, 2])(
-  'the live consistency report retries only once when its worker fails to start %i time(s)',
+  'the live consistency report retries only once if its worker fails to start (failing starts: %i)',
   async (missing) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());

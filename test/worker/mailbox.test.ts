@@ -226,7 +226,7 @@ describe('the engine client while its worker is still downloading the full engin
     return { ...line, page, failures, lines: () => lines };
   }
 
-  test('keeps the longer startup timeout even if the run that needed the download is replaced', async () => {
+  test('keeps allowing extra time for the download, even if the run that needed the full engine is replaced', async () => {
     const { page, lines, settle } = client();
     page.load(checkpointAt(plain));
     page.load(checkpointAt(strange));
@@ -245,7 +245,7 @@ describe('the engine client while its worker is still downloading the full engin
     expect(lines()).toBe(2);
   });
 
-  test('reports the failure `notFetched` if the worker cannot download the engine code that the run needs', async () => {
+  test('reports `notFetched` if the download fails', async () => {
     const { page, failures, settle } = client();
     page.load(checkpointAt(strange));
     await settle('fails');

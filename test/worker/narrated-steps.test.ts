@@ -19,7 +19,7 @@ test('in presenter view, stepping back stops at the run’s start, and stepping 
   harness.until(({ slice }) => slice.phones[1]?.last?.outcome === 'ok');
   app.actions.play(false);
   settle();
-  // The replicas still differ at the last event, the client's reply. One more step forward converges them.
+  // The replicas still differ at the last event (the client's reply), and converge one step later.
   expect(step(-1)).toBe(state().slice.phones[1]!.last!.finishedAt);
   expect(new Set(numbers()).size).toBe(2);
   expect(step(1)).toBe(null);

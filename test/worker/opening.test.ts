@@ -389,7 +389,7 @@ test(`the guided intro shows a CP run without violations and an AP run with a do
     if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
   }
   expect(seeds.size).toBe(SEEDS);
-  // About 60% of seeds leave the leader on Ravi's side, so that his CP payment succeeds. Require only 30%.
+  // With about 60% of seeds, the leader is on Ravi's side and his CP payment succeeds. Require only 30%.
   expect(exact).toBeGreaterThan(0.3 * SEEDS);
 });
 

@@ -79,7 +79,7 @@ describe('the chart line that shows the same run under another consistency mode'
       expect(drawn).not.toEqual(own);
       harness.app.actions.setMode(other);
       expect(metricsOf(harness.state().slice)).toEqual(drawn);
-      // The mode just left must immediately become the chart's comparison line.
+      // After a mode switch, the comparison line must immediately show the previous mode.
       if (mode !== 'tunable') expect(harness.state().otherMode).toEqual({ mode, metrics: own });
     },
   );
@@ -90,7 +90,7 @@ describe('the chart line that shows the same run under another consistency mode'
     ['when the app is embedded', {}, { embedded: true }],
     ['on a single-core device', {}, { device: { hardwareConcurrency: 1 } }],
     ['at ten frames a second', {}, { frameMs: 100 }],
-  ])('appears within a second %s, and keeps up with playback @prove', (_, link, options) => {
+  ])('the line appears within a second %s @prove', (_, link, options) => {
     const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
     app.actions.setSpeed(1);
     app.actions.play(true);
@@ -188,7 +188,7 @@ describe('the chart line that shows the same run under another consistency mode'
     expect(harness.state().otherMode).toMatchObject({ mode: 'ap', metrics: { time: AT } });
   });
 
-  test('under heavy traffic, the line is computed on a device with two CPU cores but not on a device with one @prove', () => {
+  test('under heavy traffic, the line is computed only if the device has more than one CPU core @prove', () => {
     const link = { run: withClients(200), playhead: ms(1500) };
     expectToFollow(open(link), 'ap');
     const single = open(link, { device: { hardwareConcurrency: 1 } });
@@ -309,7 +309,7 @@ describe('replacing the displayed run with another one', () => {
     },
   );
 
-  test('undoing a restart restores the playhead and the length of the timeline', () => {
+  test('restarting the run and then undoing that restores the playhead and the timeline’s length', () => {
     const harness = open();
     harness.app.actions.look(ms(2000));
     harness.frames(40);

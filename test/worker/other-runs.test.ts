@@ -28,7 +28,7 @@ const early: Run = {
 };
 const handsOff = { measure: 'unanswered', service: 'orders', strategy: 'hands-off' } as const;
 
-it('a cached what-if run is reused when time advances, and is replaced after a seek back', () => {
+it('a run cached to compute a metric is reused as time advances, but replaced after a seek back', () => {
   const cache = new OtherRunCache();
   const others = [6, 9, 7].map((seconds) => {
     const simulation = simulated(early, seconds);
@@ -42,7 +42,7 @@ it('a cached what-if run is reused when time advances, and is replaced after a s
   expect(others[2]).not.toBe(others[0]);
 });
 
-it('a metric that reruns the simulation under another settings preset keeps the run’s other settings', () => {
+it('a metric that reruns the simulation with another preset changes only the preset, not the other settings', () => {
   const simulation = simulated(early, 10);
   const value = (reading: Reading) => evaluate(reading, simulation).value;
   const settings = [...early.settings.slice(0, 2), { path: 'strategy', value: 'hands-off' }];

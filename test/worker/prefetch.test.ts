@@ -50,7 +50,7 @@ function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
   return { ...harness, begun, rest, choose };
 }
 
-/** The state without `otherMode` (a second consistency mode's chart data), which data-saver mode skips. */
+/** The state without the chart data for a second consistency mode, which data-saver mode does not compute. */
 const ownState = (state: State): State => ({ ...state, otherMode: null });
 
 /** Waits until the other modes are prefetched, cuts the network at an earlier time, then seeks back to `AT`. */
@@ -82,7 +82,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(prefetching.begun).toEqual(MODES);
   });
 
-  test('is displayed as soon as it is selected, and the URL and workers are updated afterwards', () => {
+  test('is displayed as soon as it is selected, before the URL and the workers are updated', () => {
     const posted: string[] = [];
     const { app, state, rest, address } = openAtRest({ onPost: ({ type }) => posted.push(type) });
     rest();
@@ -209,7 +209,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   );
 
   test.each(['before', 'right after'])(
-    'viewing another key %s the mode change shows the same state with and without prefetching',
+    'prefetching does not change what is shown if the user selects another key %s switching modes',
     (when) => {
       const sight = { service: 'main', key: 'family-1' };
       const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
@@ -243,7 +243,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
       const { app, state, rest, until } = openAtRest({
         createSimulation: (run) => failing(createSimulation(run)),
       });
-      // Make the failure occur on the mode change itself: an open inspector queries the worker at that moment.
+      // An open inspector queries the worker when the mode changes, so the failure occurs during the switch.
       if (when === 'during the switch') app.actions.openPanel('inspector');
       rest();
       fails = true;
@@ -349,11 +349,14 @@ describe('conditions that limit the prefetching of other modes', () => {
     ['a run that is quick to simulate', { lookMs: 0.01 }],
     ['the app is embedded', { embedded: true }],
     ['a single-core device', { device: { hardwareConcurrency: 1 } }],
-  ])('only the mode needed for the charts’ comparison line is prefetched (%s)', (_, options) => {
-    const { rest, begun } = openAtRest(options);
-    rest();
-    expect(begun).toEqual(['cp', 'ap']);
-  });
+  ])(
+    'only the mode that the charts plot for comparison is prefetched, given this condition: %s',
+    (_, options) => {
+      const { rest, begun } = openAtRest(options);
+      rest();
+      expect(begun).toEqual(['cp', 'ap']);
+    },
+  );
 
   test('after a switch from CP to Tunable, the charts plot CP for comparison without simulating it again', () => {
     const { state, rest, choose, begun } = openAtRest({ lookMs: 0.01 });

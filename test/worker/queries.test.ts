@@ -27,7 +27,7 @@ test('reading a run’s event times incrementally gives the same result as readi
   }
 });
 
-test('timeline stepping can stop at every leader change (`decision` steps) or at every protocol event (`event` steps)', () => {
+test('the timeline’s `decision` steps include every leader change, and its `event` steps every protocol event', () => {
   const simulation = createSimulation(runWith('cp', OPENING_INTERVENTIONS), { notes: true });
   simulation.runUntil(6_000_000);
   const { notes } = simulation;
@@ -45,7 +45,7 @@ interface Search {
   readonly longest: number;
 }
 
-/** Finds the first event of kind `by` after `from`, as if the user had played to `from + back` and then rewound. */
+/** Searches for the next event of kind `by` after `from`. The user has already played to `from + back`. */
 function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Search {
   let wall = 0;
   const ports = { createSimulation, wallMs: () => wall++ };
@@ -95,7 +95,7 @@ test('a search for the next event simulates its time range only once, even if it
   expect(total).toBeLessThanOrEqual(60_000_000);
 });
 
-test('the search for the next event stops at the end of its time range, even if replicas change just afterwards @prove', () => {
+test('the search for the next event does not report a change that happens just after its time range @prove', () => {
   const scenario = { ...builtIn('mumbai')!, timeline: [pay(61_000_000, 'asha', 300)] };
   const settings = [{ path: 'services.main.write', value: 5 }];
   const run = { ...runWith('tunable', []), scenario, settings };

@@ -35,7 +35,7 @@ test('a lost message is marked where it was lost and reappears only when retrans
   ]);
   const again = simulation.flights(0).find(isSame)!;
   expect(again.sentAt).toBeGreaterThan(ms(2100));
-  // A heartbeat can bring the retransmission (`again`) forward, so advance in small steps until it is sent.
+  // A heartbeat can trigger the retransmission early, so advance in small steps until it is sent.
   while (again.sentAt >= simulation.now) simulation.runUntil(simulation.now + ms(1));
   const leaves = again.sentAt;
   const flying = takePicture(simulation).flights.filter((one) => isSame(one) && !one.died);

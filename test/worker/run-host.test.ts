@@ -64,7 +64,7 @@ describe('stepping a run frame by frame', () => {
     );
   });
 
-  test('a mode switch moves a run from the Raft-only engine to the full engine without changing its trace hash', () => {
+  test('a run’s trace hash is preserved when a mode switch moves it from the Raft-only engine to the full engine', () => {
     const run = runWith('cp', OPENING_INTERVENTIONS.slice(0, 3));
     const composed: boolean[] = [];
     const host = new RunHost(checkpointAt(run), {
@@ -256,7 +256,7 @@ describe('undoing interventions in the worker', () => {
     );
   });
 
-  test('two interventions made at the same time in different branches are undone one at a time', () => {
+  test('two interventions made at the same simulated time in different timeline branches are separate undo steps', () => {
     const host = hostOf(runWith('ap', []));
     const kinds = (): string[] => host.checkpoint.run.interventions.map(({ kind }) => kind);
     const interventions: UntimedIntervention[] = [

@@ -29,7 +29,7 @@ function opened(
 const paid = runOf({ mode: 'ap', interventions: [pay(1_200_001, 'asha', 100)] });
 
 describe('a share link', () => {
-  test('always encodes its start time, but includes a trace hash only if it starts at the current playback position', () => {
+  test('includes a trace hash only if it starts at the current playback position', () => {
     const harness = cutOff();
     const { playhead, slice } = harness.state();
     expect(linkOf(harness)).toMatchObject({ playhead, prefixHash: slice.prefixHash });
@@ -262,7 +262,7 @@ describe('opening a share link', () => {
     expect(harness.state().comparedRuns[0]?.settings).toHaveLength(1);
   });
 
-  test('seeking or changing the mode while the link loads does not trigger the warning that the replay differs', () => {
+  test('seeking or changing mode while the run loads does not trigger a false warning that the replay differs', () => {
     const sender = cutOff();
     const { fragment } = sender.app.actions.link({});
     const ways: readonly ((actions: AppHarness['app']['actions']) => void)[] = [
@@ -282,7 +282,7 @@ describe('opening a share link', () => {
     }
   });
 
-  test('the shared run keeps its title and read-only lock after a reload, but loses them when another scenario is opened', () => {
+  test('the shared run’s title and read-only lock survive a reload, until another scenario is opened', () => {
     const before = opened({ run: paid, playhead: 2 * SECOND, title: 'Look', lock: 'play' });
     before.until((state) => state.slice.time === 2 * SECOND);
     before.app.stop();

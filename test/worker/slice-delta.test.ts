@@ -104,7 +104,7 @@ function after(
   }
 }
 
-test('the main thread rebuilds the run summary from the worker’s deltas, whatever edits are made to its lists', () => {
+test('the main thread rebuilds the run summary exactly from the worker’s deltas, after any sequence of changes', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const sender = new SliceSender();
@@ -196,7 +196,7 @@ test('operation records with every kind of reply are unchanged after being packe
   expect(new Unpacker().unpack(packed)).toStrictEqual(items);
 });
 
-test('operation records survive packing and unpacking even when they exceed the limit on shared templates', () => {
+test('operation records survive packing and unpacking even when the packer’s cache of repeated parts is full', () => {
   const items = Array.from({ length: 21_000 }, (_, at): [number, OperationRecord] => [
     at,
     { ...record(at, -1), op: { f: 'read', key: `wallet-${at}` } },

@@ -29,7 +29,7 @@ function partitionedRun(): AppHarness {
   return harness;
 }
 
-test('stepping back along the timeline jumps to the previous violation or fault and reports the events at that time @prove', () => {
+test('stepping back along the timeline jumps to the previous violation or fault @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const { slice, run } = harness.state();
@@ -86,8 +86,8 @@ test('an intervention in the past creates a timeline branch, and the original br
   const harness = partitionedRun();
   const { actions } = harness.app;
   const first = harness.state();
-  // `branches` holds only the CP run saved during setup. `branchesOf` omits that run, which has no interventions, and
-  // lists the current run instead.
+  // The two lists differ: `branches` holds a run with no interventions that the setup saved, while `branchesOf` holds
+  // only the current run.
   expect(first.branches.length).toBe(1);
   expect(branchesOf(first).length).toBe(1);
   actions.look(first.run.interventions[1]!.at - 1000);
@@ -173,7 +173,7 @@ test('undoing an intervention made after “Start again” does not bring back t
   expect(kinds()).toEqual([]);
 });
 
-test('undo creates a timeline branch, and redo discards it unless the user has played on since the undo @prove', () => {
+test('redo discards the timeline branch that undo created, unless the user has played on in between @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const before = branchesOf(harness.state()).length;

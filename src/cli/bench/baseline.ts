@@ -16,7 +16,7 @@ const BASELINE = 'eb23c059bc21df9246a4413c5c1e1035514ea9ca';
 
 export const NO_BASELINE = `needs git, tar and commit ${BASELINE.slice(0, 8)} in this clone`;
 
-/** Extracts the released engine's commit into `folder`. Returns false on failure. */
+/** Extracts the sources of the released version (commit `BASELINE`) into `folder`. False on failure. */
 export function checkOut(root: string, folder: string, more: readonly string[] = []): boolean {
   const archive = join(folder, 'baseline.tar');
   const paths = ['package.json', 'tsconfig.json', 'src', ...more];

@@ -135,10 +135,7 @@ const LONG = 1_000_000;
 const WAITING = 1000;
 const HOLDS = 400_000;
 
-/**
- * Measures the online checker's heap growth and its time per event, also as a multiple of an event queue's pop and
- * push.
- */
+/** Measures the online checker's heap growth and time per event. */
 function liveCost(): Record<string, number> {
   const events = [...clientEvents(SHORT)];
   const check = (): void => {

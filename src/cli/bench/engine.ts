@@ -89,8 +89,8 @@ export const observationCost = guard('P5', (engines) => {
 });
 
 /**
- * Measured CPU cost of one message in etcd's Raft library, in units of one pop plus one push on our event queue (a
- * "hold"). See P14 in the README.
+ * The measured CPU cost of one message in etcd's Raft library, as a multiple of the cost of one pop and push on our
+ * event queue. See P14 in the README.
  */
 const ETCD_HOLDS = 40;
 

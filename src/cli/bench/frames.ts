@@ -63,7 +63,7 @@ function inFlight(): number {
   return simulation.flights(0).length;
 }
 
-/** Profiles playback in a browser. `ready` is JavaScript that must be true in the page before and after. */
+/** Profiles playback in a browser. `ready` is a JS expression that must be true before and after playback. */
 async function measurePlayback(
   built: BuiltPage,
   compare: readonly Run[],

@@ -17,7 +17,7 @@ export interface Goal {
   readonly better: 'less' | 'more';
 }
 
-/** Benchmark targets. P1, P3, P5 and P14 catch regressions: each is the last release's worst result. */
+/** Benchmark targets. To catch regressions, P1, P3, P5 and P14 are set to the last release's worst results. */
 export const BENCH_GOALS = {
   P1: goal('an event of saturated five-replica Raft', 'queue holds an event', 77, 6, 'less'),
   P2: goal('the engine in a browser worker', 'of its speed in Node', 0.85, 0.95, 'more'),
@@ -96,7 +96,7 @@ export function measuredRow(
 /** Maximum slowdown, relative to the released engine, that a regression benchmark tolerates. */
 const SLOWER_AT_MOST = 1.1;
 
-/** Compares `value` with `baseline`, the released engine's result measured alongside it. */
+/** Checks for a regression by comparing `value` with `baseline`, the released engine's result in the same run. */
 export function guardedRow(
   name: RowName,
   value: number,
@@ -136,7 +136,7 @@ export function timed(work: () => void, clock = wallMs): number {
 /** Warm-up ends after `STABLE_ROUNDS` rounds without a speedup, or after `WARM_UPS` rounds in all. */
 const STABLE_ROUNDS = 4;
 const WARM_UPS = 40;
-/** To ignore noise, a round is a speedup only if its time is below this fraction of the best so far. */
+/** To ignore noise, a round counts as faster only if it takes less than this fraction of the best time. */
 const SPEEDUP_THRESHOLD = 0.95;
 
 /** Repeats the functions until they stop getting faster, to warm up the JIT. Returns the number of rounds. */

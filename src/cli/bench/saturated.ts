@@ -24,7 +24,7 @@ export function runToEnd(run: Run): ReturnType<typeof createSimulation> {
 
 const DURATION = 3_000_000;
 
-/** The id of a central site that connects large clusters. A full mesh would exceed a scenario's limit on links. */
+/** The site at the centre of a large cluster's star topology. A full mesh would need too many links. */
 const HUB = 'hub';
 
 /**

@@ -9,7 +9,7 @@ import { BEFORE } from './zones.ts';
 import type { Block, Cluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, Cluster> {
-  /** Evidence that `version` took effect: the chain of updates from it to a version that a client read. */
+  /** Returns evidence that `version` took effect: a chain of updates from it to a version that was read. */
   shown(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
     let at = version;
@@ -23,7 +23,7 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return edges;
   }
 
-  /** The update edges that prove `version`, `block.fVersion` and `block.sVersion` lie on one chain. */
+  /** Returns the updates that prove that `version` is in the same chain of versions as `block`. */
   links(block: Block, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.fVersion, block.sVersion]);
     const edges: EvidenceEdge[] = [];
@@ -37,8 +37,8 @@ export class VersionChains extends Map<VersionId, Cluster> {
   }
 
   /**
-   * Returns the newest version known to exist before event `call`, ignoring versions whose write began before event
-   * `since`. Both are event indices.
+   * Returns the newest version known to exist before event index `call`, among those whose write began at or after
+   * event index `since`.
    */
   newestBefore(call: number, since: number): Cluster | null {
     let newest: Cluster | null = null;

@@ -10,12 +10,12 @@ import type { Violation } from './verdict.ts';
 export interface OrderCycle {
   /** Why operation A must come after operation B: a single edge from B to A. */
   readonly after: readonly Because[];
-  /** Why `after` is contradicted: a path of edges that orders the same two operations the other way. */
+  /** Why operation A must also come before operation B: a path of edges from A to B. */
   readonly before: readonly Because[];
 }
 
 export interface Explained {
-  /** The violation's operations. If there is a `contradiction`, the first two must each precede the other. */
+  /** The operations in the violation. `contradiction`, if set, shows that the first two fit in neither order. */
   readonly operations: readonly OperationId[];
   /** The cycle, as indices into `operations`. Null if the value read was never written or no cycle was found. */
   readonly contradiction: OrderCycle | null;
@@ -30,7 +30,7 @@ export function explainViolation(
   let members = operations.flatMap((id) => operationOf(id) ?? []);
   let found = kind === 'thin-air' ? null : explainAmong(members, blame);
   while (!found) {
-    // No contradiction found yet. Retry with the writes that these operations read, which may imply an order.
+    // No contradiction yet. Retry after adding the writes whose values these operations saw.
     const writers = members.flatMap(({ seen }) => (seen ? (operationOf(seen.id) ?? []) : []));
     const more = [...new Set([...members, ...writers])];
     const isAll = more.length === members.length || more.length > MOST_MEMBERS;

@@ -33,8 +33,8 @@ function violation(
 }
 
 /**
- * Builds the violation for reading a value whose write had failed or not yet begun. `shown` is the evidence of the
- * read.
+ * Builds the violation for reading a value whose write had failed or not yet begun. The edges in `shown` prove that the
+ * value was read.
  */
 export function thinAir(
   event: HistoryEvent,
@@ -44,7 +44,7 @@ export function thinAir(
   return violation(event, 'thin-air', [version], shown);
 }
 
-/** Builds the violation for two updates of the same version. `shown` is the evidence that both took effect. */
+/** Builds the violation in which two updates both replaced `from`. `shown` proves that both took effect. */
 export function fork(
   event: HistoryEvent,
   from: VersionId,
@@ -90,8 +90,8 @@ export function staleInChain(
 }
 
 /**
- * Reports two update chains, `u` and `v`, that must each precede the other. The offending operation began at `call` and
- * returned `version`, which is in `u`. `links` are the edges within the chains.
+ * Reports a cycle: the update chains `u` and `v` must each precede the other. The operation at fault began at `call`
+ * and returned `version`, which is in `u`. `links` are the edges inside the chains.
  */
 export function blockConflict(
   event: HistoryEvent,
@@ -116,7 +116,7 @@ export function blockConflict(
   );
 }
 
-/** For a chain of versions, returns the reads-from edges to its first-completed and last-invoked operations. */
+/** Returns reads-from edges to two operations of `block`: the first to complete and the last to be invoked. */
 function endsOf(block: Block): EvidenceEdge[] {
   return [
     [block.fVersion, block.fOp, 'reads-from'],
@@ -150,8 +150,8 @@ export function readOfRetired(
 }
 
 /**
- * Builds a generic violation for two versions that cannot be ordered, used when no more specific kind applies. `shown`
- * is evidence that `other` was really written.
+ * Builds the fallback violation for two versions that cannot be ordered. The edges in `shown` prove that the version
+ * `other` was written.
  */
 export function disorder(
   event: HistoryEvent,

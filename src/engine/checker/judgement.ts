@@ -11,7 +11,7 @@ export interface JudgedEdge {
    * `to` wrote.
    */
   readonly reader?: number;
-  /** For an edge from a read to a write: the operation whose value the read returned and the write overwrote. */
+  /** On an anti-dependency edge: the operation that wrote the value that `from` read and `to` overwrote. */
   readonly replaced?: number;
 }
 
@@ -23,7 +23,7 @@ export interface Witness {
   readonly operations: readonly number[];
   /** The ordering constraints that form a cycle among the operations. Empty if no cycle was found. */
   readonly edges: readonly JudgedEdge[];
-  /** `blame` is the operation that conflicts with the rest; `fine` lists results that would have been valid. */
+  /** The operation that conflicts with the others. `fine` lists the results that it could validly have had. */
   readonly blame: number;
   readonly fine: readonly unknown[];
 }

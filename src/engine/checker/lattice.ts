@@ -28,8 +28,8 @@ const SESSIONS = [
 ] as const satisfies readonly Guarantee[];
 
 /**
- * The models that each model directly implies. The eventual models concern replica state, not client results, so
- * no other model implies them: majority reads can be linearizable over replicas that never converge.
+ * Maps each model to those that it directly implies. Only eventual models imply eventual models: a store can be
+ * linearizable (by majority reads) although its replicas never converge.
  */
 export const WEAKER: Readonly<Record<ConsistencyModel, readonly ConsistencyModel[]>> = {
   linearizable: ['sequential', 'bounded-staleness'],

@@ -19,7 +19,7 @@ class Node {
   readonly parent: Node;
   readonly jump: Node;
   readonly root: Node;
-  /** The start of this node's path, a chain of first children. It lets `isAncestorOf` skip a whole path at a time. */
+  /** The top of the chain of first children that this node is on. `isAncestorOf` skips such chains in one step. */
   readonly line: Node;
   private isCarriedOn = false;
 

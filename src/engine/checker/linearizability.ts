@@ -13,7 +13,7 @@ export class LinearizabilityChecker {
   private violated = false;
   private readonly midway: boolean;
 
-  /** Set `midway` if checking starts at a consistency mode switch, without the operations before it. */
+  /** Set `midway` if the checker starts mid-run, at a mode switch, and so has not seen the earlier operations. */
   constructor(midway = false) {
     this.midway = midway;
   }

@@ -53,7 +53,7 @@ export interface ModelReport {
   readonly rungs: Readonly<Record<ConsistencyModel, ModelResult>>;
   readonly counts: {
     readonly operations: number;
-    /** Number of reads. Any completed operation that reports the version it saw counts as a read. */
+    /** Number of completed operations that report the version they saw, whether or not they also write. */
     readonly reads: number;
     /** Number of pairs of overlapping operations on one key that include a write. */
     readonly concurrent: number;
@@ -277,7 +277,7 @@ class HistoryReplay {
     return { verdict: 'ok', proof: null, operations: [] };
   }
 
-  /** Checks the session guarantees. If they are known to `hold`, only counts the reads that they apply to. */
+  /** Checks the session guarantees. Set `hold` if they are known to be met and only read counts are needed. */
   sessions(
     models: WeakModels,
     hold: boolean,

@@ -35,8 +35,8 @@ export class RegisterChecker {
   private epoch = 0;
   private resetAt = -1;
   /**
-   * `initial` is the register's version at the last restart of the check, or null until it is known. `initialShownBy`
-   * is the operation that revealed it.
+   * The register's version when checking last started afresh, or null if not yet known. `initialShownBy` is the
+   * operation that revealed this version.
    */
   private initial: VersionId | null = INITIAL;
   private initialShownBy: OperationId = INITIAL;
@@ -107,7 +107,7 @@ export class RegisterChecker {
       return null;
     }
     if (event.f === 'read') {
-      // A declined update counts as a read. The version that it would have created (`own`) was never written.
+      // A declined update counts as a read, so discard the version that it would have written (`own`).
       const dismissed = own ? this.dismiss(event, own) : null;
       if (dismissed || event.version === undefined) return dismissed;
       return this.observe(event, event.version, call);
@@ -125,8 +125,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Fast path for an update that read the last version of a chain (`front`) and has not itself been read yet. Skips the
-   * checks that cannot fail in this case.
+   * Fast path that appends an update's version (`own`) to a chain. Requires that the update read the chain's last
+   * version (`front`) and that nothing has read `own` yet.
    */
   private append(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
     const block = this.blocks.get(front.block)!;
@@ -179,10 +179,7 @@ export class RegisterChecker {
     return this.clash(event, version, call, block);
   }
 
-  /**
-   * Records that an update read the version `seen` and replaced it with `behind`. No other version may come between
-   * them.
-   */
+  /** Records that an update read version `seen` and wrote the version in `behind`, so the two must be adjacent. */
   private follow(
     event: HistoryEvent,
     seen: VersionId,
@@ -261,8 +258,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Looks up the version that an operation saw. Returns a violation if that version cannot have been current, or null
-   * if both the version and the operation predate the checker's last reset.
+   * Looks up the version that an operation saw, or returns a violation if it cannot have been current. Null if the
+   * version and the operation both predate the checker's last reset.
    */
   private find(event: HistoryEvent, version: VersionId, call: number): Cluster | Violation | null {
     const cluster = this.clusters.get(version);
@@ -270,8 +267,8 @@ export class RegisterChecker {
     if (this.preSwitch?.appears(version)) {
       const newer = this.clusters.newestBefore(call, 0);
       if (newer) {
-        // A version from before the mode switch has since been overwritten. Record that, so that a read of it is
-        // reported as stale and not as a value that was never written.
+        // This version predates the mode switch and has been overwritten. Record that, so that reading it counts as a
+        // stale read rather than a read of a value never written.
         const proof = supersededBy(newer);
         const fOp = event.operation;
         const retiredVersion = {

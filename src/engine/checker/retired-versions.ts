@@ -1,6 +1,6 @@
 /**
- * Tracks versions so old that reading them violates linearizability ("retired"). To bound memory, only the latest are
- * stored; the rest are inferred from each client's write order.
+ * Tracks retired versions: those too old for a linearizable read to return. To bound memory, only recent ones are
+ * stored. Older ones are inferred from the order of each client's writes.
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, OperationId, VersionId } from '../model.ts';
@@ -9,8 +9,8 @@ import type { Cluster } from './zones.ts';
 export interface RetiredVersion {
   readonly version: VersionId;
   /**
-   * The checker's epoch when this version was found overwritten. Each violation starts a new epoch, which invalidates
-   * `proof`.
+   * The checker's epoch when this version was retired. `proof` is valid only in that epoch, and each violation starts a
+   * new one.
    */
   readonly epoch: number;
   readonly failed: boolean;
@@ -30,7 +30,7 @@ export interface RetirementProof {
 }
 
 /**
- * A placeholder for a version that the checker dropped without proof of an overwrite: its write failed, or the checker
+ * The empty proof, for a version dropped for a reason other than an overwrite: its write failed, or the checker
  * restarted after a violation.
  */
 export const NO_PROOF: RetirementProof = {
@@ -59,7 +59,7 @@ export class RetiredVersions {
   private currentRow: RetiredVersion[] = [];
   /** Full batches of retired versions. They are immutable, so clones share them. */
   private rows: readonly (readonly RetiredVersion[])[] = [];
-  /** Per client, the highest version id that `rows` dropped to save memory. Immutable, so clones share it. */
+  /** For each client, the highest version id that has been evicted from `rows`. Immutable, so clones share it. */
   private last: ReadonlyMap<ClientId, VersionId> = new Map();
 
   /**

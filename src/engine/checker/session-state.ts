@@ -1,6 +1,6 @@
 /**
- * Per-session state for the four session guarantees: for each key and guarantee, the oldest version that a later read
- * may return. There are several only if those versions are concurrent.
+ * Per-session state for the four session guarantees. For each key and guarantee, it holds the oldest version that a
+ * later read may return, or several such versions if they are concurrent.
  */
 import type { VersionId } from '../model.ts';
 import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
@@ -11,15 +11,15 @@ import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
  */
 export interface Floor {
   readonly version: VersionId;
-  /** If `version` is an indirect dependency, the other session's write that introduced it. Otherwise null. */
+  /** The other session's write through which this session depends on `version`. Null for a direct dependency. */
   readonly via: VersionId | null;
-  /** The next lower bound for the same key. A key has several if its versions are concurrent. */
+  /** Links to another `Floor` for the same key. A key has several if its versions are concurrent. */
   readonly beside: Floor | undefined;
 }
 
 /**
- * A version's age relative to another. `values` and `versions` both mean "older", as proved by the values that clients
- * saw or by the servers' version order.
+ * How one version's age compares with another's. There are two ways to be older: `values` if what clients saw proves
+ * it, and `versions` if the servers' version order does.
  */
 export type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
@@ -48,7 +48,7 @@ export class GuaranteeState {
     return this.floors[key];
   }
 
-  /** Makes `version` a lower bound for the session's reads of `key`. Returns false if an existing bound implies it. */
+  /** Requires the session's later reads of `key` to see at least `version`. False if already required. */
   raise(key: number, version: VersionId, via: VersionId | null, ageOf: CompareVersions): boolean {
     const latest = this.floors[key];
     let staying: Floor[] | undefined;
@@ -109,7 +109,7 @@ class AccessLog {
 
 export class SessionState {
   accesses = new AccessLog();
-  /** Version vector: for each client, how many of its reads and writes causally precede this session. */
+  /** Version vector: how many of each client's reads and writes are in this session's causal past. */
   known: number[] = [];
   readonly duties: Readonly<Record<Guarantee, GuaranteeState>>;
   /** The values of `duties` as an array, for fast iteration on every read. */

@@ -41,7 +41,7 @@ export class SessionChecker {
   private own: boolean[] = [];
   private keys = new ByKey<number>();
   private keyCount = 0;
-  /** For each write, how many of its session's operations came before it. These are the write's causal dependencies. */
+  /** For each write, the length of its session's `accesses` when it began. Those accesses are its causal dependencies. */
   private origins = new ByOperation<number>();
   private found = new ChunkedList<SessionViolation>();
 
@@ -90,7 +90,7 @@ export class SessionChecker {
     return perGuarantee((guarantee) => session.status(guarantee));
   }
 
-  /** When cloning a simulation, pass the clone's `order`, or the copy keeps consulting the original. */
+  /** Pass the cloned simulation's `order`. Otherwise the copy shares the original's version order. */
   clone(order: VersionOrder = this.order): SessionChecker {
     const copy = new SessionChecker(order, this.readers);
     copy.lineage = this.lineage.clone();

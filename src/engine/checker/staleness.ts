@@ -1,6 +1,6 @@
 /**
- * Measures read staleness from the returned values alone, so that modes are comparable. A read misses a write that
- * began after the returned value was written and ended before the read began.
+ * Measures read staleness from the returned values alone, so that modes are comparable. A read is stale if another
+ * write began after its value was written, and ended before the read began.
  */
 import { ByKey } from '../history/by-key.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -55,8 +55,8 @@ function staleness(
 ): Staleness {
   let k = 0;
   let earliest = Infinity;
-  // Count the writes that the read missed: those that began after the returned write finished (`finish`), and finished
-  // before the read began.
+  // Count the missed writes: those that ran entirely between `finish` (when the returned value's write ended) and the
+  // start of the read.
   for (let i = (writes?.length ?? 0) - 1; i >= 0; i--) {
     const write = writes!.at(i)!;
     if (write.finishedIndex <= finish) break;

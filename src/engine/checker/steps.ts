@@ -31,7 +31,7 @@ export function transactionOf(operation: RecordedOperation): RecordedTransaction
   const { index: at, process, type, asked, answered, call, end, key: of } = operation;
   const rawSteps = (type === 'ok' ? (answered ?? asked) : asked) as readonly (readonly unknown[])[];
   const steps = rawSteps.map(([f, key, value]): MicroOperation => {
-    // An operation's own key, if it has one, is a namespace for the keys in its transaction.
+    // If the whole transaction has a key, use it as a prefix for the keys that its steps access.
     const name = of === null ? String(key) : `${of}/${String(key)}`;
     return { f: SHORT[String(f)]!, key: name, value: value ?? null };
   });

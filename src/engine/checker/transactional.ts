@@ -24,11 +24,11 @@ export interface IsolationJudgement extends Judgement {
   readonly anomalies: readonly Anomaly[];
   /** The strongest isolation level not ruled out; null if none. Absent if the verdict is unknown. */
   readonly holds?: Isolation | null;
-  /** Set if no anomaly rules out the isolation level `holds`, but no transaction order was found to prove it. */
+  /** Set if the level in `holds` is unproven: nothing rules it out, but no order was found that satisfies it. */
   readonly isUnproven?: true;
 }
 
-/** Limits on the search for the first violating event: history size in operations, and search steps. */
+/** The first violating event is searched for only in histories of up to this many operations. */
 const MOST_TO_DATE = 20_000;
 const STEPS_TO_DATE = 100_000;
 /** The search for a serial order may take this many steps per transaction, plus `LEAST_STEPS`. */
@@ -100,7 +100,7 @@ function strongestSatisfied(
   if (most === null) return { holds: null };
   if (units === 'ambiguous') return { holds: most, isUnproven: true };
   for (const holds of ISOLATION.slice(ISOLATION.indexOf(most))) {
-    // These two levels only require the known dependencies to be acyclic, so they need no search for a serial order.
+    // These two levels need no search for a serial order: they only forbid cycles among known dependencies.
     if (holds === 'read-committed' || holds === 'read-uncommitted') return { holds };
     if (units === 'impossible') continue;
     if (holds === 'serializable') for (const unit of units) unit.after = null;
@@ -125,7 +125,7 @@ function firstBadOf(
     return hasAnomaly(known, recordsOf(history, known));
   });
   if (isWhole) return firstBad;
-  // An incomplete dependency graph can miss an earlier violation, so search the events before `firstBad`.
+  // The dependency graph is incomplete and may have missed an earlier violation, so search before `firstBad`.
   const before = { ...history, events: events.slice(0, firstBad) };
   const options = { maxSteps: STEPS_TO_DATE, explained: false };
   return judgeLinearizable(before, options).firstBad ?? firstBad;

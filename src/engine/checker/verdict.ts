@@ -52,8 +52,8 @@ export interface SessionViolation {
   readonly blame: OperationId;
   readonly returned: VersionId;
   /**
-   * `expected` is the newer version that the client should have seen. For monotonic writes and writes-follow-reads, the
-   * client saw the write `via`, which depends on `expected`.
+   * The newer version that the client should have seen. For monotonic writes and writes-follow-reads, `via` is the
+   * write that the client did see and that depends on this version.
    */
   readonly expected: VersionId;
   readonly via: VersionId | null;

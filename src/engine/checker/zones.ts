@@ -42,7 +42,7 @@ export interface Block {
   readonly id: number;
   tail: VersionId;
   f: number;
-  /** The first operation to complete (at event `f`) on this chain of versions. It read or wrote `fVersion`. */
+  /** This block's earliest operation to complete. `f` is its event index, `fVersion` what it read or wrote. */
   fOp: OperationId;
   fVersion: VersionId;
   fByRead: boolean;

@@ -37,8 +37,8 @@ export interface ActField {
 
 export interface ChangeContext {
   /**
-   * The change's author: a replica id or, under Raft, an id derived from the term. An author has always seen its own
-   * earlier changes.
+   * Identifies the change's author, who must have seen all of its own earlier changes. It is a replica id or, under
+   * Raft, an id derived from the term.
    */
   readonly replica: ReplicaId;
   /** The number of replicas. Absent if the change is applied from a replicated log, such as Raft's. */
@@ -120,7 +120,7 @@ export type ChangeResult =
   | 'partition-limit'
   | 'timed-out';
 
-/** The limit that blocked a change. The outcome is then `failed`; `declined` means insufficient funds. */
+/** The limit that blocked a change. Such a change has the outcome `failed`, not `declined`. */
 export type Limited =
   | { readonly why: 'partition-limit' | 'share-limit' }
   | { readonly why: 'size-limit'; readonly limit: number };
@@ -139,11 +139,11 @@ export interface Kind {
    * at the end, because share links refer to them by index.
    */
   readonly acts?: readonly ActionSpec[];
-  /** If set, clients may send only these requests, and no plain writes. */
+  /** If set, clients may send only these kinds of change, and cannot overwrite the value. */
   readonly only?: readonly ('pay' | 'add')[];
   /** Adapts this data type to a scenario's options, by returning the `Kind` properties to override. */
   readonly under?: (options: KindOptions) => Partial<Kind>;
-  /** Set if `change` needs to know what the other replicas last held in order to accept or refuse a change. */
+  /** Set if `change` needs the other replicas' last known contents to decide whether to accept a request. */
   readonly needsOthers?: true;
   /**
    * Background maintenance that each replica performs on a CRDT once a second, such as passing unused spending rights
@@ -177,7 +177,10 @@ export interface Kind {
   readonly greatest?: Siblings;
   /** Set if this CRDT accepts plain writes. Each write is merged in as an `add` and does not replace the content. */
   readonly mergesWrites?: true;
-  /** Counts the acknowledged changes in `asked` that `content` provably lacks. `first` is the initial content. */
+  /**
+   * Measures the acknowledged data that `content` has provably lost. `asked` is the requested changes, and `first` the
+   * initial content.
+   */
   readonly missing?: (
     content: Content,
     asked: readonly RequestedChange[],
@@ -188,9 +191,9 @@ export interface Kind {
    * deduplicate operations themselves, which requires a replicated log.
    */
   readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
-  /** Builds a change that cancels operation `id` in advance. Null if that operation has already arrived. */
+  /** Builds a change that stops operation `id` from applying when it arrives. Null if it has already arrived. */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
-  /** Returns what to apply in place of a `change` that exceeds a rate limit, or null if it is exempt. */
+  /** Returns the change to apply instead when `change` is over the rate limit. Null if it is never limited. */
   readonly decline?: (change: Change) => Change | null;
   /** The other services that this change needs to call. Empty if operation `id` has already started. */
   readonly needs?: (
@@ -212,7 +215,7 @@ export type ChangeTag = readonly [replica: ReplicaId, count: number];
 export const byTag = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
 export const isTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
 
-/** A count per replica, sorted by id. Stored as pairs because ids grow with the term under Raft. */
+/** Counts by replica, sorted by id. Ids can be sparse, because under Raft each term writes under a new id. */
 export type Counts = readonly (readonly [replica: ReplicaId, count: number])[];
 
 export const countOf = (counts: Counts, replica: ReplicaId): number =>
@@ -242,8 +245,8 @@ export const actionFieldsOf = (change: Change, name: string): ChangeFields | nul
   change.kind === 'act' && change.name === name ? change.fields : null;
 
 /**
- * A variant of a data type that resolves concurrent writes differently. It must replace the `join` function and may
- * replace other members. The scenario's `join` option selects it.
+ * Overrides that make a data type resolve concurrent writes differently. They always include `join`, the merge
+ * function. A scenario's `join` option selects them.
  */
 export type Siblings = Partial<Kind> & Required<Pick<Kind, 'join'>>;
 

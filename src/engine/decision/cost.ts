@@ -39,10 +39,7 @@ export interface YearCost extends OutcomeCosts {
   readonly level: DecisionLevel;
   readonly machines: number;
   readonly total: number;
-  /**
-   * How many hours per year a data centre must be cut off for this consistency level to cost the same as the baseline
-   * level.
-   */
+  /** The hours per year of data centre isolation at which this consistency level costs the same as the baseline level. */
   readonly breakEven: Crossing | null;
 }
 

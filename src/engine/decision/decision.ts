@@ -24,8 +24,8 @@ export const DECISION_DATA = ['money', 'stock', 'merges'] as const;
 export type TroubleKind = Exclude<FailureKind, 'none'>;
 
 /**
- * Assumed hours per year of each kind of failure. `off` isolates one data centre; `apart` cuts two off from each other.
- * Together, their 5 hours are two or three 10-minute partitions a month.
+ * Assumed hours per year of each kind of failure. `off` isolates one data centre; `apart` separates a pair. These two
+ * add up to two or three 10-minute partitions a month.
  */
 export const DEFAULT_HOURS = { off: 3, apart: 2, slow: 10, storm: 5 };
 export const HOURS_A_YEAR = 8760;
@@ -40,7 +40,7 @@ export const DEFAULT_PRICES = {
   writeAmount: 500,
   handlingMinutes: 15,
   handlingHour: 300,
-  /** Percentage of real traffic that goes to contended keys. The rest is assumed to lose no writes. */
+  /** The percentage of traffic assumed to hit contended keys. Only that traffic can lose writes. */
   busyKeysPercent: 0.1,
   /** Percentage of timed-out payments whose debit is refunded a day late. */
   latePercent: 1,
@@ -51,7 +51,7 @@ export type Prices = Readonly<typeof DEFAULT_PRICES>;
 
 export const DECISION_LIMITS = {
   sites: 16,
-  /** Maximum replicas and data centres combined: each becomes a site, and a scenario allows 64 sites. */
+  /** Limit on the number of replicas plus data centres, since each takes one of a scenario's 64 sites. */
   nodes: 64,
   replicas: 9,
   rate: 1_000_000,
@@ -59,7 +59,7 @@ export const DECISION_LIMITS = {
   deadlineMin: 10_000,
   deadline: 5 * SECOND,
   keys: 1000,
-  /** With more data centres than this, partitions between each pair are simulated only on request. */
+  /** Partitions between all pairs of data centres are simulated by default only up to this many centres. */
   sitesWithPairs: 4,
 } as const;
 

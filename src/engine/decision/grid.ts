@@ -66,7 +66,7 @@ export const gridTask = (
   seed: number,
 ): GridTask => ({ run: { ...run, seed }, sites: decision.sites.length, failures });
 
-/** Nearest-rank latency percentiles in ms. Infinity if the request at that rank got no reply; null with no requests. */
+/** Nearest-rank latency percentiles in ms, or null with no requests. Unanswered requests count as Infinity. */
 export interface Percentiles {
   readonly p50: number | null;
   readonly p99: number | null;

@@ -50,12 +50,12 @@ export interface GridTask {
 const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
 
 /**
- * Counts messages and records which version each write read. `clone` just resets this object, which is safe because
- * cloned simulations run one at a time.
+ * Counts messages and records which version each write read. Cloned simulations run one at a time, so `clone` can reset
+ * and reuse this object.
  */
 class Tally implements Observer {
   messages = 0;
-  /** The version that each replicated write read. The history records this only for acknowledged writes. */
+  /** The version that each write read. Needed because the history lacks it for unacknowledged writes. */
   readonly parents = new Map<VersionId, VersionId>();
 
   clone(): Tally {
@@ -76,7 +76,7 @@ class Tally implements Observer {
 function lostWritesIn(simulation: Simulation, { parents }: Tally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL]);
   /**
-   * For each key, the time before which the final version's ancestry is unknown. Writes before it may be ancestors, so
+   * For each key, how far back in time its final version's ancestry can be traced. Earlier writes may be ancestors, so
    * they do not count as lost.
    */
   const unknownBefore = new Map<string, Micros>();

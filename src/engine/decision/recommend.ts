@@ -6,8 +6,8 @@ import { TROUBLES, breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
 /**
- * The downtime that a consistency level must beat to count as more available: 20% less than `hourly`, minus one minute
- * a year. Smaller gains are ties, because the inputs are only assumptions.
+ * To count as more available, a consistency level must cut the downtime in `hourly` by 20% plus one minute a year.
+ * Smaller gains are ties, because the inputs are only assumptions.
  */
 const toBeat = (hourly: Hourly): Hourly =>
   Object.fromEntries(
@@ -42,8 +42,8 @@ export interface Recommendation {
   /** True if several consistency levels were equally available, and the recommended one was chosen for its latency. */
   readonly byLatency: boolean;
   /**
-   * The level that would win after the smallest change to the assumed yearly hours of one kind of failure, and that
-   * break-even point. Null if there is none.
+   * The runner-up: the consistency level that would win with the smallest change in the assumed yearly hours of one
+   * kind of failure. Null if none would.
    */
   readonly rival: (Crossing & { readonly level: DecisionLevel }) | null;
   /** The most available of the rejected consistency levels. Null unless it is more available than the chosen one. */
@@ -52,7 +52,7 @@ export interface Recommendation {
   readonly nearest: readonly Standing[];
 }
 
-/** True if `level` is safe for this data. Data that cannot be merged, such as payments, needs a total order per key. */
+/** True if `level` is safe for the data. Unmergeable data, such as payments, needs a total order per key. */
 function isGuaranteed({ data, sites }: DecisionInput, level: DecisionLevel): boolean {
   if (level === 'LOCAL_SERIAL') return sites.filter(({ rate }) => rate > 0).length === 1;
   return data === 'merges' || level === 'RAFT' || level === 'SERIAL';
@@ -94,7 +94,7 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   const [rival = null] = left
     .filter((one) => one !== chosen)
     .flatMap(({ level, unanswered, writeP99 }) => {
-      // The faster of two levels wins unless the slower is more available by a margin, which `toBeat` adds.
+      // The faster consistency level wins, so the slower one must beat its downtime by a margin (`toBeat`).
       const isQuicker = writeP99 < chosen.writeP99;
       const own = isQuicker ? chosen.unanswered : toBeat(chosen.unanswered);
       const theirs = isQuicker ? toBeat(unanswered) : unanswered;

@@ -15,12 +15,12 @@ import type { DecisionInput, DecisionLevel } from './decision.ts';
 
 const PHONES = ['meera', 'kabir', 'divya'];
 export const CLIENTS_MAX = LIMITS.clients - PHONES.length;
-/** Cap on the mean simulated requests per second of the data centres that have clients. */
+/** Simulated traffic is scaled down to this many requests per second per active data centre, on average. */
 const MEAN_RATE_MAX = 10;
 /** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
 const RATE_MIN = 3;
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
-/** Position for a data centre with no place on the map: in the sea at the map's edge. */
+/** Position of a data centre whose city is unknown or already taken: in the sea at the map's edge. */
 const edge = (nth: number) => ({ lon: (nth % 2 === 0 ? 88 : 66) + (nth % 4), lat: 7 + nth * 0.8 });
 
 const CLASSES =
@@ -57,8 +57,8 @@ function networkOf(decision: DecisionInput) {
       ? [id]
       : Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // A round trip between two replicas of a site crosses four links, via a hub. So each link gets a quarter of the
-  // site's shortest round trip. A within-site round trip of 0 counts as 0.1 ms.
+  // Two replicas in a site are joined via a hub, so a round trip has four hops. Each hop takes a quarter of the site's
+  // shortest round trip. A round trip of 0 within a site counts as 0.1 ms.
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas === 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
@@ -74,8 +74,8 @@ function networkOf(decision: DecisionInput) {
   const links = pairs.map(([i, j]): Fibre => {
     const [a, b, latency] = [hubs[i]!.id, hubs[j]!.id, constant(oneWay(i, j))];
     if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
-    // Routing would take a faster detour, so make all links look equally slow to it. The real delays go in `classes`,
-    // which override `latency` for messages.
+    // Give every link the same `latency`, so that routing takes no detours. Messages use the real delays in `classes`
+    // instead.
     const classes = Object.fromEntries(
       CLASSES.split(' ').map((one) => [one as LatencyClass, latency]),
     );
@@ -121,8 +121,8 @@ export const rateOf = (traffic: readonly Traffic[]): number =>
   sumBy(traffic, ({ clients, gap }) => (clients * SECOND) / gap);
 
 /**
- * Scales the user's request rates down in proportion. This does not change the simulated outcomes, because these runs
- * have no processing time.
+ * Computes the traffic to simulate at each site. High request rates are scaled down, which changes no outcome because
+ * these runs model no processing time.
  */
 export function gridTrafficOf({ sites, deadline }: DecisionInput): Traffic[] {
   const active = sites.filter(({ rate }) => rate > 0).length;
@@ -168,7 +168,7 @@ export interface RunShape {
   readonly end?: Micros;
 }
 
-/** Builds a failure-free run at `level`, with seed 1. Its site list starts with the data centres, in order. */
+/** Builds a failure-free run at `level`, with seed 1. Its first sites are the data centres, in order. */
 export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: RunShape): Run {
   const { data, deadline } = decision;
   const { traffic, readShare, serviceMicros, end } = shape;

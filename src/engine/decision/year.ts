@@ -12,8 +12,8 @@ export const TROUBLES: readonly TroubleKind[] = ['off', 'apart', 'slow', 'storm'
 export type Hourly = Readonly<Record<FailureKind, number>>;
 
 /**
- * Averages the metric `figure` over the simulated failures of each kind. `row[i]` is the result for failure
- * `columns[i]`. A kind that was not simulated gets the failure-free value.
+ * Averages the metric `figure` for each kind of failure. `row` has one result per failure in `columns`. A kind that was
+ * not simulated gets the value measured with no failure.
  */
 export function hourlyOf(
   { columns }: GridPlan,
@@ -34,8 +34,8 @@ export const yearOf = (hourly: Hourly, hours: DecisionInput['hours']): number =>
   sumBy(TROUBLES, (kind) => hours[kind] * (hourly[kind] - hourly.none));
 
 /**
- * The break-even point: two consistency levels cost the same if failure `kind` lasts `hours` per year. `more` is true
- * if more hours favour the alternative level.
+ * The break-even point at which two consistency levels cost the same: `hours` per year of failure `kind`. `more` is
+ * true if the level that was not recommended wins above that point.
  */
 export interface Crossing {
   readonly kind: TroubleKind;
@@ -43,7 +43,7 @@ export interface Crossing {
   readonly more: boolean;
 }
 
-/** How many hours of failure `kind` per year make the two options cost the same. Null if they never do. */
+/** Finds the yearly hours of failure `kind` at which `own` and `rival` break even. Null if they never do. */
 export function breakEvenOf(
   own: Hourly,
   rival: Hourly,

@@ -22,9 +22,9 @@ const KINDS = 256;
 const NOWHERE = -1;
 const NOTHING: readonly never[] = [];
 
-/** An event log line that can still absorb repeats of its event. It is mutable for speed; readers get immutable lines. */
+/** An event log line that is still open to merging repeated events. Mutable for speed, so never exposed. */
 interface Entry {
-  /** Identifies the log that owns this entry. Other logs share it and must copy it before writing. */
+  /** Identifies the event log that may mutate this entry. Any other log that shares it must copy it first. */
   readonly pen: object;
   readonly serial: number;
   readonly first: Micros;
@@ -32,9 +32,9 @@ interface Entry {
   last: Micros;
   count: number;
   readonly telling: LogPolicy;
-  /** The ids of this log line's manual operations, with 0 for each background one. Empty if none is manual. */
+  /** The ids of this entry's operations, with 0 for each background one. Empty if none came from the user or a script. */
   readonly hands: readonly OperationId[];
-  /** The latest event merged into this entry, and the length of the operation history at that time. */
+  /** The latest event merged into this entry. `events` is the operation history's length at that time. */
   happening: Happening;
   events: number;
   /** The operation's record, for `invoked` and `answered` events. */
@@ -43,7 +43,7 @@ interface Entry {
   line: LogEvent | null;
 }
 
-/** Kept out of `manualIdsIn` for speed: the closure would make V8 allocate on every call of that function. */
+/** This is a separate function because its closure would make V8 allocate on every call of `manualIdsIn`. */
 const manualIdsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
   names.map((id) => (history.isManual(id) ? id : 0));
 
@@ -59,7 +59,7 @@ export class EventLog implements Observer {
   /** Each entry's event kind and replica index packed into one number, to find repeats quickly. */
   private topics: number[] = [];
   private begun = 0;
-  /** Marks the entries that this log may edit in place. Replaced on cloning, for copy-on-write. */
+  /** Copy-on-write token: only entries that hold it may be edited in place. Cloning replaces it. */
   private pen = {};
   /** How many violations and lost writes have already been logged. */
   private violations = 0;
@@ -233,7 +233,7 @@ export class EventLog implements Observer {
     return NOTHING;
   }
 
-  /** Returns the recent log entry that this event duplicates, or null. The entry is safe to mutate. */
+  /** Returns a recent log entry that `happening` duplicates, or null. The caller may mutate that entry. */
   private repeated(
     now: Micros,
     topic: number,

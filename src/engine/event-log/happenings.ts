@@ -1,6 +1,6 @@
 /**
- * The event log's event types, from protocols, the kernel, checkers and metrics. Events hold parameters, not text; a
- * kind without a translation fails to compile.
+ * The types of event in the event log. Events carry parameters rather than text, and the compiler checks that each type
+ * has a translation.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { LossReason, Endpoint, Slot, InterceptAction } from '../kernel/ports.ts';
@@ -98,7 +98,7 @@ export interface LogPolicy<H = Happening> {
   readonly joins?: (before: H, now: H, was: OwnRecord, is: OwnRecord) => boolean;
   /** The ids of the operations that this event's log line mentions. Id 0 stands for the initial value. */
   readonly names?: (happening: H) => readonly OperationId[];
-  /** Indexes of the links or replicas that an event concerns. A merged log line collects them in `all`. */
+  /** The indexes of the links or replicas that an event concerns, so that a merged log line can list them all. */
   readonly lists?: (happening: H) => readonly number[];
   /** Merge the same event at different replicas into one log line. */
   readonly chorus?: true;
@@ -146,8 +146,8 @@ const LOG_POLICIES: {
   'lost-leader': { joins: (a, b) => a.leader === b.leader && term(a, b), chorus: true },
   'granted-vote': { joins: (a, b) => term(a, b) && to(a, b), chorus: true },
   'refused-vote': { joins: (a, b) => term(a, b) && why(a, b) && to(a, b), chorus: true },
-  // Never merge clients' entries (`id` >= 0) into one log line with the internal entries (`id` < 0) that replicas
-  // append after a mode switch.
+  // Raft entries appended internally after a mode switch (`id` < 0) never share an event-log line with clients'
+  // entries.
   appended: { joins: (a, b) => a.id < 0 === b.id < 0, names: id },
   'changed-members': { joins: (a, b) => a.index === b.index },
   transfer: { joins: () => false },

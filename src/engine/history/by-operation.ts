@@ -1,6 +1,6 @@
 /**
- * A copy-on-write map keyed by operation or version id. Ids in use at the same time share a few fixed-size blocks
- * (tiles), which limits copying and CPU cache misses.
+ * A copy-on-write map keyed by operation or version id. Nearby ids are stored together in fixed-size tiles, to limit
+ * copying and CPU cache misses.
  */
 import { clientOf, ordinalOf } from '../model.ts';
 import type { ClientId, OperationId } from '../model.ts';
@@ -20,8 +20,8 @@ const placeOf = (client: number, ordinal: number): number =>
 
 export class ByOperation<T> {
   /**
-   * The entries, tiled by client and operation number. Client ids are offset by 1, as the initial version belongs to
-   * client -1.
+   * The entries, in a 2D grid of tiles indexed by client id + 1 and operation number. The + 1 makes room for the
+   * initial version, whose client id is -1.
    */
   private rows: (Tile<T> | undefined)[][] = [];
   private pen = {};

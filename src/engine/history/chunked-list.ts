@@ -52,7 +52,7 @@ export class ChunkedList<T> {
   }
 
   toArray(): T[] {
-    // `concat` is many times faster than `flat()`, and long runs are read in full repeatedly.
+    // `concat` is many times faster than `flat()`, which matters because long histories are converted often.
     return ([] as T[]).concat(...this.full, this.tail);
   }
 

@@ -1,6 +1,6 @@
 /**
- * Builds the messages for calls between services. A call's target, delay and loss are independent of other traffic, so
- * they are the same in every consistency mode.
+ * Builds the messages for calls between services. A call's destination, delay and loss do not depend on other traffic,
+ * so they are the same in every consistency mode.
  */
 import { STEPS, ordinalOf, parentOperation } from '../model.ts';
 import type { Request } from '../model.ts';

@@ -1,6 +1,6 @@
 /**
- * Event queue (a 4-ary heap), ordered by time, then insertion order. Both are packed into one double, which spans only
- * 2.4 h of simulated time, so later events wait in a separate list.
+ * Event queue (a 4-ary heap), ordered by time, then insertion order. The heap key packs both into one double and spans
+ * only 2.4 h of simulated time, so later events wait in a separate list.
  */
 import type { Micros } from '../model.ts';
 
@@ -128,7 +128,7 @@ export class EventQueue {
     return least;
   }
 
-  /** Refills the empty heap from `far`, the far-future events. The earliest one becomes the time origin, `base`. */
+  /** Refills the empty heap from the list of far-future events, and moves `base` to the earliest of them. */
   private advance(): void {
     if (this.far.length === 0) throw new RangeError('the event queue is empty');
     this.base = this.nearestFar();

@@ -18,7 +18,7 @@ export interface Rejections {
 
 export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
 
-/** Hard limit on queue length. Needed when `bound` limits only client requests, not other messages. */
+/** Caps the total queue length, since the queue's `bound` may count only client requests. */
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {

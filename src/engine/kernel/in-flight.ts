@@ -10,7 +10,7 @@ export class InFlight {
   /** Messages in flight, plus lost or delivered ones that a queued event still refers to. */
   places: (Transit | undefined)[] = [];
   private free: number[] = [];
-  /** Recently lost messages. Once full, the list is moved into `rows` and never changed, so clones share it. */
+  /** The newest batch of lost messages. Full batches move to `rows` and never change, so clones share them. */
   private deaths: Transit[] = [];
   private rows: readonly (readonly Transit[])[] = [];
 

@@ -83,7 +83,7 @@ export class Interception {
     return this.stopped.has(id);
   }
 
-  /** True if any message is held, or any intervention has not found the message that it targets. */
+  /** True if a message is held, or if an intervention has missed or still awaits its target message. */
   get any(): boolean {
     return this.stopped.size + this.awaited.length + this.missed.length > 0;
   }
@@ -109,7 +109,7 @@ export class Interception {
     core.traced(TRACED.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
     if (transit) return this.handle(act, transit);
-    // A timed hold's automatic release (`isOwn`) must not cancel a later hold, so ignore it if its message is gone.
+    // Ignore an automatic release (`isOwn`) whose message is gone, or it could cancel a later hold.
     if (act.isOwn) return;
     if (act.deed === 'release') {
       // A release cancels any hold that is still waiting for the message to be sent.
@@ -161,8 +161,7 @@ export class Interception {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, onItsWay ? deathOn(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // A message normally leaves the in-flight list when its event fires. One that waits behind an earlier message has
-    // no event, so remove it here.
+    // A message that waits behind an earlier one has no delivery event to remove it from `inFlight`, so do it here.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
@@ -184,7 +183,7 @@ export class Interception {
     if (until < Infinity) {
       this.port.plan({ ...act, deed: 'release', at: until, nth: transit.id, isOwn: true });
     }
-    // If the message is already waiting because of a fault or a paused host, move it to the user's held messages.
+    // If the message is already waiting for another reason, move it to the list of held messages.
     if (this.takeOut(transit)) this.wait(transit);
   }
 
@@ -198,7 +197,7 @@ export class Interception {
     if (!this.isRepeat(transit) && !this.manualReply.takes(transit)) this.port.arrive(transit);
   }
 
-  /** True if a copy of this message was already delivered. If so, marks it delivered without processing it. */
+  /** Discards a duplicate of a delivered message, recording it as delivered. Returns true if it did. */
   private isRepeat(transit: Transit): boolean {
     const first = this.same.get(transit.id);
     if (first === undefined) return false;

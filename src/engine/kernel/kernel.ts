@@ -20,9 +20,9 @@ import type { FibreCondition, KernelSpec, ResolvedIntervention } from './spec.ts
 import { Trace, TRACED } from './trace.ts';
 import type { Transit } from './transit.ts';
 
-/** Default position of a cut, in thousandths of the link's length. */
+/** By default, a link is cut at its midpoint. The unit is thousandths of the link's length. */
 const MIDDLE = 500;
-/** A setting's index is written to the trace, so only append to this list. */
+/** Only append to this list, because the trace identifies each setting by its index here. */
 const SETTINGS: readonly Extract<ResolvedIntervention, { kind: 'set' }>['what'][] = [
   'loss',
   'extra',
@@ -132,10 +132,7 @@ export class Kernel implements ClientOut {
     return this.deliveryFilter.pairs.list(fault);
   }
 
-  /**
-   * A link's current loss rate, extra delay and storm state, regardless of cuts. A storm is a period of added delay and
-   * loss.
-   */
+  /** A link's current loss rate, extra delay and storm state. These do not depend on whether it is cut. */
   fibre(index: number): FibreCondition {
     return this.transport.network.condition(this.core.now, index);
   }
@@ -177,7 +174,7 @@ export class Kernel implements ClientOut {
     this.clients.start(0, this);
   }
 
-  /** A lower bound on the time of the next event or intervention (a timer may be postponed), or Infinity. */
+  /** The time of the next event or intervention, or Infinity. A lower bound, as a timer may have been postponed. */
   nextAt(): Micros {
     return Math.min(this.core.queue.nextTime(), this.interventions[0]?.at ?? Infinity);
   }

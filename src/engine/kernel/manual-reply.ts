@@ -53,8 +53,8 @@ export class ManualReply {
   }
 
   /**
-   * Builds a reply typed in by the user: the value `tells`, or a refusal if null. It reuses an existing version with
-   * that value if possible, because the checkers compare version ids.
+   * Builds the reply that the user typed in: the value `tells`, or a refusal if null. Checkers compare version ids, so
+   * an existing version with that value is reused.
    */
   private replyTo({ id, op }: Request, receiver: Replica, tells: number | null): Reply {
     if (tells === null) return { outcome: 'failed', answeredBy: [] };
@@ -67,8 +67,8 @@ export class ManualReply {
   }
 
   /**
-   * Finds the latest recorded version of `key` with the value `tells`. Searches only the service that received the
-   * operation `asking`.
+   * Finds the latest version of `key` whose value is `tells`, in the history of the service that received the operation
+   * with id `asking`.
    */
   private known(asking: OperationId, key: Key, tells: number): Value | undefined {
     const records = this.port.clients.history?.records ?? [];

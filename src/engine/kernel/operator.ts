@@ -8,7 +8,7 @@ export type OperatorRequest = Extract<
   { kind: 'members' | 'takeover' | 'transfer' }
 >;
 
-/** The service's highest epoch on any replica. Each forced takeover must start a higher one. */
+/** The highest epoch on any of the service's replicas. Each forced failover must start a higher epoch. */
 export const highestEpoch = (replicas: readonly ReplicaView[], service: number): number =>
   Math.max(
     ...replicas.map((one) => (one.service === service && one.protocol.branches?.rank(one)) || 0),

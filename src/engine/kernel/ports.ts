@@ -73,7 +73,7 @@ export interface Flight {
 }
 
 export interface ClientPort {
-  /** The operations so far. When the user writes a reply by hand, its value's version is looked up here. */
+  /** The operations so far. Used to find which version a value belongs to when the user forges a reply. */
   readonly history?: {
     readonly records: readonly ({
       readonly id: OperationId;
@@ -101,7 +101,7 @@ export interface ClientPort {
     client: ClientId,
     to: { readonly slot: Slot; readonly replica: ReplicaId; readonly place: number },
   ): void;
-  /** Called when the replicas matching `isThere` change protocol; their open requests will get no reply. */
+  /** Called when some replicas (selected by `isThere`) switch protocol. Requests pending there get no reply. */
   switched(now: Micros, isThere: (slot: Slot) => boolean): void;
 }
 

@@ -17,7 +17,7 @@ import type { Reason, Transit } from './transit.ts';
 /** A journal record awaiting a disk sync. Once it is on disk, the protocol is notified with a `synced` input. */
 interface Announced {
   readonly record: JournalRecord;
-  /** The record's position in the journal. It never changes, since records truncated from the start still count. */
+  /** The record's position among all records ever appended, so truncating the journal does not change it. */
   readonly number: number;
   /** The client attempt or timer that caused the record to be appended. */
   readonly reason: Reason;
@@ -46,10 +46,7 @@ export class Replica implements ReplicaView {
   open = new Map<OperationId, Endpoint>();
   /** Outgoing messages and replies that wait for a disk sync, in order. */
   held: Transit[] = [];
-  /**
-   * Outgoing messages wait until the journal is synced to disk up to this position. Truncating the journal does not
-   * shift positions.
-   */
+  /** Outgoing messages wait until the journal is on disk up to this position, which counts truncated records too. */
   gate = 0;
   private announced: readonly Announced[] = [];
   boots = 0;
@@ -101,7 +98,7 @@ export class Replica implements ReplicaView {
   }
 
   /**
-   * Applies the mode switches that this replica missed, provided that it is up. Returns true if a new protocol must be
+   * If this replica is up, applies the mode switches that it missed. Returns true if its protocol changed and must be
    * started.
    */
   catchUp(): boolean {
@@ -144,7 +141,7 @@ export class Replica implements ReplicaView {
     this.announced = [...this.announced, { record, number: this.appended, reason }];
   }
 
-  /** Dequeues the `synced` notifications whose records have reached the disk, and returns the newest. */
+  /** Removes the queued notifications whose records are now on disk, and returns only the newest of them. */
   takeAnnounced(): Announced | undefined {
     if (this.announced.length === 0) return undefined;
     const latest = this.announced.findLast(({ number }) => number <= this.onDisk);
@@ -188,7 +185,7 @@ export class Replica implements ReplicaView {
     return this.base + this.records.length;
   }
 
-  /** Marks the first `count` records ever appended as durable, and discards those before a durable snapshot. */
+  /** Marks the first `count` records ever appended as durable. Drops records that a durable snapshot replaces. */
   sync(count: number): void {
     const before = this.synced;
     // Never decrease `synced`: `count` may refer to an old journal that a mode switch replaced during the sync.

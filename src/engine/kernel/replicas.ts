@@ -238,8 +238,8 @@ export class Replicas implements HostPort {
       replica.paused = true;
       for (const observer of core.subscribers.paused) observer.paused(core.now, replica.slot);
     }
-    // `admits` holds the host's queued messages until it resumes. For simplicity, their processing then starts over,
-    // ahead of later arrivals.
+    // `admits` holds the host's queued messages until it resumes. For simplicity, they are then processed from scratch,
+    // before newer messages.
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
       this.deliveryFilter.admits(transit, -1, this.all[transit.to]!);
     }
@@ -359,7 +359,7 @@ export class Replicas implements HostPort {
     return this.disks[host]!.takesNoTime;
   }
 
-  /** After a disk sync, sends the messages that waited for it and notifies the protocol. Not while paused. */
+  /** After a disk sync, sends the waiting messages and notifies the protocol, unless the replica is paused. */
   private flushSynced(replica: Replica): void {
     if (replica.paused) return;
     if (replica.held.length > 0) {

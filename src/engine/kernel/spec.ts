@@ -163,7 +163,7 @@ export interface ResolvedMessageIntervention {
   readonly serves: OperationId;
   /** Which of the matching in-flight messages to target, as an index in send order. */
   readonly nth: number;
-  /** True for the automatic release of a message held for a fixed time. `nth` is then the message's id. */
+  /** Set on the release that ends a timed hold. In that case `nth` holds the message's id, not an index. */
   readonly isOwn?: true;
   /** How long to hold the message; Infinity means until released. */
   readonly duration: Micros;
@@ -239,7 +239,7 @@ export interface KernelSpec {
   readonly clients: ClientPort;
   readonly access: readonly AccessSpec[];
   readonly observers: readonly Observer[];
-  /** Scripted interventions, with `at` > 0. Ties run in list order. */
+  /** Scripted interventions, each with `at` > 0. Simultaneous ones run in list order. */
   readonly interventions: readonly ResolvedIntervention[];
   readonly recorder?: (drawn: RecordedDraw) => void;
   readonly trace?: Trace;

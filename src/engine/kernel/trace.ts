@@ -57,7 +57,7 @@ function put(at: number, x: number): number {
 }
 
 export class Trace {
-  /** The hash's low and high halves. A typed array is faster, as plain fields would be stored as floats. */
+  /** The hash's low and high halves. A typed array keeps them as integers, which is faster than floats. */
   private readonly halves = Int32Array.of(0x243f6a88, 0x85a308d3);
   private readonly texts: Map<string, number>;
 
@@ -104,7 +104,7 @@ export class Trace {
     this.integer(this.hashOf(text));
   }
 
-  /** Hashes plain data recursively. At each level, numbers are hashed before other values. */
+  /** Hashes plain data recursively. */
   deeply(value: unknown): void {
     this.fold(this.putDeeply(0, value));
   }

@@ -12,12 +12,12 @@ export interface Reason {
   /** The client attempt (`attemptCause`) or timer (`timerCause`) that started this chain of messages. */
   readonly cause: number;
   readonly depth: number;
-  /** Tells apart messages with the same `cause`. It is a hash derived from the triggering message's `index`. */
+  /** A hash that tells apart messages with the same `cause`, derived from the triggering message's `index`. */
   readonly index: number;
 }
 
 export interface Resent {
-  /** How many transmissions were lost. `since` and `lastLeft` are the send times of the first and last. */
+  /** The number of lost transmissions, and the send times of the first (`since`) and last (`lastLeft`). */
   readonly losses: number;
   readonly since: Micros;
   readonly lastLeft: Micros;
@@ -144,7 +144,7 @@ export class Transit implements Flight {
     return this.reason.depth;
   }
 
-  /** Random salt that gives each message its own delay and loss, even if several stem from the same event. */
+  /** A salt that gives each message its own random delay and loss, even if one event caused several messages. */
   get weather(): number {
     return this.resent === null ? this.index : this.resent.weather;
   }

@@ -179,8 +179,8 @@ export class Transport implements StreamPort {
   }
 
   /**
-   * Updates in-flight messages after a cut or heal: drops those that are lost at once, and reschedules those whose time
-   * of arrival or loss changed.
+   * Updates in-flight messages after a cut or heal. Drops those that are lost immediately, and reschedules those that
+   * will now arrive, or be lost, at a different time.
    */
   private followNetwork(): void {
     this.inFlight.places.forEach((transit, place) => {

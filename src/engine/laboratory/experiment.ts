@@ -73,8 +73,8 @@ export function estimateRows(
 export type ExperimentFit = 'fits' | 'differs' | 'open';
 
 /**
- * Compares an estimate with the published value. `fits`: the estimate is within tolerance and its confidence
- * interval is no wider than the tolerance band. `differs`: the whole interval is outside the band.
+ * An estimate `fits` if it is within the published value's tolerance band and its confidence interval is no wider than
+ * that band. It `differs` if the whole interval is outside the band.
  */
 export function fitOf(
   { value, tolerance }: Published,

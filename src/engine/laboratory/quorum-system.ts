@@ -21,7 +21,7 @@ export interface QuorumSystem {
   readonly latency: LatencySpec;
   readonly classes?: ClassLatencies;
   readonly fanout: 'all' | 'random-quorum';
-  /** How long after a write's acknowledgement each reader reads, in µs. There is one reader per entry. */
+  /** One entry per reading client: how long it waits after a write is acknowledged before it reads, in µs. */
   readonly readAfter: readonly Micros[];
   readonly writes: number;
 }

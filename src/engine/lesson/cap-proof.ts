@@ -24,7 +24,7 @@ export interface ProofSetup {
 export interface ProofReplies {
   /** In the CAP proof exercise, whether the replica that gets the payment accepts it or refuses it. */
   readonly confirms: boolean;
-  /** The balance that the second replica returns to a read; null if that replica refuses the read. */
+  /** The balance that the replica on the other side returns to the read, or null if it refuses. */
   readonly tells: number | null;
 }
 
@@ -109,8 +109,8 @@ export interface ProofAttempt {
 }
 
 /**
- * Simulates every plausible answer to the CAP proof exercise, with and without the payment. An answer says whether to
- * confirm the payment, and which balance a read returns.
+ * Simulates every plausible answer to the CAP proof exercise, both with and without a payment. An answer chooses
+ * whether the payment is confirmed and what a read returns.
  */
 export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[] =>
   [true, false]
@@ -124,8 +124,8 @@ export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolea
   linearizable && refused.length === 0;
 
 /**
- * Counts the pairs of payment and read replies that are consistent and available whether or not the payment is made.
- * With `hears` (no partition), the read's reply may depend on the payment.
+ * Counts the ways to answer a payment and a read that are consistent and available whether or not the payment is made.
+ * If `hears` is set, there is no partition, so the read may depend on the payment.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

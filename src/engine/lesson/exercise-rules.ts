@@ -3,7 +3,7 @@ import { isSameRunPart } from '../scenario/same.ts';
 import type { Run, Setting } from '../scenario/types.ts';
 import type { Dimension, Exercise, LessonIntervention } from './types.ts';
 
-/** `not-free`: a forbidden change was made. `too-many`: the intervention limit was exceeded. */
+/** How a learner broke an exercise's rules: by a forbidden change (`not-free`) or by too many actions. */
 export type Foul = 'not-free' | 'too-many';
 
 export interface ExerciseConduct {

@@ -32,7 +32,7 @@ export interface BoxRow {
 export interface QuorumRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
-  /** The value read or written. If `did` is 'reached', the required quorum size instead. */
+  /** The value read or written. In a row that shows reachable replicas (`reached`), it is the quorum size. */
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;
@@ -131,7 +131,7 @@ function quorums(seen: Observed): FigureData {
     });
     const readAt = writing?.time ?? one.finishedAt;
     const read = row('read', one.seen?.data ?? 0, one.reply?.answeredBy ?? [], readAt);
-    // Add a row for the write only if it was acknowledged and is not a read repair.
+    // Show a write only if it was acknowledged. Omit the writes that a read makes for read repair.
     if (!acknowledged || one.op.f === 'read') return [read];
     return [read, row('wrote', one.data ?? 0, acknowledged.note['by'] as number[], one.finishedAt)];
   });

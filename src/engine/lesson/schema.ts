@@ -58,7 +58,7 @@ const conditions = listSchema(
   1,
 );
 
-/** An intervention without a time, validated by the engine's schema with a placeholder time. */
+/** An intervention without a time. The engine's schema requires one, so a dummy time is added to validate. */
 const untimedIntervention = v.pipe(
   v.looseObject({ at: may(v.never()) }),
   v.transform((fields): unknown => ({ ...fields, at: 1 })),

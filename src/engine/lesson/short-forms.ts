@@ -40,7 +40,7 @@ export function observe(simulation: Simulation, { run, shown }: RunMoment): Obse
   return { simulation, service, key, acts: run.interventions, history, measures };
 }
 
-/** Finds the payment and read that the CAP proof exercise uses, in this run (`seen`) or the last (`left`). */
+/** The payment and read for the CAP proof exercise, from the current run (`seen`) or else the previous one. */
 export const stakesOf = (seen: Observed, left: Observed | null): ProofSetup | null =>
   proofSetupIn(seen.simulation) ?? (left && proofSetupIn(left.simulation));
 
@@ -54,7 +54,7 @@ function lastCut({ simulation: { scenario, now }, acts }: Observed): number {
 const PAID = { change: 'pay', outcome: 'ok', above: 0 } as const;
 const MEDIAN = { measure: 'latency', percentile: 50 } as const;
 
-/** Metric builders by short name. For `delhi.answered`, `answered` gets `delhi` as its second argument. */
+/** Builds a metric from a shorthand. For example, `delhi.answered` calls `answered(context, 'delhi')`. */
 const SHORT_FORMS = {
   sees: (_, client) => ({ measure: 'lastRead', client }),
   told: (_, client) => ({ measure: 'amount', client, ...PAID }),
@@ -124,8 +124,8 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
       const stakes = stakesOf(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
-    // Counts the displayed service's violations of invariant `id`. Without a partition, replicas must already agree:
-    // they get no time to converge.
+    // Counts the violations of invariant `id`. Replicas get no time to converge: any disagreement outside a partition
+    // counts.
     case 'broken':
       return breaches(
         id as InvariantName,

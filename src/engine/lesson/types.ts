@@ -20,8 +20,8 @@ export interface BetOption {
   /** Text key of the feedback shown if the learner picks this option and it is wrong. */
   readonly reply?: string;
   /**
-   * Text key of the explanation shown when this option is the correct one. A learner who chose a wrong option sees that
-   * option's `reply` instead, if it has one.
+   * Text key of the explanation shown if this option is correct. A learner who picked a wrong option sees that option's
+   * `reply` instead, if it has one.
    */
   readonly why?: string;
 }

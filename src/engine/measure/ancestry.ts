@@ -1,27 +1,26 @@
 /**
- * Tracks which version descends from which, for measurement only. A payment descends only from the version it
- * read. A blind write descends from everything its client had written or read, and from what its coordinator held
- * when the request arrived.
+ * Tracks each version's ancestors, for measurement only. A payment descends only from the version it read. A blind
+ * write descends from every version that its client had read or written, or that its coordinator held when it arrived.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { appended, INITIAL } from '../model.ts';
 import type { ClientId, Key, VersionId } from '../model.ts';
 
 /**
- * A version in the ancestry graph, shared between simulation clones. Only `met` is mutable: the id of the last graph
- * search that visited the node.
+ * A version in the ancestry graph, shared between simulation clones. Its only mutable field, `met`, is the id of the
+ * last search that visited it.
  */
 interface VersionNode {
   readonly parents: readonly VersionId[];
   /**
-   * This version's rank in order of first arrival at any replica, so a parent ranks before its children. -1 if this
-   * version has reached no replica.
+   * A sequence number assigned when the version first reaches a replica, or -1 until then. A parent's is lower than its
+   * children's.
    */
   readonly birth: number;
   met: number;
 }
 
-/** Once a client has seen this many versions of a key, adding one to its list prunes that version's ancestors. */
+/** A client's list of seen versions of a key is pruned of redundant ancestors once it is this long. */
 const CONTEXT_PRUNE_SIZE = 8;
 const NONE: readonly VersionId[] = [];
 

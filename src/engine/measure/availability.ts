@@ -20,8 +20,8 @@ export class AvailabilityMeter {
   private byPlace: Count[] = [];
   private formal: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
   /**
-   * By client: its pending operation (`waiting`), and a bit mask of the availability definitions that require an answer
-   * to it (`holding`).
+   * Both arrays are indexed by client. `waiting` is the client's pending operation. `holding` is a bit mask of the
+   * availability definitions under which it must be answered.
    */
   private waiting: OperationId[] = [];
   private holding: number[] = [];

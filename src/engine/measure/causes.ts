@@ -111,7 +111,7 @@ export class Causes {
     return copy;
   }
 
-  /** Notes that a service switched protocol. It was not Raft throughout, so its stale reads need not be bugs. */
+  /** Records that a service switched protocol. From now on, a stale read is not assumed to be a Raft bug. */
   switched(service: number): void {
     this.weak = new Set([...this.weak, this.world.services[service]!.name]);
   }
@@ -247,14 +247,14 @@ export class Causes {
       const lag = Math.max(0, answeredAt - waits.since);
       return { cause: { kind: 'lag', lag, waited: waits.why, ...sent }, dueAt };
     }
-    // A message that is overdue but undelivered is queued at the host. Assume that it arrives no earlier than the
-    // read's reply.
+    // An undelivered message may be past `dueAt`, waiting in the host's queue. Assume that it arrives only after the
+    // read is answered.
     const arrival = earliest.fate === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
       return { cause: this.beaten(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
-    // `lag` is how late the write arrived: measured from the read's reply, or from the read's start if the write
-    // arrived before that reply.
+    // `lag` is the time from the read's reply to the write's arrival. If the write arrived first, it counts from the
+    // read's start instead.
     const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
     // `at` is the moment to show the user: a time during the read when the write had not yet arrived.
     const asked = Math.max(reader.invokedAt, earliest.sentAt);
@@ -272,21 +272,20 @@ export class Causes {
   }
 
   /**
-   * Finds the cause when a replica discarded the missed write in favour of version `by`. It is clock skew if `by` was
-   * acknowledged before that write began.
+   * Finds the cause of a stale read when a replica discarded the missed write in favour of version `by`. Blames clock
+   * skew if `by` was acknowledged before the missed write began.
    */
   private beaten(miss: Miss, slot: Slot, by: VersionId | null, carrier?: Carrier): ViolationCause {
     const { reader, write, history, orderOf, depth } = miss;
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.sent(carrier) : {};
     if (winner?.id === reader.id) {
-      // The reader is a read-modify-write whose own write won. So the missed write arrived after the read: blame
-      // replication lag.
+      // The missed write lost to the reader's own write (a read-modify-write). It therefore arrived after the read,
+      // which is replication lag.
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
-    // No other version replaced the write, so this replica only held it as a hint (sloppy quorum). Find out why the
-    // reader could not reach the write.
+    // The write was not replaced, so this replica held it only as a hint. Find out why the read missed it.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
     if (isOlder && carrier?.fate !== 'beaten') return this.outOfReach(miss, slot);
@@ -300,7 +299,7 @@ export class Causes {
   }
 
   /**
-   * The replica that coordinated a write, and when the write began. For Raft, which has no such record, assumes the
+   * The replica that coordinated a write, and when the write began. For Raft, the coordinator is assumed to be the
    * replica that the client contacted.
    */
   private originOf(write: OperationRecord): Origin | undefined {
@@ -334,7 +333,7 @@ export class Causes {
     if (leftAt > answeredAt) return { kind: 'lag' };
     const carriers = carried.map(({ to }) => to);
     const holders = [...(origin.keeps ? [origin.slot] : []), ...carriers];
-    // Look for faults in two windows: around the write and during the read.
+    // Look for faults in two time windows: around the time of the write, and while the read was running.
     const readWindow = [reader.invokedAt - SUSPICION, answeredAt] as const;
     const moments = [[origin.at - SUSPICION, origin.at + SUSPICION] as const, readWindow];
     const others = [...new Set([origin.slot, ...carriers])].filter((other) => other !== slot);
@@ -377,7 +376,7 @@ export class Causes {
     return this.faultIntervals.between('block', this.hostOf(a), this.hostOf(b), from, to);
   }
 
-  /** Finds a fault between `from` and `to` that paused one of these replicas or held their messages to `slot`. */
+  /** Finds a fault in the given period that paused `slot` or one of `others`, or held messages to `slot`. */
   private holdOrPause(
     slot: Slot,
     others: readonly Slot[],

@@ -1,5 +1,5 @@
 /**
- * Measures how long live replicas take to get all data that existed at the last heal, restart or resume (if none, 10 s
+ * Measures how long live replicas take to get the data that existed at the last heal, restart or resume (if none, 10 s
  * before the run ends). Timing starts only once no link is cut or blocked.
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
@@ -11,9 +11,9 @@ import { versionsOn } from './world.ts';
 import type { LiveRunState, World } from './world.ts';
 
 type Stamp = readonly [number, number];
-/** The state that replicas must reach to converge: Raft's highest log index, or each key's newest timestamp. */
+/** What replicas must reach to converge: the highest Raft log index, or each key's newest timestamp. */
 type Target = {
-  /** The fork of the log that `index` is on. After a forced takeover, the highest-ranked fork survives. */
+  /** The log fork that `index` refers to. Forced takeovers fork the log, and the highest-ranked fork wins. */
   readonly branch: number;
   readonly index: number;
   readonly stamps: ReadonlyMap<Key, Stamp>;
@@ -54,8 +54,8 @@ export class Convergence {
   }
 
   /**
-   * When lagging replicas start to count as stuck: their last progress plus an allowance for message delays. Null if no
-   * replica is known to lag.
+   * The time from which lagging replicas count as stuck: that of their last progress, plus an allowance for message
+   * delays. Null if none is known to lag.
    */
   get stuckSince(): Micros | null {
     return this.lagging && this.lagging.size > 0
@@ -64,8 +64,8 @@ export class Convergence {
   }
 
   /**
-   * True if a link has healed or a host has restarted. Convergence is then timed from that repair; otherwise it is
-   * timed from 10 s before the end of the run.
+   * True once a link has healed or a host has restarted. Until then, there is no repair to time convergence from, and
+   * it is timed from 10 s before the run ends.
    */
   get healedBefore(): boolean {
     return this.healed;
@@ -114,7 +114,7 @@ export class Convergence {
     return this.lagging ? this.lagging.size > 0 : !this.healed && now > this.world.duration - QUIET;
   }
 
-  /** Call before the events at `now`. With no heal, convergence is timed from 10 s before the run ends. */
+  /** Call before the events at `now`. If no fault has healed, timing starts 10 s before the run ends. */
   reach(now: Micros, replicas: readonly ReplicaView[]): void {
     const start = this.world.duration - QUIET;
     if (!this.healed && this.lagging === null && now > start && start >= 0) {
@@ -176,7 +176,7 @@ export class Convergence {
     if (protocol.agreesBy === 'log') {
       const own = branchOf(replica);
       if (own !== branch) return own > branch ? 0 : Infinity;
-      // For Raft, count the unapplied log entries, plus versions from before a mode switch not yet in the log.
+      // Count the unapplied log entries, plus any versions that a mode switch has yet to move into the log.
       const { lastApplied } = protocol.facts(state);
       return Math.max(0, index - lastApplied) + protocol.hintsFor(state).length;
     }

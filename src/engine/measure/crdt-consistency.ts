@@ -19,7 +19,7 @@ export interface CrdtMeasures {
   readonly unlike: CrdtMismatch | null;
   /** How many times two replicas that had received the same updates were checked for equal values. */
   readonly compared: number;
-  /** Total overselling: each stock counter's largest shortfall below zero, summed. */
+  /** Total amount oversold: the sum, over all stock counters, of how far each fell below zero at its lowest. */
   readonly belowZero: number;
 }
 
@@ -28,7 +28,7 @@ interface Observation {
   readonly slot: Slot;
 }
 
-/** Cap on remembered CRDT states. Old ones can be evicted, since replicas reach the same state within seconds. */
+/** Cap on remembered CRDT states. Replicas reach a state within seconds of each other, so old ones can go. */
 const MAX_OBSERVATIONS = 4096;
 
 export class CrdtConsistencyMeter {
@@ -80,8 +80,8 @@ export class CrdtConsistencyMeter {
       const value = protocol.held(state, key);
       const name = `${service}/${key}`;
       this.least.set(name, Math.min(this.least.get(name) ?? 0, value.data ?? 0));
-      // Skip values without a `mark`: they come from a replicated log and are checked elsewhere. Only the first
-      // mismatch is recorded.
+      // Skip values from a replicated log (they have no `mark`), which are checked elsewhere. Stop comparing once a
+      // mismatch has been found.
       if (value.mark === undefined || this.unlike) continue;
       const shown = hashText32(this.world.shows!(service, key, value));
       // Replicas that have merged the same updates must show the same value. Identify those updates by version vector,

@@ -1,6 +1,6 @@
 /**
- * Counts pending hints, and live replicas that lack a key's newest version (under Raft, newest by applied index). Costs
- * O(replicas x keys) per call.
+ * Counts pending hints and lagging replicas: live ones that lack a key's newest version (under Raft, the highest
+ * applied index). Each call costs O(replicas x keys).
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
@@ -37,8 +37,8 @@ export function divergence(world: World, { replicas }: LiveRunState): ReplicaDiv
 }
 
 /**
- * Identifies a version by its `id`, or for a CRDT by a hash of all its changes (`mark`), since `id` covers only the
- * last change.
+ * A number that identifies a version. A CRDT needs a hash of all its changes (`mark`), because its `id` names only the
+ * last one.
  */
 const nameOf = ({ id, mark }: Value): number => mark ?? id;
 

@@ -1,6 +1,6 @@
 import type { Measures } from './measures.ts';
 
-/** When adding an invariant, also add its description in i18n/. */
+/** The invariants that a run can be checked against. Each needs a description in i18n/. */
 export const INVARIANTS = [
   'linearizable',
   'no-double-spend',

@@ -1,6 +1,6 @@
 /**
- * At a mode switch, works out which of a Raft service's versions descend from which. A write descends from the version
- * it read, and from the writes acknowledged before it began.
+ * Works out the ancestry of a Raft service's versions at a mode switch. A write descends from the version that it read
+ * and from all writes acknowledged before it began.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';

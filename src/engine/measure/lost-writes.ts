@@ -1,6 +1,6 @@
 /**
- * Detects lost writes: acknowledged, yet stored nowhere or overwritten on all live replicas by an unrelated version. A
- * report is never retracted. Raft services are checked only after a mode switch.
+ * Detects acknowledged writes that are stored nowhere, or that an unrelated version has overwritten on all live
+ * replicas. A report is final. Under Raft, the check starts only after a mode switch.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -84,12 +84,12 @@ export class LostWrites {
   }
 
   /**
-   * Called before a coordinator handles a request. Records that a blind write deliberately overwrites the versions that
-   * the replicas in `there` now hold.
+   * Called before a coordinator handles a request. For a blind write, records the versions now on the replicas in
+   * `there` as overwritten on purpose.
    */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
-    // If this request already created a version, it is a retry at another coordinator. Treat it as a blind write, since
-    // it may overwrite more versions there.
+    // A request that already created a version is being retried at another coordinator. Like a blind write, the retry
+    // may overwrite the versions held there.
     const isAgain = this.ancestry.isBorn(id);
     if (op.f === 'write' || isAgain) {
       for (const view of there)
@@ -105,7 +105,7 @@ export class LostWrites {
   finished(record: OperationRecord): void {
     const { op, outcome, client } = record;
     if (this.slotsOf(record).length === 0) return;
-    // Record which versions each client has seen, because its blind writes replace them.
+    // A blind write supersedes every version that its client has seen, so record those versions.
     const { overwrites } = this.world;
     if (overwrites && record.seen) this.ancestry.learn(record.seen.id, client, op.key);
     if (op.f === 'read' || (outcome !== 'ok' && outcome !== 'unknown')) return;
@@ -190,8 +190,8 @@ export class LostWrites {
       const key = keysToCheck[i]!;
       const version = view.protocol.held(view.state, key).id;
       const before = known.get(key);
-      // Skip unchanged versions, keys that this replica does not own, and writes by other services (which go through
-      // Raft and cannot be lost).
+      // Skip a version if it is unchanged, if another service wrote it (through Raft, so it cannot be lost), or if this
+      // replica does not own its key.
       if (
         version === before ||
         clientOf(version) >= CALLERS ||
@@ -207,11 +207,11 @@ export class LostWrites {
         if (logged && before !== undefined) this.ancestry.descends(version, before);
       }
       const seen = this.switches.size > 0 ? versionsOn(view)(key)?.seen?.id : undefined;
-      // Record that `version` descends from `seen`, the version that its write read. Take `seen` from the replica,
-      // because the history lacks it for unacknowledged writes.
+      // Record that `version` descends from the version its write read (`seen`). Ask the replica for that, because the
+      // history omits it for unacknowledged writes.
       if (seen !== undefined) this.ancestry.descends(version, seen);
-      // Leaving Raft applies several log entries at once, so the ancestry may lack the intermediate version `seen`.
-      // Link it to `before`, the replica's previous version.
+      // A switch away from Raft applies several log entries at once, so `seen` may never have been recorded. If so,
+      // make it a descendant of the replica's previous version.
       if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.isBorn(seen))
         this.ancestry.descends(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
@@ -259,7 +259,8 @@ export class LostWrites {
       const holders = this.holders(this.slotsOf(write), write.op.key);
       if (holders.length === 0) continue;
       const replaced = holders.filter((held) => this.stamps.beats(held, version));
-      // A write on a crashed replica is not lost yet: the replica may restart and an update may build on it.
+      // A write on a crashed replica is not lost yet: the replica may restart, and a later update may build on the
+      // write.
       if (this.isOnCrashedReplica(write)) continue;
       if (replaced.length < holders.length && this.mayComeBack(write, watched, propagation))
         continue;
@@ -298,8 +299,8 @@ export class LostWrites {
   }
 
   /**
-   * Called when a replica stores `version`. Removes its ancestors from the possibly lost writes, and queues a recheck
-   * of those that every replica has overwritten.
+   * Called when a replica stores `version`. Its ancestors are no longer suspected of being lost. Suspected writes that
+   * every replica has overwritten are queued for a recheck.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
@@ -366,7 +367,7 @@ export class LostWrites {
     watched: LiveRunState,
     causes: Causes,
   ): LostWrite {
-    // The lost write was replaced by the first version with a later timestamp or, if none, the newest one stored.
+    // Blame a stored version with a later timestamp than the lost write, or else the newest stored version.
     const newest = holders.reduce((a, b) => (this.stamps.beats(b, a) ? b : a));
     const replacedBy = replaced[0] ?? newest;
     return {
@@ -396,11 +397,11 @@ export class LostWrites {
     // If the winning write finished before the lost one began, only clock skew can have let it win.
     const winner = history.operation(replacedBy);
     const older = winner?.outcome === 'ok' && winner.finishedIndex < write.invokedIndex;
-    // Blame a crash if a replica that acknowledged the winning write had lost this write in a crash.
+    // Blame a crash if it erased this write from a replica that acknowledged the winning write.
     const madeOf = winner?.reply?.answeredBy.map((replica) => this.slotsOf(write)[replica]!) ?? [];
     if (madeOf.some((slot) => this.crashedState.hasForgotten(slot, write.id))) return 'crash';
-    // A write with no recorded timestamp counts as beaten too: its coordinator already held a later timestamp, and so
-    // never stored it.
+    // A write with no recorded timestamp also counts as beaten: its coordinator never stored it, because it already
+    // held a newer version.
     const beaten = byStamp || this.stamps.get(write.id) === undefined;
     return beaten && older ? 'skew' : 'concurrent-lww';
   }

@@ -1,4 +1,4 @@
-/** Collects a run's measures by observing the kernel and the history. Unlike checker/, it may read replica state. */
+/** Collects a run's metrics from the kernel and the history. Unlike the checkers, it may read replica state. */
 import { LinearizabilityChecker } from '../checker/linearizability.ts';
 import { SessionChecker } from '../checker/sessions.ts';
 import { StalenessMeter } from '../checker/staleness.ts';
@@ -54,7 +54,10 @@ export class Measurer implements Observer {
   private availability = new AvailabilityMeter();
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missed: MissedWrites | null;
-  /** `missed`, or null to skip the tracking while no service is in a mode with stale reads or lost writes. */
+  /**
+   * Same as `missed`, but null (to skip tracking) until a service allows stale reads or lost writes, or switches
+   * protocol.
+   */
   private activeMissed: MissedWrites | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
   private convergence: Convergence;
@@ -221,7 +224,7 @@ export class Measurer implements Observer {
     this.activeMissed?.invoked(now, slot, request, this.attached(), reached);
   }
 
-  /** A request rejected for overload still reached a live replica, so it counts against CAP availability. */
+  /** Counts a request rejected for overload as received, so that it lowers availability as CAP defines it. */
   overloaded(_now: Micros, slot: Slot, request: Request): void {
     this.availability.received(request.id, formsMajority(this.reachedFrom(slot), request.op.key));
   }
@@ -336,10 +339,10 @@ export class Measurer implements Observer {
     const inAll = this.checker.push(event);
     const later = this.sinceSwitch.size > 0 ? this.sinceSwitch.get(event.service) : undefined;
     const sinceSwitch = later ? later.push(event) : inAll;
-    // If the whole run is linearizable, so is the part since the last protocol switch. Ignore `sinceSwitch` then.
+    // Ignore `sinceSwitch` if the whole run is linearizable, since the part after the last switch must be too.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // Each checker can find violations that the other misses: `inAll` comes from checking the whole run, and
-    // `underRule` from checking only since the last protocol switch.
+    // Use both checks, as either can miss a violation: `inAll` covers the whole run, and `underRule` only the part
+    // since the last protocol switch.
     const violation = underRule ?? inAll;
     if (!violation) return;
     const cause = this.missed?.causeOf(violation, this.attached()) ?? BUG;
@@ -378,7 +381,7 @@ export class Measurer implements Observer {
     return this.missed?.orderOf(a, b);
   }
 
-  /** If the replicas just converged after a heal, starts a new period with its own linearizability verdict. */
+  /** Starts a fresh linearizability verdict when the replicas converge after a heal, restart or resume. */
   private turnEpoch(before: Micros | null): void {
     const now = this.convergence.convergedAt;
     if (now === null || now === before || !this.convergence.healedBefore) return;

@@ -26,7 +26,7 @@ export interface ViolationCause {
   readonly holder?: ReplicaId;
   /** For the cause `lag`: how late the missed version arrived. */
   readonly lag?: Micros;
-  /** For the cause `cut`: the indices of the sending and receiving hosts, if their traffic was blocked. */
+  /** If the cause is `cut` and it was a `block` fault: the indices of the sending and receiving hosts. */
   readonly pair?: HostPair;
   /** For the cause `lag`: set if the message had arrived but was held back by a fault or a paused host. */
   readonly waited?: 'held' | 'paused';
@@ -43,8 +43,8 @@ export interface ViolationCause {
   readonly reader?: OperationId;
   readonly replica?: ReplicaId;
   /**
-   * The time to show in the explanation: when the missed write's message was dropped, or else a time during the read
-   * (usually when the reply was sent).
+   * The moment that the violation's explanation shows. It is when the missed write's message was dropped, if one was;
+   * otherwise a time during the read, usually that of the reply.
    */
   readonly at?: Micros;
 }
@@ -87,7 +87,7 @@ export interface SecondSummary {
   readonly at: Micros;
   readonly violations: number;
   readonly writeP50: Micros | null;
-  /** This second's request counts, for each partition side and each period of unchanged connectivity. */
+  /** This second's request counts, split by partition side and by period of unchanged connectivity. */
   readonly requests: readonly (Availability & { readonly period: number; readonly side: number })[];
 }
 

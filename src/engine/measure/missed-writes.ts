@@ -107,8 +107,8 @@ export class MissedWrites {
     const service = this.world.services.findIndex(({ name }) => name === blamed.service);
     if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
       return cause;
-    // The Raft log has forked. Blame a rollback if the missed write was rolled back, or if nothing else but a bug
-    // explains the violation.
+    // The Raft log has forked, so blame the rollback if it undid the missed write, or if the only other explanation
+    // would be a bug.
     const isExplained =
       cause.kind === 'bug' ||
       this.rolledBack(service, watched).some(({ version }) => version === cause.missed);
@@ -157,8 +157,8 @@ export class MissedWrites {
     // Under Raft, do not track the write yet: which version it replaces is unknown until it is in the log.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
-    // The write overwrites the coordinator's version. If the coordinator does not store the key, a blind write
-    // overwrites the versions of all reachable replicas.
+    // Record which versions this write replaces: the coordinator's or, for a blind write whose coordinator does not
+    // store the key, those of all reachable replicas.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = keeps ? [replicas[slot]!] : others;
     this.lostWrites.invoked(request, there);
@@ -216,7 +216,7 @@ export class MissedWrites {
     this.settle(now, watched);
   }
 
-  /** Called just before a protocol switch. Marks an acknowledged write as lost if no replica's log has it. */
+  /** Call just before a protocol switch. Records an acknowledged write as lost if no replica's log has it. */
   switching(service: number, watched: LiveRunState): void {
     const since = this.switchedOver.get(service) ?? 0;
     const gone = rolledBack(this.world.services[service]!, watched, since, (all) => all);

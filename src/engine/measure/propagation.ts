@@ -28,23 +28,23 @@ export interface Carrier {
   waits: Wait | null;
 }
 
-/** The messages that carry one version between replicas, in mutable form. See also `Packed`. */
+/** The messages that carry one version between replicas. `Packed` is the compact, read-only form. */
 interface Carried {
   /** Identifies this record's owner, for copy-on-write. Anyone else must copy the record before changing it. */
   readonly pen: object;
   readonly carriers: Carrier[];
 }
 
-/** One version's message records, 10 times smaller (see `pack`). Used only if all messages arrived on time. */
+/** A form of `Carried` that is 10 times smaller. Used only if all its messages arrived on time. */
 type Packed = readonly number[];
 /**
- * Flag bit: the packed record stores its message id and send time. If unset, it has the next id after the previous
- * record's, and the same send time.
+ * Flag bit set if a packed record stores its message id and send time. Otherwise its id is the previous record's plus
+ * 1, and its send time is the same.
  */
 const HAS_ID_AND_TIME = 1;
 /**
- * Flag bit in a packed message record. If it is set, the receiver kept a different version instead of the one
- * delivered, and that version's id follows as two integers.
+ * Flag bit in a packed message record: the receiver kept another version instead of the delivered one. The kept
+ * version's id follows as two integers.
  */
 const BEATEN = 2;
 const FLAGS = 4;
@@ -94,7 +94,7 @@ function unpack(numbers: Packed): Carrier[] {
   return carriers;
 }
 
-/** Messages recorded per version and receiving replica: the first two and the latest. */
+/** For each version, up to this many messages to a replica are recorded: the first two and the latest. */
 const REPEATS = 3;
 
 export class Propagation {
@@ -202,7 +202,7 @@ function carrierOf({
   };
 }
 
-/** Makes room to record another message to replica `to`: at the limit (`REPEATS`), drops the latest one. */
+/** If `carriers` already holds `REPEATS` messages to replica `to`, removes the latest of them to make room. */
 function dropRepeat(carriers: Carrier[], to: Slot): void {
   let repeats = 0;
   for (let place = 0; place < carriers.length && repeats < REPEATS; place++) {

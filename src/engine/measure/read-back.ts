@@ -28,8 +28,8 @@ export function countOlderThanStated(records: readonly OperationRecord[]): numbe
 }
 
 /**
- * For clients that read a fixed delay (`afterOf`) after each write: the number of acknowledged writes that each read
- * missed, grouped by delay.
+ * Some clients read a key back a fixed delay (`afterOf`) after each write. For each delay, lists how many acknowledged
+ * writes each of those reads missed.
  */
 export function readBack(
   records: readonly OperationRecord[],

@@ -1,6 +1,6 @@
 /**
- * Finds acknowledged writes that were rolled back because the surviving branch of a forked log lacks them. Recomputed
- * on each call, since another branch may still win.
+ * Finds acknowledged writes that are lost because the log forked and they are not on the winning branch. Nothing is
+ * cached, since the winner can change.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
@@ -29,8 +29,8 @@ export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boole
   slots.some((slot) => branchOf(replicas[slot]!) > 0);
 
 /**
- * Returns the writes to `service`, invoked at or after `since`, that no `counted` replica has in memory or on disk. A
- * write by another service is reported as the client operation behind it.
+ * Returns the writes to `service`, from time `since` on, that no `counted` replica has in memory or on disk. If another
+ * service made a write, returns the client operation that caused it.
  */
 export function rolledBack(
   service: Service,

@@ -26,7 +26,7 @@ export class SessionRounds {
     this.checker = checker;
     this.stamps = stamps;
     this.broken = broken;
-    // The checker relies on the current timestamps, so check the pending batch before one changes.
+    // The checker relies on the current timestamps, so check the buffered operations before one changes.
     if (stamps) stamps.beforeChange = () => this.finish();
   }
 

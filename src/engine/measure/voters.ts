@@ -8,7 +8,7 @@ export function votersAmong(replicas: readonly ReplicaView[], key: Key): VoterGr
   for (const { state, protocol, outdated } of replicas) {
     if (!state || outdated) continue;
     const known = protocol.deciders(state, key);
-    // Under Dynamo, the voters are the key's owners, which never change, so any replica's answer is current.
+    // Under Dynamo, a key's voters never change, so the first replica's answer is already the newest.
     if (protocol.agreesBy === 'versions') return known;
     if (!newest || known.since > newest.since) newest = known;
   }

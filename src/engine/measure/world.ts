@@ -26,7 +26,7 @@ export interface World {
   }[];
   /** For each client, the global index of the replica that it sends requests to. */
   readonly clientSlots: readonly Slot[];
-  /** Tells the register checks which keys to skip: CRDTs and ledgers. Null if the scenario has none. */
+  /** True for CRDT and ledger keys, which the register checks skip. Null if the scenario has no such keys. */
   readonly merges: ((service: string, key: Key) => boolean) | null;
   /** Returns a CRDT's displayed value. Absent if the scenario has no CRDT. */
   readonly shows?: (service: string, key: Key, content: Content) => string;
@@ -36,7 +36,7 @@ export interface World {
   readonly duration: Micros;
 }
 
-/** The mutable run state that measures read. Must be attached again after every clone. */
+/** The mutable run state that metrics are computed from. A clone must be given its own. */
 export interface LiveRunState {
   readonly replicas: readonly ReplicaView[];
   readonly history: History;

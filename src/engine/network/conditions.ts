@@ -14,7 +14,7 @@ import type { Micros } from '../model.ts';
 export const STORM_SLOWER = 3;
 export const STORM_LOSS = 0.05;
 export const STORM_BANDWIDTH = 0.6;
-/** Length of one outage of a flapping link. Outages start at multiples of this, so they are the same in every mode. */
+/** A flapping link is up or down for fixed windows of this length, so every mode sees the same outages. */
 export const FLAP_WINDOW: Micros = 200_000;
 export const FLAP_SHARE = 0.1;
 

@@ -16,7 +16,7 @@ export interface FastPathHop {
   readonly delay: Delay;
   /** Extra delay for a link between regions. */
   readonly remote: Micros;
-  /** This link's precomputed hash prefix, used to draw each message's random delay. */
+  /** The link's part of the hash that yields a message's random delay. Precomputed for speed. */
   readonly prefix: number;
 }
 

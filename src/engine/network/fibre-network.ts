@@ -261,7 +261,7 @@ export class FibreNetwork implements Network {
     return (this.pathCache[row + from] = path);
   }
 
-  /** Recomputes the times of messages that have yet to enter a changed link, keeping their routes. */
+  /** Recomputes the arrival times of messages that have yet to enter the changed link. Routes stay the same. */
   private retime(now: Micros, fibre: number, flying: Flying, draws: KeyedRandom): void {
     this.clearFastPaths();
     for (const transit of flying) {

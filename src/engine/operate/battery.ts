@@ -74,8 +74,8 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
       ? { ...one, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
       : one;
   });
-  // Raise the load by adding clients, or else by speeding them up. A client sends one request at a time, so the gap
-  // between its requests must stay longer than its deadline.
+  // Prefer adding clients to speeding them up. A client sends one request at a time, so it can be sped up only while
+  // its requests stay further apart than its deadline.
   const fits = faster.every((one) => !('workload' in one) || one.workload.gapMin > one.deadline);
   return (
     withFields(run, { clients: [...clients, ...twins] }) ??
@@ -102,8 +102,8 @@ function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: b
 }
 
 /**
- * Builds a minority side for a partition: `places[0]`, plus adjacent places while the side has at most half of the
- * hosts in `peers`.
+ * Builds a partition's minority side. Starts from `places[0]` and adds adjacent places, as long as the side keeps at
+ * most half of the hosts in `peers`.
  */
 function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);
@@ -202,7 +202,7 @@ export function planBattery(given: Run): BatteryPlan {
   if (leader.leads) add('leader-crash', [leader.host], crashes([leader.host], from, 0, to));
   const hosts = scenario.hosts.map(({ id }) => id);
   add('restart', [], crashes(hosts, to - RESTART_AFTER, 0, to));
-  // Plan load tests only if a host or service has a processing time; otherwise no load causes a failure.
+  // Plan load tests only if requests take time to process; otherwise nothing can be overloaded.
   const hasQueues = [...scenario.hosts, ...Object.values(scenario.services)].some(
     (one) => one.serviceMicros,
   );

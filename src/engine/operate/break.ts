@@ -14,7 +14,7 @@ import { Watch } from './watch.ts';
 
 interface Trial {
   readonly seed: number;
-  /** The faults to inject. Each affects one link or host, so fewer faults mean a smaller counterexample. */
+  /** The faults to inject. Each affects one link or host, so their count measures a counterexample's size. */
   readonly faults: readonly Fault[];
   readonly requests: readonly Intervention[];
 }
@@ -54,8 +54,8 @@ const between = (dice: Dice, min: Micros, max: Micros): Micros =>
   GRAIN * dice.between(min / GRAIN, max / GRAIN);
 
 /**
- * Generates random faults. An outage search gets only link faults, since stopping a client's own host would be a
- * trivial outage.
+ * Generates random faults. A search for an outage uses only link faults, because stopping a client's own host would
+ * cause one trivially.
  */
 function drawFaults(
   dice: Dice,
@@ -158,8 +158,8 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
 const clientOf = (one: Intervention): string => ('client' in one ? one.client : '');
 
 /**
- * Shrinks a failing run to fewer requests and fewer, shorter faults. Outages are shrunk less, so that idle time or two
- * separate failovers cannot pass for one long outage.
+ * Shrinks a failing run to fewer requests and fewer, shorter faults. When `goal` is an outage it shrinks less, or else
+ * idle time or two separate failovers could be mistaken for one long outage.
  */
 function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incident | null): Trial {
   let trial = found;
@@ -194,7 +194,7 @@ function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incide
   }
   if (goal === 'outage') {
     shorten(() => true, ['to']);
-    // Drop the requests that make no difference to the number of finished requests.
+    // Drop any request whose removal leaves the incident report's request count unchanged.
     dropRequests(reached(trial)!.requests);
   } else for (const own of trial.faults.keys()) shorten((at) => at === own, ['to', 'from']);
   return trial;
@@ -211,8 +211,8 @@ export function* searchForBreak({
   from = 1,
 }: BreakQuestion): Generator<BreakProgress> {
   const withTraffic = calmOf(given);
-  // If two user-controlled clients share a key, they suffice for a conflict. Turn off the background clients to get a
-  // smaller counterexample.
+  // Two user-controlled clients that share a key can conflict on their own. In that case, turn off the background
+  // clients to get a smaller counterexample.
   const phones = phonesOf(withTraffic.scenario);
   const meet = new Set(phones.map(({ service, key }) => `${service}/${key}`)).size < phones.length;
   const quiet =

@@ -23,9 +23,7 @@ export interface RequestEvidence {
 export class Evidence implements Observer {
   private readonly connectivity: Connectivity;
   private readonly requests = new Map<OperationId, RequestEvidence>();
-  /**
-   * When each kind of `Mishap`, such as a lost message, occurred in each service, in time order. Covers heartbeats too.
-   */
+  /** The times of each kind of `Mishap`, such as a lost message or heartbeat, per service and in order. */
   private readonly times = new Map<string, Micros[]>();
 
   constructor(connectivity: Connectivity) {

@@ -40,6 +40,6 @@ export interface BreakProgress {
   /** The smallest counterexample found so far; null if none. */
   readonly found: Finding | null;
   readonly isOver: boolean;
-  /** Set if no run contained a request, in which case finding no failure proves nothing. */
+  /** Set if no run contained a client request. A search that finds no failure then proves nothing. */
   readonly isUntested?: true;
 }

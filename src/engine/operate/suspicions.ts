@@ -6,7 +6,7 @@ import type { Connectivity } from './connectivity.ts';
 
 export interface Suspicion {
   readonly by: Slot;
-  /** The suspected replica. Null if a leader stepped down because it lost contact with its majority. */
+  /** The suspected replica. Null if this entry instead records a leader stepping down for lack of a majority. */
   readonly of: Slot | null;
   readonly since: Micros;
   until: Micros | null;
@@ -26,7 +26,7 @@ interface Message {
   readonly epoch?: number;
 }
 
-/** The message kinds that reset a follower's election timer, if its term and takeover epoch match the message's. */
+/** The kinds of message that only a Raft leader sends. They reset a follower's election timer. */
 const FROM_LEADER = new Set(['append-entries', 'install-snapshot']);
 
 export class Suspicions implements Observer {
@@ -55,8 +55,7 @@ export class Suspicions implements Observer {
     else if (kind === 'alive-again') this.end(now, by, ({ of }) => of === this.peer(by, replica!));
     else if (kind === 'stepped-down' && why === 'lost-majority') this.begin(now, by, null);
     else if (kind === 'became-leader') this.end(now, by);
-    // A forced takeover ends with an election timeout. Forget the old leader, so that the timeout does not count as
-    // suspecting it.
+    // A forced takeover triggers an election timeout, which must not count as suspecting the old leader.
     else if (kind === 'took-over') this.followed.delete(by);
   }
 
@@ -97,8 +96,8 @@ export class Suspicions implements Observer {
   }
 
   /**
-   * The start time of the fault, possibly over by now, that made replica `by` suspect replica `of`. Null if the
-   * suspicion is false.
+   * The start time of the fault that made replica `by` suspect replica `of`, even if that fault has ended. Null if the
+   * suspicion is unfounded.
    */
   private faultOf(by: Slot, of: Slot): Micros | null {
     const { connectivity } = this;
@@ -108,14 +107,14 @@ export class Suspicions implements Observer {
       silentSince,
     );
     if (own !== null || !this.followed.has(by)) return own;
-    // Suspecting a reachable leader is also justified if a fault cost it its majority and it stepped down.
+    // The suspected leader is reachable. The suspicion is still justified if a fault made it step down.
     const stepDown = this.all.findLast(
       (one) => one.by === of && one.of === null && one.since >= silentSince,
     );
     return stepDown?.faultSince ?? null;
   }
 
-  /** The time at which faults cut the leader `by` off from a majority of the voters, or null. */
+  /** The time at which faults cut leader `by` off from a majority of voters. Null if they have not. */
   private majorityLostAt(by: Slot): Micros | null {
     const { protocol, state, id: self } = this.replicas()[by]!;
     const times = protocol.deciders(state!, '').groups.flatMap((voters) => {

@@ -17,7 +17,7 @@ interface Watched {
   readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
 }
 
-/** Failure reasons that count as unavailability. Any other reason counts as hitting a limit, such as a spending cap. */
+/** Failure reasons that mean the system was unavailable. All others mean a limit, such as a spending cap. */
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
 const isLimit = ({ why }: OperationRecord): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
@@ -26,8 +26,8 @@ function slotOf({ connectivity }: Watched, { service, replica }: OperationRecord
 }
 
 /**
- * Says whether replica `slot` lacks a quorum or the leader for a request on `key`, given the network state `epoch`.
- * Null if it lacks neither.
+ * Returns what replica `slot` cannot reach in the network state `epoch`: a quorum or the leader. Null if it lacks
+ * neither.
  */
 function lackOf(
   { simulation, connectivity }: Watched,
@@ -51,7 +51,7 @@ function lackOf(
   return hasMajority ? (leaders.length > 0 ? 'leader-unreachable' : null) : 'no-quorum';
 }
 
-/** Explains an unanswered request by an unreachable replica, leader or quorum. Null if all were reachable. */
+/** Finds what an unanswered request could not reach: its replica, a leader or a quorum. Null if none. */
 export function whyOutOfReach(watched: Watched, record: OperationRecord): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
@@ -66,7 +66,7 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
   for (const epoch of epochs) {
     const lack = lackOf(watched, epoch, slot, op.key, op.f === 'read');
     if (lack) return lack;
-    // Also check the quorum size in the reply: an adaptive policy may have raised it above the mode's.
+    // Also check the quorum size reported in the reply, since a policy rule may have made it larger than usual.
     const reached = peersOf(slot).filter((peer) => connectivity.reaches(epoch, slot, peer));
     if (reached.length < (reply?.gathered?.need ?? 0)) return 'no-quorum';
     const serves = (from: Slot, to: Slot): boolean =>
@@ -112,8 +112,8 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
   const isWhole = epochs.every((epoch) =>
     epoch.live.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // True if `mishap` dropped messages around the request's time. Always false during an election with a replica
-  // unreachable, as the election is then blamed.
+  // True if `mishap` dropped messages around the time of the request. If an election was under way and a replica was
+  // unreachable, returns false so that the election is blamed instead.
   const dropped = (mishap: Mishap): boolean =>
     befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
   if (dropped('full')) return 'queue-full';

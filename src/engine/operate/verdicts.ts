@@ -16,7 +16,7 @@ export type BatteryTest = (typeof BATTERY_TESTS)[number];
 export interface BatteryCase extends TimedRun {
   /** The failure that this test run injects, such as a one-way partition or a leader crash. */
   readonly test: BatteryTest | 'one-way' | 'leader-crash' | 'restart' | 'load';
-  /** The locations or hosts that the failure targets; for `load`, the traffic multiplier. */
+  /** The places or hosts that the failure affects. For a `load` test, it holds the traffic multiplier instead. */
   readonly about: readonly string[];
 }
 
@@ -81,7 +81,7 @@ export interface ChecklistAnswer {
   readonly answer: 'yes' | 'no' | 'unknown';
   /** The fault test that this answer is based on. If several apply, the one with the worst result. */
   readonly run: BatteryRun | null;
-  /** The value measured for this checklist item. `limit` is its target. */
+  /** The value measured for this checklist item, to compare with `limit`. */
   readonly value: number | null;
   readonly limit: number;
 }
@@ -90,7 +90,7 @@ export interface ChecklistAnswer {
 export const answeredShareOf = ({ requests, unanswered, waiting }: Incident): number =>
   (requests - unanswered) / (requests + waiting || 1);
 
-/** The site with the lowest availability (`share`). `site` is null if the run's overall figure is lowest. */
+/** The site with the lowest availability, or `site: null` if the run's overall availability is lower still. */
 export const worstSiteOf = (incident: Incident) =>
   [
     ...incident.sites.map(({ site, requests, unanswered }) => ({
@@ -112,8 +112,8 @@ export function checklistOf(
         (one.incident.requests + one.incident.waiting > 0 || one.verdict !== 'untested'),
     );
   /**
-   * Answers a checklist item by comparing the worst run with `limit`. A missing measurement or a broken guarantee makes
-   * the answer "no".
+   * Answers one checklist question by comparing the worst run's measurement with `limit`. The answer is "no" if a
+   * measurement is missing or a guarantee was broken.
    */
   const ask = (
     name: ChecklistAnswer['name'],

@@ -81,8 +81,8 @@ export interface UpstreamDefault {
   /** The real system whose default setting this is, such as etcd or Cassandra. */
   readonly whose: string;
   /**
-   * Which modes look better because the simulator departs from this default: those in `modes` (`this`), the remaining
-   * ones (`others`), or none (`nobody`).
+   * Which modes look better because the simulator does not use this default. `this` means those in `modes`, and
+   * `others` means the rest.
    */
   readonly flatters: 'this' | 'others' | 'nobody';
   /** The settings that reproduce the real system's default. Null if none can; the default is then only documented. */
@@ -124,7 +124,7 @@ export interface RunningRecord {
   readonly age?: (setup: ProtocolSetup, state: object, steady: Micros) => Micros | null | undefined;
   /** For log-based protocols: true if replicas serve reads locally, which can return stale data. */
   readonly readsAlone?: (setup: ProtocolSetup) => boolean;
-  /** This replica's pending calls to `service`; null unless it is the leader that makes the calls. */
+  /** This replica's pending calls to `service`. Only a leader makes calls, so this is null for the others. */
   readonly awaited?: (state: object, service: string, steady: Micros) => AwaitedCalls | null;
   /** The maximum clock drift, in µs per second, that the guarantees tolerate. Absent if clocks do not matter. */
   readonly driftBound?: (setup: ProtocolSetup) => number;
@@ -132,9 +132,9 @@ export interface RunningRecord {
 
 /** Builds the replicas of a service that switches to this protocol during a run. */
 export interface Entering {
-  /** The new setup for a replica that already runs this protocol and keeps its state. Null if nothing changes. */
+  /** The new setup for a replica that already runs this protocol, or null if unchanged. Its state is kept. */
   readonly again: Successor | null;
-  /** Builds the new setup for a replica that was running another protocol. `versions` is the replica's data. */
+  /** Builds the setup for a replica that switches from another protocol. `versions` is the replica's data. */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
 }
 
@@ -151,14 +151,14 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly settings: v.GenericSchema<unknown, Settings>;
   readonly check: (setup: ProtocolSetup, path: string) => ValidationFailure | null;
   readonly originals: readonly UpstreamDefault[];
-  /** Tests whether each engine bug fix in scenario/revisions.ts affects a service, keyed by the fix's name. */
+  /** Maps the name of each bug fix in scenario/revisions.ts to a test of whether it affects a service. */
   readonly corrected?: Readonly<
     Record<string, (setup: ProtocolSetup, duration: Micros) => boolean>
   >;
   readonly heartbeat: (setup: ProtocolSetup) => Micros;
   /**
-   * The most messages that one heartbeat and one request can cause, for rejecting overly busy scenarios. Defaults: one
-   * message per peer, and one round trip per replica.
+   * Upper bounds on the messages per heartbeat and per request, used to reject overly busy scenarios. By default, a
+   * heartbeat sends one per peer and a request takes one round trip per replica.
    */
   readonly traffic?: (setup: ProtocolSetup) => ProtocolTraffic;
   /** Maximum time that the replicas need to converge without faults, measured on their own clocks. */

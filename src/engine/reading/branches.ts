@@ -3,8 +3,8 @@ import type { Simulation } from '../scenario/simulation.ts';
 import type { Intervention } from '../scenario/types.ts';
 
 /**
- * Yields one simulation per list of interventions, each run to `until`. Advances `start`, which must be at time 0, so
- * that their common prefix is simulated only once.
+ * Yields one clone of `start` per list of interventions, each run to `until`. `start` must be at time 0, and is
+ * advanced so that the common prefix is simulated only once.
  */
 export function* branchesOf(
   start: Simulation,

@@ -11,7 +11,7 @@ import { CONFLICTS, discrepancies, storedAt, sum } from './measures.ts';
 import { selectOperations } from './select.ts';
 import type { DiscrepancyFilter, Reading } from './types.ts';
 
-/** Limits the list of cases behind a metric: at most this many per kind, and this many operations per case. */
+/** Caps how many cases of each kind, such as overdrafts, a metric lists, and how many operations each shows. */
 export const CASES_MAX = 50;
 
 export interface CaseOperation {
@@ -42,7 +42,7 @@ export interface CaseGroup {
   /** The number of cases in the group, including those left out of `listed`. `amount` includes them too. */
   readonly count: number;
   readonly amount: number;
-  /** The cases to display: first those with a manual or scripted request, then the rest in time order. */
+  /** The cases to display, in time order, except that those with a manual or scripted request come first. */
   readonly listed: readonly Case[];
 }
 

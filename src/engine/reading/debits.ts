@@ -7,7 +7,7 @@ import type { ScenarioFocus } from '../scenario/types.ts';
 import { runningReplicas } from './replica-view.ts';
 import { selectOperations } from './select.ts';
 
-/** Step budget for working out which payments were debited. Each unknown outcome makes the search branch. */
+/** The search for debited payments, which branches on each unknown outcome, stops after this many steps. */
 const MOST_STEPS = 20_000;
 
 export const paidBy = ({ op }: OperationRecord): number =>
@@ -51,7 +51,7 @@ function takenFrom(
   return found.size === 1 ? [...found][0]! : null;
 }
 
-/** How many rupees of this client's payments have been deducted from the newest balance on any running replica. */
+/** How many rupees this client's payments took from the key, judged by the newest live copy of the balance. */
 export function debited(
   run: Simulation,
   { service, key, client }: ScenarioFocus & { client: string },

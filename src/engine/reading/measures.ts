@@ -51,7 +51,7 @@ function msSince(run: Simulation, since: Moment, time: Micros | null): number | 
 const finished = (run: Simulation, filter: Filter): Operations =>
   selectOperations(run, filter).filter(({ outcome }) => outcome !== null);
 
-/** Returns the stale register reads, and a function `by` that gives how long a read's value was out of date. */
+/** Returns the stale reads of registers, and `by(read)`: how long that read's value had been out of date. */
 function stale(run: Simulation, filter: Filter) {
   const staleness = stalenessOf(run.history);
   const reads = selectOperations(run, filter).filter(
@@ -141,8 +141,8 @@ export const OBSERVED: readonly Measure[] = [
 ];
 
 /**
- * Computes each measure on `run`. For a metric about another mode or configuration, `run` simulates that alternative,
- * and `own` is the original run.
+ * The function that computes each measure on `run`. If a metric asks about another mode or configuration, `run` is that
+ * alternative and `own` is the original.
  */
 export const MEASURES: {
   readonly [M in Measure]: (run: Simulation, given: Parameters[M], own: Simulation) => Result;

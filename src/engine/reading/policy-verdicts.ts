@@ -7,7 +7,7 @@ import type { PolicyChange, Simulation } from '../scenario/simulation.ts';
 import { matches } from './select.ts';
 import type { Parameters, PolicyFilter } from './types.ts';
 
-/** A policy rule was needless if, without the policy, no request would have failed within this time after it fired. */
+/** A rule fired needlessly if the same run without the policy has no failed request for this long after. */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */
 const OUTAGE_GAP = SECOND;
@@ -62,7 +62,7 @@ export function countVerdicts(
   for (const { service, replica, changes } of changesByReplica(run, filter)) {
     const without = failuresAt(companion, service, replica);
     const own = outagesOf(failuresAt(run, service, replica));
-    // Keep the failures of the run without the policy that also occur in the run with it.
+    // The times at which requests fail both with and without the policy.
     const inBoth = without.filter((at) =>
       own.some(({ from, to }) => at >= from - OUTAGE_GAP && at <= to + OUTAGE_GAP),
     );

@@ -14,8 +14,8 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
   );
 
 /**
- * Builds a metric: the maximum of `size(read, since)` over all reads. `since` is the first read in the client's
- * preceding streak of reads with the same value.
+ * Builds a metric that is the largest `size(read, since)` of any read. `since` is the read at which the client first
+ * saw the value that it held before `read`.
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>

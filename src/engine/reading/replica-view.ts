@@ -11,7 +11,7 @@ export function runningReplicas({ scenario: { services }, replicas }: Simulation
 }
 
 /**
- * The value shown for a host on the map. Null if the host is down, or if the key is a departure board and the replica
+ * The value shown for a host on the map. Null if the host is down. For a key of kind `board`, also null if the host
  * would refuse reads.
  */
 export function displayedAt(

@@ -23,7 +23,7 @@ export const UPSTREAM_DEFAULTS = Object.values(PROTOCOLS).flatMap(
   ({ originals }): readonly NamedUpstreamDefault[] => originals,
 );
 
-/** The paths, relative to the service, of the `read`, `write` and protocol settings that are defined. */
+/** Lists the given settings as paths within a service: `read`, `write` and `<protocol>.<name>`. */
 const pathsOf = (
   protocol: string,
   { read, write, own = {} }: UpstreamFields,

@@ -76,7 +76,7 @@ export function apart(
   ];
 }
 
-/** Slows a replica. If it is alone at a site with a single link, delays that link; otherwise delays its disk. */
+/** Slows a replica by delaying its disk. If it is alone at a site with a single link, delays that link instead. */
 export function slowReplica(
   { hosts, fibres }: Scenario,
   host: string,

@@ -46,7 +46,7 @@ function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): Validat
     : fieldConflict(`${at}.timeout`, 'together', `${at}.onTimeout`);
 }
 
-/** Rejects a cycle among a payment's stages. It could loop forever, since repeating a call gives the same result. */
+/** Rejects a cycle of payment stages. It might never end, since a repeated call gets the same result. */
 function checkLoops({ stages, limit }: FlowTable, path: string): ValidationFailure | null {
   const cleared = new Set<string>();
   const visit = (name: string, before: readonly string[]): ValidationFailure | null => {
@@ -87,8 +87,8 @@ export function checkFlow(table: FlowTable, path: string): ValidationFailure | n
   if (problem) return problem;
   const clash = (field: string, other: string): ValidationFailure =>
     refused('contradicts', `${path}.${field}`, { with: `${path}.stages.${other}` });
-  // The cancellation stage must not call other services: a cancellation can overtake its payment, so the amount may be
-  // unknown.
+  // The cancellation stage must not call other services: it can run before the payment arrives, when the amount is
+  // still unknown.
   if (onCancel && stages[onCancel]!.call) return clash('onCancel', `${onCancel}.call`);
   if (limit && stages[limit.onExceeded]!.atRisk)
     return clash('limit.onExceeded', `${limit.onExceeded}.atRisk`);

@@ -31,7 +31,7 @@ function inLedger(content: Content, call: OperationId): CallEffect {
   return { effect: entries.some(({ id }) => id === call) ? 'done' : 'none' };
 }
 
-/** What a bank account or a clearing centre did with one of a payment's calls. */
+/** The effect that one call of a multi-step payment had on the account whose state is `content`. */
 function inAccount(content: Content, call: OperationId): CallEffect {
   const { fate = 'none', repeats } =
     accountOf(content).postings?.find(({ id }) => id === call) ?? {};

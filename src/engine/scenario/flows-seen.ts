@@ -32,7 +32,7 @@ export interface Trail {
   readonly table: FlowTable;
   readonly to: Key | undefined;
   readonly amount: number;
-  /** The last status reply that the client received. `stage` is null if the service did not know the payment. */
+  /** The reply to the client's last status check. `stage` is null if the payment was unknown to the service. */
   readonly heard: { readonly stage: string | null; readonly at: Micros } | null;
   /** The payment's outcome as the client learned it from a status check, after the original request had timed out. */
   readonly lateReply: string | null;
@@ -64,8 +64,8 @@ export interface FlowsSeen {
    */
   readonly unfinished: readonly (number | null)[];
   /**
-   * The client of each request (`requests`) and status poll (`checks`) in the last second, and of each unfinished
-   * operation (`pending`).
+   * Client ids, one for each request in the last second. `checks` does the same for status polls, and `pending` for all
+   * unfinished operations.
    */
   readonly requests: readonly ClientId[];
   readonly checks: readonly ClientId[];

@@ -121,7 +121,7 @@ function checkFields(
   return null;
 }
 
-/** If `value` is invalid, returns an error code naming what was expected; otherwise null. */
+/** Returns null if `value` is valid. Otherwise returns what was expected, such as `string` or `>=1`. */
 function misfit({ is }: ActField, value: string | number): string | null {
   if (is === 'text' || is === 'key')
     return typeof value === 'string' && value !== '' ? null : 'string';

@@ -1,6 +1,6 @@
 /**
- * Upgrades runs saved before engine revision 5, which banned last-write-wins for keys of kind `shares` (a total split
- * among the replicas).
+ * Upgrades runs saved before engine revision 5. Since that revision, a `shares` key (a total split among the replicas)
+ * may not use last-write-wins.
  */
 import { builtIn } from './library/index.ts';
 import { STRATEGY } from './strategies.ts';
@@ -13,7 +13,7 @@ type Fields = UnknownFields;
 /** The `kind` (data type) and `join` (conflict resolution) of each group of keys, by its settings path. */
 type Groups = ReadonlyMap<string, Fields>;
 
-/** Migrates an unvalidated run. Returns the same object if it needs no migration. */
+/** Upgrades an unvalidated run from an older engine revision. Returns the same object if nothing changes. */
 export function migratedRun<Written>(written: Written): Written {
   const { engineRevision, scenario: given, settings } = fieldsIn(written);
   if (typeof engineRevision !== 'number' || engineRevision >= SHARES_MERGE_SINCE) return written;
@@ -55,8 +55,8 @@ const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
 /**
- * Adds `join` (conflict resolution) settings that preserve a migrated scenario's behaviour. `was` and `is` are its key
- * settings before and after migration.
+ * Adds conflict resolution (`join`) settings so that a migrated scenario behaves as before. `was` and `is` are its
+ * per-key settings before and after migration.
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;

@@ -14,8 +14,8 @@ type Join = NonNullable<Kind['join']>;
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
 
 /**
- * For each CRDT key, counts the acknowledged updates that the replicas lack. `combine` reduces the replicas to one
- * count, e.g. by taking the worst.
+ * For each CRDT key, counts the acknowledged updates that the replicas lack. `combine` turns the replicas' values into
+ * a single count, such as that of the worst replica.
  */
 function lacking(
   simulation: RunSource,

@@ -29,7 +29,7 @@ function migrateVersions(
   return [...others, ...own];
 }
 
-/** Builds the function that switches a replica's mode at time `at`. `service` must have the new mode. */
+/** Builds the function that switches a replica's mode at `at`. Pass `service` as it is after the switch. */
 export type ModeSwitch = (
   parts: FullEngineParts,
   service: ResolvedService,

@@ -86,8 +86,8 @@ function furthestReplica(
 }
 
 /**
- * The leader, unless a running replica has applied more of the log. A follower is no substitute: it may be behind a
- * crashed replica.
+ * Returns the leader, provided that no running replica has applied more of the log. Never returns a follower, which may
+ * lag behind a crashed replica.
  */
 function upToDateLeader(
   replicas: readonly ReplicaView[],
@@ -109,7 +109,7 @@ const isReturned = (take: Posting | undefined): boolean =>
 
 type LedgerReplicaOf = (service: number) => LedgerReplica | undefined;
 
-/** Tells where money that was debited but not credited is: in transit, paid to an outside party, or lost. */
+/** Classifies money that was debited but never credited as in transit, paid to an outside party, or lost. */
 function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
   const known = new Map<OperationId, 'paidOut' | 'gone'>();
   for (const [index, service] of Object.values(services).entries()) {
@@ -119,7 +119,7 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
     for (const key of Object.keys(service.initial)) {
       const { flow } = kindOf(key);
       if (!flow) continue;
-      // True if this kind of payment credits no account in the scenario, so that the money leaves it.
+      // True if the money leaves the simulated system: this kind of payment credits none of its accounts.
       const paysOut = Object.values(flow.calls).every((call) => {
         if (!call.act.endsWith('give')) return true;
         const callee = calleeOf(call, key);
@@ -144,8 +144,8 @@ export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
   );
 
 /**
- * Totals the money in all banks. `bankerOf` and `callerOf` choose which replica to read for a bank and for a payment
- * service, respectively.
+ * Totals the money in all banks. `bankerOf` picks the replica to read for each bank, and `callerOf` does so for each
+ * payment service.
  */
 export function moneyBy(
   scenario: Scenario,

@@ -9,7 +9,7 @@ export function isOnDisk(replica: ReplicaView, key: Key, id: OperationId): boole
   const { protocol, state, journal } = replica;
   if (protocol.agreesBy === 'log') {
     return (
-      // A crashed replica has no `state` to inspect, so assume that its snapshot holds the payment.
+      // A crashed replica's state cannot be inspected, so assume that it has the payment.
       !state ||
       (journal as readonly RaftRecord[]).some(
         (record) =>

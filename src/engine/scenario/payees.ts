@@ -17,7 +17,7 @@ export function payeesIn({ services }: Scenario): PayeesNamed {
     });
 }
 
-/** Replaces each key prefix in a workload's `payees` with the matching keys. Equal lists are shared. */
+/** Expands each key prefix in a workload's `payees` into the keys that match it. */
 export function expandPayees(scenario: Scenario): Scenario {
   if (scenario.clients.every(({ workload }) => !workload?.payees)) return scenario;
   const named = payeesIn(scenario);

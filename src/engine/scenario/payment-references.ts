@@ -13,8 +13,8 @@ type KindAt = (service: string, key: string) => Kind | undefined;
 
 function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
   const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
-  // Find a payer whose account has an unsuitable data type. The type must store operation results (`told`) and support
-  // every action that the payment calls.
+  // Find a payer whose account cannot take part in payments. An account's data type must store operation results
+  // (`told`) and support every action that a payment needs.
   const invalid = payers.find((payer) => {
     const { name, flow } = kindAt(id, payer)!;
     const home = kindAt(bankOf(payer), payer);
@@ -69,7 +69,7 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     );
     if (unknownCallee !== undefined)
       return unknown('service', unknownCallee, `${path}.raft.limits.${unknownCallee}`);
-    // A card issuer must have no rate limit (`capacity`): a terminal would take throttling for a decline.
+    // A card issuer must have no rate limit (`capacity`), or terminals would mistake throttling for a decline.
     const limitedIssuer = remembers
       .filter((key) => kindAt(id, key)!.name === KINDS.terminal.name)
       .map(bankOf)

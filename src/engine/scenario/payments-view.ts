@@ -28,8 +28,8 @@ export interface PaymentTally {
   /** The last time that a bank's reply resolved a pending payment; 0 if that never happened. */
   readonly lastKnownAt: Micros;
   /**
-   * Counts the payments between other banks since the first timeout of the failing `bank`. Null if no bank has timed
-   * out.
+   * Counts the payments that did not involve the failing `bank` and came after its first timeout. Null if no bank has
+   * timed out.
    */
   readonly bystanders:
     | (Pick<PaymentTally, 'asked' | 'answered'> & { readonly bank: string })
@@ -64,7 +64,7 @@ export interface TrackedPayment extends Pick<
   readonly way: readonly ServiceCallHop[];
   /** What the banks have recorded for this payment, such as its debit. Null while their ledgers cannot be read. */
   readonly posted: Posted | null;
-  /** When the payment's coordinator will next retry its call to a bank. Null if it is not waiting for one. */
+  /** When the payment's coordinator will next retry a call to a bank. Null if it awaits no bank's reply. */
   readonly againAt: Micros | null;
   /** When the payment's coordinator learned the outcome. Null if still unknown, or if no bank was called. */
   readonly knownAt: Micros | null;

@@ -58,7 +58,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
 }
 
 export interface PlainParts extends PartsOf<RunningRecord> {
-  /** Null: the Raft-only engine needs no check that a data type supports a request, as it has only wallets. */
+  /** Null, as the Raft-only engine stores only wallets and need not check requests against data types. */
   readonly refusedBy: null;
   readonly missed: null;
   readonly knowledge: null;

@@ -35,7 +35,7 @@ export const policies = {
 
   Log: PolicyLog,
 
-  /** Returns a protocol record whose `powers` (which replicas can read and write) reflect the active policy rules. */
+  /** Adapts a protocol's description of who can read and write (`powers`) to the active policy rules. */
   inForce(record: RunningRecord, replicas: readonly ReplicaView[]): RunningRecord {
     const { powers } = record;
     const rules = replicas.map(({ state }) => ruleOf(state));

@@ -24,7 +24,7 @@ export interface LevelRequirement {
   readonly where: 'anywhere' | 'own-region' | 'every-region';
 }
 
-/** A replica's membership in a key's read and write quorums, which are chosen to overlap the least. */
+/** Whether a replica is in an example read quorum and write quorum, chosen to overlap as little as possible. */
 export interface QuorumReplica {
   readonly host: string;
   readonly region: string;
@@ -67,11 +67,11 @@ export interface QuorumAnalysis {
   readonly copies: readonly QuorumReplica[];
   readonly write: LevelRequirement;
   readonly read: LevelRequirement;
-  /** The minimum overlap of a write quorum and a read quorum. A sloppy quorum's fallbacks can break it. */
+  /** The fewest replicas that any write quorum and read quorum share. Not guaranteed with a sloppy quorum. */
   readonly shared: number;
   /**
-   * The overlap guaranteed between a read and a write that start in the same region. With LOCAL consistency levels, it
-   * can exceed `shared`.
+   * The minimum quorum overlap when the read and the write start in the same region. It can exceed `shared` at levels
+   * such as LOCAL_QUORUM.
    */
   readonly sharedAtHome: number;
   /** True if a sloppy quorum may count hosts that do not own the key. */

@@ -50,7 +50,7 @@ const merging = (played: Played): readonly ResolvedService[] =>
 /** A key of any data type can hold at least this many entries before it reaches a size limit. */
 const GUARANTEED_ENTRIES = 500;
 
-/** True if the run may make enough changes to fill a key to its size limit. Each typed character is one change. */
+/** True if the run may make enough changes to fill a key. Text counts as one change per character. */
 function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService): boolean {
   const kindOf = fullEngineParts.kindsOf(settings);
   const asked = new Map<string, number>();
@@ -80,11 +80,11 @@ const DIFFERENCES = {
   /** Since revision 3, a coordinator that queries only some replicas picks those with the lowest measured RTT. */
   'nearest-copies': { since: 3, meets: corrected('nearest-copies') },
   /**
-   * Since revision 3, stored hints never expire. No new hints are stored for a replica that has been down longer than
-   * the hint window.
+   * Since engine revision 3, stored hints never expire. The hint window only stops new hints for a replica that has
+   * been down too long.
    */
   'kept-notes': { since: 3, meets: corrected('kept-notes') },
-  /** Since revision 3, some modes default to blocking read repair. */
+  /** Since engine revision 3, some modes default to blocking read repair. */
   'repair-first': {
     since: 3,
     meets: ({ services }) =>
@@ -129,8 +129,8 @@ const DIFFERENCES = {
     meets: (played) => merging(played).some(({ settings }) => settings.dynamo?.stamp === 'client'),
   },
   /**
-   * Since revision 5, a request that exceeds a replica's spending or stock limit ends as `failed`, even a negative
-   * `add`.
+   * Since engine revision 5, a request that exceeds a replica's spending or stock limit has the outcome `failed`. This
+   * includes an `add` of a negative amount.
    */
   'limits-fail': {
     since: 5,

@@ -259,7 +259,7 @@ export const setting = v.strictObject({
   ]),
 });
 
-/** The shape of a scenario, published as JSON Schema. Validate only through the functions below. */
+/** The shape of a scenario, published as JSON Schema. To validate a scenario, use `parseScenario`. */
 export const scenarioSchema = v.strictObject({
   version: v.literal(1),
   name: title,

@@ -1,6 +1,4 @@
-/**
- * Builds and validates a run's scenario by applying its settings preset (`strategy`), mode and settings, in that order.
- */
+/** Builds and validates a run's scenario: applies the run's preset, then its mode, then its settings. */
 import { passed, refused } from '../validation/problem.ts';
 import type { Parsed } from '../validation/problem.ts';
 import { microsOf } from '../validation/time-text.ts';
@@ -32,8 +30,8 @@ export function resolveScenario(run: Run): Parsed<Scenario> {
 }
 
 /**
- * The run's scenario as it would be saved to a file. Disabled timeline entries are kept, and background clients are not
- * yet generated.
+ * The run's scenario as it would be saved to a file: with its disabled timeline entries, and without generated
+ * background clients.
  */
 export function writtenScenario(run: Run): Parsed<Scenario> {
   const explicit = scenarioWithSettings(run, isAsShipped(run));
@@ -42,7 +40,7 @@ export function writtenScenario(run: Run): Parsed<Scenario> {
     : explicit;
 }
 
-/** The run's explicit settings. These override the real systems' defaults that `asShipped` applies. */
+/** The explicit settings that a run keeps when its `asShipped` option applies the real systems' defaults. */
 export function asShippedExceptions(run: Run): readonly OwnNumber[] {
   const explicit = scenarioWithSettings(run, true);
   return explicit.ok ? ownNumbers(explicit.value) : [];

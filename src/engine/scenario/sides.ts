@@ -37,7 +37,7 @@ const COMPASS: Readonly<Record<string, (site: Site) => number>> = {
   west: ({ lon }) => -lon,
 };
 
-/** The compass direction in which `hosts` lie from all other hosts, or null. Tries the direction `claimed` first. */
+/** The compass direction in which `hosts` lie beyond all other hosts, or null. Prefers `claimed`. */
 function directionOf(
   { sites, hosts: all }: Scenario,
   hosts: readonly string[],
@@ -77,7 +77,7 @@ export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
   return [...members.values()].map((hosts) => ({ name: nameOf(scenario, hosts), hosts }));
 }
 
-/** Returns the client-only sites where `cut` separates a client from its host. */
+/** The sites that have no host of their own and where `cut` separates a client from its host. */
 export function strandedSites(scenario: Scenario, cut: readonly string[]): readonly string[] {
   const component = componentsOf(scenario, new Set(cut));
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));

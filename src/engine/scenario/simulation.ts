@@ -143,7 +143,7 @@ export interface Simulation {
   lacks(service: string, key: Key, content: Content, other: Content): boolean;
   /**
    * How each replica would answer a read of `key` now, including any staleness bound, or null if it would refuse.
-   * Indexed by run-wide replica number.
+   * Indexed like `replicas`.
    */
   looks(service: string, key: Key): readonly (ReplicaReadStatus | null)[];
   /** The newest value that this replica stores as a hint for another replica. */

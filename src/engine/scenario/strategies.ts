@@ -34,7 +34,7 @@ export function settingsOfStrategy(
       });
 }
 
-/** When settings put a client in another service, drops its scripted moves to hosts outside that service. */
+/** If a client's service has changed, removes the client's `move` events to hosts outside its new service. */
 export function dropStrandedMoves(before: Scenario, draft: Scenario): void {
   const isStranded = (entry: TimelineEntry): boolean => {
     if (entry.kind !== 'move') return false;
@@ -67,8 +67,8 @@ export function checkStrategies(
   const { strategies = {} } = scenario;
   for (const [name, settings] of Object.entries(strategies)) {
     /**
-     * The validation problem, if any, after applying the first `count` settings. Its `in` field blames a setting's path
-     * or its value.
+     * Applies the preset's first `count` settings and returns any validation problem. `in` says whether a setting's
+     * path or its value is at fault.
      */
     const wrongWith = (count: number): (Problem & { in: 'path' | 'value' }) | null => {
       const draft = JSON.parse(JSON.stringify(withoutStrategies(scenario))) as Scenario;
@@ -83,8 +83,8 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // Find the setting to blame: the first to cause this problem after the list's longest valid prefix. Errors inside
-    // that prefix were fixed by later settings.
+    // Blame the first setting that causes this problem. Skip the list's longest valid prefix, because any error within
+    // it was corrected by a later setting.
     const valid = settings.findLastIndex((_, before) => !wrongWith(before));
     const at = settings.findIndex((_, i) => i >= valid && isSameRunPart(wrongWith(i + 1), wrong));
     return refused(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);

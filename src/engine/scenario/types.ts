@@ -1,4 +1,4 @@
-/** Types for a run (scenario, mode, settings, seed, interventions, engine revision), all JSON. schema.ts must match. */
+/** The JSON types that define a run: its scenario, settings, seed and so on. Keep schema.ts in sync. */
 import type { LatencySpec } from '../validation/latency.ts';
 import type { ConsistencyLevelName } from '../validation/level.ts';
 import type { InvariantName } from '../measure/invariants.ts';
@@ -27,8 +27,8 @@ export type LatencyClass =
 export type ClassLatencies = Partial<Record<LatencyClass, LatencySpec>>;
 
 /**
- * Sets the latency between two sites, replacing the sum over their links. A detour around a cut increases it in
- * proportion.
+ * The end-to-end latency between two sites, used instead of the sum of their links' latencies. It scales up in
+ * proportion when a cut forces a longer route.
  */
 export interface PathLatency {
   from: string;
@@ -58,8 +58,8 @@ export interface Fibre {
   /** Probability (0..1) that a message entering the link is lost. See `Scenario.transport`. */
   loss?: number;
   /**
-   * Probability (0..1) of duplicating a message between hosts whose route starts with this link. Forwarded requests and
-   * their replies are never duplicated.
+   * Probability (0..1) that a host-to-host message is duplicated, if its route starts with this link. Forwarded
+   * requests and their replies are exempt.
    */
   duplication?: number;
   /** Bandwidth in bytes per second in each direction. Undefined means unlimited. */
@@ -217,7 +217,7 @@ export interface NamedCut {
   fibres: string[];
   /** Where the cut is drawn on each link, in thousandths of its length from end `a`. Default 500. */
   where?: number[];
-  /** If true, links stay intact and messages from the first group's hosts to all others are dropped. */
+  /** If true, no link is cut. Instead, messages from the first group to all other hosts are dropped. */
   oneWay?: boolean;
   groups: { name: string; hosts: string[] }[];
 }
@@ -227,11 +227,11 @@ export interface Scenario {
   name: string;
   duration: Micros;
   detectionDelay: Micros;
-  /** Link loss: `tcp` (default) retransmits the message, delaying later ones; `datagram` drops it for good. */
+  /** How link loss is handled: `tcp` (default) resends the message, delaying later ones; `datagram` drops it. */
   transport?: 'tcp' | 'datagram';
   sites: Site[];
   fibres: Fibre[];
-  /** Directional latency overrides. Unlisted site pairs use the latencies of their links. */
+  /** Overrides the one-way latency between given sites. Other pairs use the latencies of their links. */
   paths?: PathLatency[];
   /** Extra latency of every link between two regions, in microseconds. */
   remoteExtra?: Micros;
@@ -290,8 +290,8 @@ export type Intervention =
   | { kind: 'restart'; at: Micros; host: string }
   | { kind: 'invoke'; at: Micros; client: string; act: ClientRequest }
   /**
-   * Acts on directed host pairs [from, to]. `block` drops messages on arrival. `hold` queues them there until
-   * `release`, which delivers them in arrival order. Client traffic is unaffected.
+   * Faults on messages from one host to another; client traffic is unaffected. `block` drops messages as they arrive.
+   * `hold` queues them until `release` delivers them in arrival order.
    */
   | {
       kind: 'block' | 'unblock' | 'hold' | 'release';
@@ -336,8 +336,8 @@ export type Intervention =
   /** Fakes a reply: the client's next read returns `tells`. Without `tells`, the client's next request fails. */
   | { kind: 'answer'; at: Micros; client: string; tells?: number }
   /**
-   * Drops, duplicates, holds or releases one message. A dropped message is not retransmitted. If the message is not in
-   * flight yet, the action applies when it is sent, provided its client is still waiting.
+   * Drops, duplicates, holds or releases one message. If it has not been sent yet, the action applies when it is,
+   * provided that its client is still waiting. A dropped message is not retransmitted.
    */
   | {
       kind: 'message';

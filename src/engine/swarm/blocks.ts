@@ -11,8 +11,8 @@ const BALANCE = 40;
 const PATIENCE = 8 * SECOND;
 
 /**
- * Adapts a random scenario to a blockchain protocol. Clients send fewer requests, plus a final one after the system has
- * recovered from its faults.
+ * Adapts a random scenario to a blockchain protocol. Clients send fewer requests than usual, and one last request after
+ * the system has recovered.
  */
 export function withBlocks(
   scenario: Scenario,
@@ -24,8 +24,8 @@ export function withBlocks(
   const keys = Object.keys(initial).slice(0, dice.between(1, 2));
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
     const { blind: _, removeShare: __, ...drawn } = client.workload!;
-    // The first client makes deposits, so that a declined payment can succeed if a bug executes it again. That exposes
-    // the bug.
+    // The first client deposits money. Then, if a bug executes a declined payment again, the payment can succeed and
+    // reveal the bug.
     const workload = {
       ...drawn,
       keys,
@@ -51,8 +51,8 @@ export function withBlocks(
 }
 
 /**
- * Makes each link lose the fraction `share` of its messages. Voting takes only milliseconds, so other kinds of fault
- * rarely hit it.
+ * Makes each link lose the fraction `share` of its messages. This disrupts rounds of voting, which are so short that
+ * other faults rarely hit them.
  */
 function withLosses(scenario: Scenario, share: number): Scenario {
   const losses = scenario.fibres.map(

@@ -16,7 +16,7 @@ export interface Bug {
   readonly profile: Profile;
 }
 
-/** `Profile` changes that help random runs expose an injected bug. `modes` is fixed by the bug's protocol. */
+/** `Profile` changes that help to expose an injected bug. The bug's protocol determines `modes`. */
 export type BugProfileOverrides = Omit<Partial<Profile>, 'modes'>;
 
 /** Disk latency (µs) high enough to make a crash between a reply and its sync likely. */

@@ -76,7 +76,7 @@ export function drawFaults(
   profile: Profile,
   end: number,
 ): Intervention[] {
-  // Each kind of fault has a 40% chance of being left out of a run, so that faults do not always mask each other.
+  // Leave each kind of fault out of 40% of runs, so that faults do not always mask each other.
   const usual = Object.entries(DEFAULT_FAULT_WEIGHTS).map(([kind, often]) => [
     kind,
     dice.chance(40) ? 0 : often,
@@ -145,8 +145,8 @@ export function drawModeSwitches(
 }
 
 /**
- * Message faults target only a client's first 22 operations, which even the slowest client completes before the faults
- * are repaired.
+ * Message faults target only this many of a client's first operations. Even the slowest client finishes these before
+ * the faults are repaired.
  */
 const OPERATIONS = 22;
 /** The classes of message that replicas send to each other. */

@@ -6,7 +6,7 @@ import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
 import type { TendermintSettings } from '../protocol/tendermint/record.ts';
 import type { Mode, ServiceSettings } from '../scenario/types.ts';
 
-/** How often each kind of fault occurs in a random run, as weights. Each is repaired about as often. */
+/** The relative frequency of each kind of fault in a random run. Repairs are about as frequent as faults. */
 export type FaultWeights = Readonly<Record<FaultKind, number>>;
 export type FaultKind =
   | 'cut'
@@ -47,7 +47,7 @@ export interface Profile {
   readonly drifts: readonly number[] | null;
   /** Mean microseconds between Raft membership changes; 0 = never, null = random. */
   readonly changes: Micros | null;
-  /** If true, the voters always include all hosts or all but one, as in a rolling replacement. */
+  /** If true, membership changes leave out at most one host at a time, as in a rolling replacement. */
   readonly rolling: boolean;
   /** If not 0, repartitions the network after every election, and whenever this many µs pass with no election. */
   readonly nemesis: Micros;
@@ -88,7 +88,7 @@ export const DEFAULT_PROFILE: Profile = {
   rolling: false,
   nemesis: 0,
   switches: null,
-  // By default no single message is dropped, held or duplicated, so that existing seeds keep producing the same runs.
+  // Off by default, so that existing seeds keep producing the same runs.
   touches: 0,
   transfers: 0,
   disk: null,

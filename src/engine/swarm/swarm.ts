@@ -57,7 +57,7 @@ export interface SwarmViolation {
   readonly evidence: RaftEvidence | null;
 }
 
-/** Finds when the property was first violated, to within 20 ms. For liveness, returns the recovery deadline. */
+/** Finds when the property was first violated, to within 20 ms. For liveness, that is the recovery deadline. */
 export function locateViolation({ run, promise, kind }: SwarmFailure): SwarmViolation {
   const { promises, knobs } = applicableProperties(run.scenario);
   const asked = promises.find(({ name }) => name === promise);
@@ -79,8 +79,8 @@ export function trySeed(seed: number, profile: Profile, only?: string): SwarmFai
 const TRIES = 200;
 
 /**
- * Shrinks a failing run by removing groups of faults, large ones first. Keeps a removal only if the run still fails at
- * least as early.
+ * Shrinks a failing run by removing groups of faults, largest first. A removal is kept only if the run still fails, and
+ * no later than before.
  */
 export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
   const { promise, run, kind } = failure;

@@ -19,7 +19,7 @@ export const scenarioCarrying = (system: SystemRecord): Scenario => ({
   system: restOf(system),
 });
 
-/** Rebuilds a case study file from its scenario and its remaining fields (`rest`). Does not validate it. */
+/** Rebuilds a case study file from the scenario and the file's other fields (`rest`), without validation. */
 export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   const { system: _, ...scenario } = carrying;
   const { freePlay, timeline = [], ...others } = rest;
@@ -65,7 +65,7 @@ export function withoutVariant(scenario: Run['scenario']): Run['scenario'] {
   return parsed.ok ? parsed.value : scenario;
 }
 
-/** Returns the case study that a scenario belongs to: a built-in name or an inline definition. */
+/** Returns the scenario's case study, either as the name of a built-in one or as an inline definition. */
 export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
   const base = withoutVariant(scenario);
   return typeof base === 'string' ? base : base.system;
@@ -84,8 +84,8 @@ export interface CarriedSystemReport {
 }
 
 /**
- * Names a list item as `field.id`. Indexes shift as invalid items are dropped, so an index is used only if the item has
- * no id.
+ * Names a list item by its id (`field.id`), or by its index if it has none. Ids are preferred because indexes shift as
+ * invalid items are dropped.
  */
 function partName(rest: UnknownFields, part: readonly string[]): string {
   const [field = '', index] = part;
@@ -95,10 +95,7 @@ function partName(rest: UnknownFields, part: readonly string[]): string {
   return typeof id === 'string' ? `${field}.${id.slice(0, 40)}` : part.join('.');
 }
 
-/**
- * Checks the case study that `scenario.system` refers to. Returns a problem if its name is unknown or its `variantOf`
- * scenario is invalid.
- */
+/** Returns a problem if `scenario.system` names an unknown case study, or is a variant of an invalid scenario. */
 function baseProblem({ system }: Scenario): Problem | undefined {
   const base = isFields(system) ? system['variantOf'] : system;
   const path = isFields(system) ? 'variantOf' : 'system';

@@ -31,7 +31,7 @@ export interface System extends Claimed {
   readonly picture: string;
 }
 
-/** Maps "<case study> <run name>" to the run's name in earlier releases, where it breaks the usual pattern. */
+/** Irregular names that runs had in earlier releases, keyed by "<case study> <current run name>". */
 const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'trains whole-wait': 'whole-cp',
   'trains whole-guess': 'whole-ap',
@@ -56,7 +56,7 @@ const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'paytm wallet-majority': 'majority',
 };
 
-/** The run's name in the output of `systems --json`. Names that were already released are kept. */
+/** The run's name in the output of `systems --json`. A run named in an earlier release keeps that name. */
 export function runName({ scenario }: record.SystemRecord, setup: record.Setup): string {
   const name = [setup.variant, setup.strategy].filter(Boolean).join('-') || 'default';
   return RELEASED_NAMES[`${scenario.name} ${name}`] ?? name;
@@ -98,7 +98,7 @@ function released(system: record.SystemRecord): System {
   };
 }
 
-/** Returns the older case studies in the deprecated `System` format. Newer ones were never released in it. */
+/** Returns the case studies that were released in the deprecated `System` format, in that format. */
 const releasedSystems = (): System[] =>
   BUILT_IN_SYSTEMS.filter(({ scenario }) => scenario.name in SUMMARIZERS).map(released);
 

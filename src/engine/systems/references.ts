@@ -92,7 +92,7 @@ function* trackProblems(track: TrackSettings, { sites, clients }: Scenario): Fou
 class Checker {
   private readonly system: SystemRecord;
   private readonly resolver: SetupResolver;
-  /** The resolved scenarios: first the base, then one for each valid strategy and variant. */
+  /** The case study's base scenario, followed by one scenario for each valid settings preset and variant. */
   readonly scenarios: Scenario[] = [];
   private readonly unsound = new Set<string | undefined>();
 
@@ -154,8 +154,8 @@ class Checker {
   }
 
   /**
-   * Checks that `setup` names an existing variant and strategy that together give a valid scenario. A variant already
-   * reported as invalid is not reported again.
+   * Checks that the variant and settings preset (`strategy`) in `setup` exist and give a valid scenario. Errors already
+   * reported for the variant are not repeated.
    */
   private setup(setup: Setup, path: string) {
     const { variant, strategy } = setup;
@@ -178,7 +178,7 @@ class Checker {
   private condition([name, , to]: Condition, path: string) {
     const problem = this.reading(name, `${path}.0`);
     if (problem || typeof to !== 'string') return problem;
-    // `to` must name a metric here. Outcome names such as `ok` are rejected because they would be ambiguous.
+    // A string here must name a metric. Reject outcome names such as `ok`, which would be ambiguous.
     if (OUTCOMES.includes(to))
       return refused('out-of-range', `${path}.2`, { expected: 'operand', received: `"${to}"` });
     return this.reading(to, `${path}.2`);
@@ -244,7 +244,7 @@ class Checker {
     }
   }
 
-  /** Checks one action of a scripted demo. `state` holds the run so far; a change of mode or settings updates it. */
+  /** Validates one action of a scripted demo. If it changes the mode or settings, `state` is updated. */
   private action(action: Action, state: { run: Run; scenario: Scenario }, path: string) {
     const change = (more: Partial<Run>, field: string) => {
       const run = { ...state.run, ...more };
@@ -266,8 +266,8 @@ class Checker {
   }
 
   /**
-   * Validates a wait that polls a metric. Rejects a metric that is measured in another mode or settings preset, because
-   * every poll would then simulate a second run.
+   * Validates a step that waits by polling a metric. The metric may not come from another mode or settings preset,
+   * because each poll would then simulate a second run.
    */
   private poll({ reading }: Poll, path: string) {
     const problem = this.reading(reading, `${path}.reading`);
@@ -312,7 +312,7 @@ class Checker {
   private *grid(): Found {
     const { grid, variants } = this.system;
     if (!grid) return;
-    // Each cell of the table opens its run in the UI, which does not support `crashLeader` variants.
+    // Clicking a cell opens its run, so exclude the variants that the UI cannot play (`crashLeader`).
     const columns = Object.keys(variants).filter((id) => !variants[id]!.crashLeader);
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),
@@ -360,8 +360,8 @@ class Checker {
 }
 
 /**
- * Validates a case study that already fits the schema. If its scenario is invalid, returns only the scenario's
- * problems. Otherwise returns the other problems, such as references to things that do not exist.
+ * Finds the problems that the schema cannot, such as references to things that do not exist. If the case study's
+ * scenario is invalid, returns only that scenario's problems.
  */
 export function referenceProblems(
   system: SystemRecord,

@@ -75,8 +75,8 @@ function crashLeader(
 }
 
 /**
- * Claims (expected results) share one simulation. Returns the time at which this claim is measured or must continue on
- * its own clone.
+ * Returns the time to which the simulation must run before `claim` is evaluated. Claims with the same variant and
+ * preset share one simulation.
  */
 export function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;
@@ -84,7 +84,7 @@ export function startOf(system: SystemRecord, claim: Claim): number {
   return typeof at === 'object' ? (fault?.from ?? 0) : Math.min(at, fault?.from ?? at);
 }
 
-/** The measured value of the metric that `claim` predicts, or NaN if unavailable. `begun` is not advanced. */
+/** Measures the metric that `claim` predicts, or returns NaN. Does not advance the simulation `begun`. */
 export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
   const { at = begun.scenario.duration } = claim;
   const fault = variantOf(system, claim).crashLeader;

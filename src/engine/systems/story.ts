@@ -18,13 +18,13 @@ export type Action =
   | { readonly kind: 'settings'; readonly settings: readonly Setting[] }
   /** Shows the run side by side with a copy that uses `strategy`, one of the scenario's named presets. */
   | { readonly kind: 'compare'; readonly strategy: string }
-  /** Playback speed in simulated seconds per second, until the demo ends. */
+  /** Sets the playback speed, in simulated seconds per real second, for the rest of the demo. */
   | { readonly kind: 'speed'; readonly factor: number };
 
 export interface TryStep {
   /** Delay from the start of the scripted demo. */
   readonly after: Micros;
-  /** What this demo step does. Absent if it only accompanies an event that the scenario already schedules. */
+  /** What this demo step does. Absent if the step only narrates an event that the scenario itself schedules. */
   readonly action?: Action;
   /** The key of the caption that is shown once this step has had its effect. */
   readonly say?: string;
@@ -36,7 +36,7 @@ export interface TryStep {
 export interface Ending {
   readonly if?: readonly Condition[];
   readonly say: string;
-  /** If set, the next `Ending` whose conditions hold is shown after this one. */
+  /** If set, the summary continues after this sentence with the next `Ending` whose conditions hold. */
   readonly continues?: true;
 }
 
@@ -72,8 +72,8 @@ export const step = (after: number, action?: Action | null, say?: string): TrySt
 export const pause = (after: number): TryStep => ({ after: ms(after), pause: true });
 
 /**
- * Picks the closing sentences for a run of a case study from its metric `values`, and returns their translation keys.
- * If a demo was just played (`tried`), its own endings take priority.
+ * Returns the translation keys of the sentences that sum up a case study's run, chosen by its metric `values`. Those of
+ * the demo just played (`tried`) take priority.
  */
 export function endingOf(
   story: SystemStory,

@@ -10,7 +10,7 @@ import type { TrackSettings } from './track.ts';
 /** A range of numbers that includes both ends. */
 export type Range = readonly [least: number, most: number];
 
-/** Waits until the metric named `reading` has the value `equals`, checking at intervals of `every`. */
+/** The first moment at which the metric `reading` has the value `equals`, polled at intervals of `every`. */
 export interface Poll {
   readonly reading: string;
   readonly equals: number;
@@ -19,7 +19,7 @@ export interface Poll {
 
 /** How a run differs from the case study's base scenario. */
 export interface Variant {
-  /** Keeps only the listed services, and only their clients at the listed sites. */
+  /** Keeps only the listed services. Their clients are kept only at the listed sites. */
   readonly only?: Pick<Filter, 'service' | 'site'>;
   /** Overrides of the scenario's settings. The selected preset (`strategy`) is applied on top of them. */
   readonly settings?: readonly {

@@ -4,7 +4,7 @@
  */
 export interface TrackSettings {
   readonly client: string;
-  /** The client that reads the moving client's position. */
+  /** The client that tracks `client` by reading its position reports. */
   readonly watcher: string;
   readonly fromSite: string;
   readonly toSite: string;

@@ -39,7 +39,7 @@ export const LIMITS = {
   drift: 500_000,
   /** Maximum factor by which a traffic spike multiplies the request rate. */
   rush: 1000,
-  /** Maximum status checks for a pending payment, and the minimum microseconds between them. */
+  /** A pending payment gets at most `checks` status checks, at least `checkPauseMin` µs apart. */
   checks: 1000,
   checkPauseMin: 100_000,
   /** Maximum number of stages in a multi-step payment, and of retry delays in a `backoff` list. */

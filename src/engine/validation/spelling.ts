@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { LIMITS } from './limits.ts';
 
-/** A valibot schema whose nested schemas can be traversed. A `v.pipe` has the shape of its first schema. */
+/** A valibot schema, typed so that its nested schemas can be traversed. A `v.pipe` looks like its first schema. */
 export type Schema = v.GenericSchema &
   (
     | { readonly type: 'strict_object'; readonly entries: Readonly<Record<string, Schema>> }
@@ -99,7 +99,7 @@ export function respelled(given: v.GenericSchema, data: unknown): unknown {
   }
 }
 
-/** Renames and converts each field. If a new name is taken, the old one stays, for validation to reject. */
+/** Maps each field's name and value. If the new name is taken, keeps the old one, so validation rejects it. */
 export function mapFields(
   data: UnknownFields,
   rename: (name: string) => string | undefined,
@@ -139,7 +139,7 @@ function inVariant(key: string, options: readonly Schema[], data: UnknownFields)
 function inUnion(options: readonly Schema[], data: unknown): unknown {
   if (options.some((option) => v.is(option, data))) return data;
   const readings = options.map((option) => respelled(option, data));
-  // If no conversion is valid, still convert, so that "999" is reported as "out of range" rather than "not a number".
+  // Fall back to an invalid conversion, so that the error for "999" is "out of range", not "not a number".
   return (
     readings.find((reading, i) => v.is(options[i]!, reading)) ??
     readings.find((reading) => reading !== data) ??

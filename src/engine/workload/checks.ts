@@ -33,7 +33,7 @@ export interface PollingPolicy {
   readonly keeps: (key: Key) => boolean;
   /** The outcome of write `id`, read from the key's value. Null if the write is unfinished or not recorded. */
   readonly told: (key: Key, content: Content, id: OperationId, change: Change) => string | null;
-  /** A change that stops write `id` from being applied later. Null if `content` already records the write. */
+  /** Builds a change that cancels write `id` in advance. Null if `content` already includes that write. */
   readonly callOff: (key: Key, content: Content, id: OperationId) => Change | null;
 }
 
@@ -50,12 +50,12 @@ export interface Inquiry {
   readonly told: string | null;
 }
 
-/** Added to the client index in a status poll's operation id, so that it collides with no other id. */
+/** Offsets the client number in a status poll's operation id, so that polls get ids of their own. */
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
 /**
- * A client polls only its newest pending writes, up to this many. A reply can also resolve older writes to the same
- * key.
+ * A client polls for at most this many pending writes, the newest ones. Replies can also resolve older writes to the
+ * same key.
  */
 const AT_ONCE = 4;
 
@@ -178,7 +178,7 @@ export class CheckingClients extends SimulatedClients {
       const told = policy.told(op.key, content, id, op.change);
       const nextAt = told === null ? inquiry.nextAt : null;
       this.replace({ ...inquiry, seen: { content, at: now }, told, nextAt });
-      // Send at most one cancellation. Its reply calls `learn` again, which then sends the next.
+      // Cancel pending payments one at a time: each cancellation's reply calls `learn`, which sends the next.
       const change = policy.checks && policy.callOff(op.key, content, id);
       if (!change || isCalledOff) continue;
       this.ask(idOf(id, CALL_OFF), { f: 'update', key: op.key, change }, inquiry, out);

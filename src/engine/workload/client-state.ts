@@ -28,14 +28,14 @@ export interface OpenOperation {
    */
   round: number;
   isInDoubt: boolean;
-  /** Times this request was sent in the current retry round, and how many of those were definitely refused. */
+  /** `attempts` counts the sends in the current `round`; `refused` counts those that were refused for certain. */
   attempts: number;
   refused: number;
   /** Time of the next attempt; Infinity means never. */
   againAt: Micros;
 }
 
-/** A request in the admission queue. A manual request is already in the history, so only its id is queued. */
+/** A request in the admission queue. The user's requests are already in the history, so only their ids are queued. */
 export type QueuedRequest = Operation | OperationId;
 
 export const NOTHING_SHOWN: ClientState['shown'] = {};
@@ -66,8 +66,8 @@ export const ALARMS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
 export const tokenOf = (alarm: Alarm, ordinal: number): number =>
   ordinal * 3 + ALARMS.indexOf(alarm);
 /**
- * Id of the timer that admits clients from the waiting room. It runs on client 0, so its id is set far above those of
- * that client's own timers.
+ * Id of the timer that admits clients from the waiting room. Client 0 hosts this timer, so the id is large to avoid a
+ * clash with that client's other timers.
  */
 export const ADMIT = tokenOf('arrival', 2 ** 24);
 

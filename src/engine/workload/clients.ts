@@ -206,8 +206,8 @@ export class SimulatedClients implements ClientPort {
     const isAnswered = reply.outcome === 'ok' || reply.outcome === 'declined';
     const pause = isAnswered ? undefined : retry?.backoff[open.round];
     if (pause === undefined) {
-      // This was the last attempt. Even if it was refused, report a timeout (outcome unknown) if an earlier attempt may
-      // have taken effect.
+      // The request was answered or has no retries left. If it is unanswered and an earlier attempt may have taken
+      // effect, report a timeout (outcome unknown) instead of a failure.
       return this.close(now, client, open, open.isInDoubt && !isAnswered ? TIMED_OUT : reply);
     }
     if (open.round++ === 0) this.firstTries.set(open.id, open.id);
@@ -306,7 +306,7 @@ export class SimulatedClients implements ClientPort {
         const { open } = this.state(client);
         if (typeof ticket !== 'number')
           this.startTry(now, client, this.record(now, client, ticket, false), out);
-        // Send the user's operation only if it is still open: a mode switch may have ended it while it was queued.
+        // A mode switch may have ended the user's operation while it was queued. If so, do not send it.
         else if (open?.id === ticket) this.startTry(now, client, open, out);
       },
     );

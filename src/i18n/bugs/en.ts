@@ -7,7 +7,7 @@ export const en = {
   protocol: (p: { name: string; rules: string }) => `${p.name}, the protocol of ${p.rules}`,
   sound: 'No bug',
   soundMeans: 'The protocol as its authors wrote it.',
-  /** Shown for bugs of a protocol that is not in use, because choosing such a bug also changes the mode. */
+  /** Warns that the listed bugs belong to another protocol, so choosing one also changes the mode. */
   otherRule: (p: { rule: string }) => `Choosing one also switches the mode to ${p.rule}.`,
   frame: 'Active bugs',
   on: (p: { bugs: readonly string[] }) =>

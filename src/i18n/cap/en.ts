@@ -19,7 +19,7 @@ export const en = {
     also: 'A network partition is nobody’s choice. It happens.',
   },
   run: 'This run:',
-  /** Shown when no request got a reply, so that no violation is possible. */
+  /** Shown instead of a consistency verdict while no request has been answered. */
   noAnswers: 'no answers yet.',
   notKnown: 'not known yet.',
   fits: (p: { of: number }) =>

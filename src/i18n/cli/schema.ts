@@ -1,6 +1,6 @@
 /**
- * Titles and descriptions for the published JSON Schema, in English only. Looked up by a field's full path (`[]`
- * is an array item, `*` a map value), then by its name.
+ * English titles and descriptions for the published JSON Schema. Each is keyed by a field's full path or, as a
+ * fallback, its name. In a path, `[]` is an array item and `*` a map value.
  */
 export const schemaTitle = 'CAP Local scenario, version 1';
 export const schemaMeans =

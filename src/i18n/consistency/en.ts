@@ -73,7 +73,7 @@ export const en = {
     ok: 'It satisfies every consistency model that we can check.',
   },
   about: (p: { id: string; what: string }) => `${p.id}: ${p.what}.`,
-  /** `at` names the event after which the history has no valid order. */
+  /** Says that from event `at` onwards, no order of the operations can explain the history. */
   since: (p: { at: string }) => `No order is left since ${p.at}.`,
   undecided: {
     ambiguous:

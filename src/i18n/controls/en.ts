@@ -36,7 +36,7 @@ export const en = {
     postedAt: (p: { at: number }) => `Paid with the batch at ${moment(p.at)}.`,
     seek: 'Go to this moment',
     show: (p: { key: string }) => `Show ${p.key} on the map`,
-    /** `of` is the number of hidden items; `n` is how many of them the button reveals. */
+    /** The button that reveals `n` more items, out of the `of` items still hidden. */
     more: (p: { n: number; of: number }) =>
       p.n === p.of ? `Show ${count(p.n)} more` : `Show ${count(p.n)} of ${count(p.of)} more`,
     fewer: 'Show fewer',

@@ -17,7 +17,7 @@ export interface ValueNounsHi extends ValueNouns {
   /** The value after a change, e.g. "₹200 बचे" or "अब 4 मिनट". */
   readonly left: (n: number) => string;
   readonly began: (n: number) => string;
-  /** `state` is the Hindi noun for the value read, such as "बैलेंस" (balance). `looked` names the read itself. */
+  /** The Hindi noun for the value that a read returns, such as "बैलेंस" (balance). `looked` names the read itself. */
   readonly state: string;
   readonly looked: string;
   /** The text on a client's phone screen after a successful change. */

@@ -18,7 +18,7 @@ const UNITS: Readonly<Record<ValueKind, string>> = {
   text: 'Letters',
 };
 
-/** Returns the labels that replace the default, money-specific ones for another data type. */
+/** Returns the editor's labels for a kind of value other than money. */
 const forValueKind = (name: ValueKind) => {
   const { record } = valueNouns[name];
   const unit = UNITS[name];

@@ -69,7 +69,7 @@ export const en = {
     loss: 'Packet loss',
     lossMeans:
       'The share of messages that the cable drops. Senders retransmit after a timeout, as in TCP.',
-    /** Explains packet loss when messages are datagrams. */
+    /** Replaces `lossMeans` when messages are datagrams, which are not retransmitted. */
     goneMeans: 'The share of messages that the cable drops. The sender is not told, as in UDP.',
     lossBy: 'Other, in %',
     lossUsual: 'normal',
@@ -195,7 +195,7 @@ export const en = {
     },
     serving: (p: { what: string; who: string }) => `${p.what}, for ${p.who}`,
     notHere: (p: { what: string }) => `Not in this system: ${p.what}`,
-    /** Shown when, after a mode change, a replayed intervention matches no message. */
+    /** Shown when an intervention is replayed in another mode and finds no message to act on. */
     inVain: (p: { what: string }) =>
       `No effect in this mode: there is no such message here, or it arrived before your intervention. It was ${p.what}.`,
   },

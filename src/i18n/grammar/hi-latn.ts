@@ -13,7 +13,7 @@ export function ofCopies(copies: string, where: Where): string {
     : `har region ki majority, yaani ${copies}`;
 }
 
-/** Says that a side is cut off, e.g. "South baaki se alag hai.", with "hain" for a plural. */
+/** Says in Hinglish that the places named in `cut` are cut off from the rest. The verb agrees in number. */
 export const isApart = (cut: string): string =>
   `${cut} baaki se alag ${/ aur /.test(cut) ? 'hain' : 'hai'}.`;
 

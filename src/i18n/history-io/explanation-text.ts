@@ -22,7 +22,7 @@ interface Because {
    * value written by `to`.
    */
   readonly reader?: number;
-  /** The write that `from` read and `to` overwrote. Set only for an `overwrite` that has no `reader`. */
+  /** If the read `from` precedes the write `to` because it saw an older write, this is that older write. */
   readonly replaced?: number;
 }
 

@@ -59,7 +59,7 @@ export function levelsText(
 export interface IsolationLike {
   readonly verdict: Verdict;
   readonly anomalies: readonly { readonly name: string; readonly count: number }[];
-  /** The strongest isolation level that holds. Undefined if that cannot be determined. */
+  /** The strongest isolation level that holds: null if none does, undefined if that cannot be determined. */
   readonly holds?: keyof RecordMessages['judged']['isolation'] | null;
   readonly isUnproven?: true;
 }
@@ -82,7 +82,7 @@ export function isolationSentences(
 
 type Says = RecordMessages['judged'];
 
-/** Describes the strongest isolation level that holds. `say.isolation` lists the levels strongest first. */
+/** Describes the strongest isolation level that holds, and the next stronger level. */
 function holdsText(say: Says, holds: keyof Says['isolation'] | null, isUnproven = false): string {
   const levels = Object.keys(say.isolation) as (keyof Says['isolation'])[];
   const next = holds && levels[levels.indexOf(holds) - 1];

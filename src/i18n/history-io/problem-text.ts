@@ -11,7 +11,7 @@ export interface RecordProblemLike {
 export function recordProblemText(words: RecordMessages, problem: RecordProblemLike): string {
   const { kind, line, event, parameters } = problem;
   const params = asTexts(parameters);
-  // Some messages cite a second position in the file, `since`: a line number or an event number.
+  // `since` is a second place in the file that some messages cite. Format it as a line or event number.
   const since = String(parameters['since']);
   params['since'] = event === null ? words.line({ line: since }) : words.event({ event: since });
   const expected = params['expected'] ?? '';

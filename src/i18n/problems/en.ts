@@ -1,6 +1,6 @@
 import { en as revisions } from '../revisions/en.ts';
 
-/** `perhaps` is the suggested value, or '' if there is none. */
+/** Ends an error message with the suggestion `perhaps`, or with a full stop if that is ''. */
 const isIt = ({ perhaps }: { readonly perhaps: string }): string =>
   perhaps === '' ? '.' : `; is it ${perhaps}?`;
 
@@ -91,7 +91,7 @@ export const en = {
   'unknown-field': (p: { field: string }) => `${p.field} is a field we do not know.`,
   missing: (p: { field: string }) => `${p.field} is missing.`,
   duplicate: (p: { field: string; id: string }) => `${p.field}: “${p.id}” is used twice.`,
-  /** Display names for kinds of scenario entity, where the internal name is unclear. */
+  /** Readable names for the kinds of item that a scenario can refer to, used in error messages. */
   whats: {
     calls: 'call',
     applied: 'call',

@@ -164,7 +164,7 @@ const written = (it: ValueNounsEn) => ({
     /** The replication message was dropped on a cut link. */
     died: (p: MissedWriteParams & { fibre: string; place: string }) =>
       `The message about ${it.whose(p)} was lost in the cut ${p.fibre} cable, so the replica in ${p.place} answered ${p.reader} without it.`,
-    /** No replication message was sent, because the partition had already been detected. */
+    /** Explains a write that was never sent to a replica, because a partition had already been detected. */
     unsent: (p: MissedWriteParams & { fibres: readonly string[]; holder: string; place: string }) =>
       `${cablesCut(p.fibres)}, causing a network partition: ${p.holder} could not replicate ${it.whose(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** Traffic from one host to another was blocked, but no link was cut. */

@@ -1,7 +1,7 @@
 import type { Language } from '../../engine/internal.ts';
 
 export interface ModeLabels {
-  /** The mode's plain-language name, shown beside `term`. */
+  /** The mode's plain-language name, shown beside its technical name. */
   readonly name: string;
   /** Technical name, such as "CP". */
   readonly term: string;

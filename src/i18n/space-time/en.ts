@@ -45,7 +45,7 @@ const written = (it: ValueNounsEn) => ({
   cut: 'partition',
   /** `a` and `b` name the two conflicting operations, e.g. "Asha's payment of ₹400". */
   clash: (p: { a: string; b: string }) => `${p.a} and ${p.b} cannot both be right.`,
-  /** Follows `clash`: the replica at `place` had not yet received the first of the two operations. */
+  /** Shown after the `clash` text. "The first" is the first operation that `clash` names. */
   unheard: (p: At) => `${p.place} had not heard of the first.`,
   neverArrived: 'never arrived',
   neverSent: 'never sent',

@@ -129,7 +129,7 @@ const written = (it: ValueNounsEn) => ({
     end: 'End comparison',
     endShort: 'End',
     endNamed: (p: { name: string }) => `End comparison with: ${p.name}`,
-    /** Labels a replica with its value in the timeline branch being compared, if that value differs. */
+    /** Shown beside a replica whose value differs in the timeline branch being compared. Gives that other value. */
     copy: (p: { value: number }) => `there ${it.sum(p.value)}`,
     copyNone: 'there nothing',
   },

@@ -4,7 +4,7 @@ import type { Percentiles } from '../../engine/internal.ts';
 import { csvOf } from '../csv.ts';
 import type { MeasuredGrid, WordedNote } from './text.ts';
 
-/** Infinity marks an unanswered request. It becomes null, since JSON has no Infinity. */
+/** Converts an infinite latency (an unanswered request) to null, since JSON has no Infinity. */
 const finite = (ms: number | null): number | null => (ms === Infinity ? null : ms);
 const times = ({ p50, p99 }: Percentiles) => ({ p50: finite(p50), p99: finite(p99) });
 

@@ -26,7 +26,7 @@ export interface ReportExtras {
   readonly load: LoadPoints | null;
 }
 
-/** The results table: a column per consistency level, and a row per failure case, as there may be many. */
+/** The results table. Consistency levels are the columns; failure cases, which may be many, are the rows. */
 function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid) {
   const rows = plan.columns.map((column, i) => [
     columnName(text, plan.decision, column),
@@ -135,7 +135,7 @@ export function decisionReport(
     language: extras.language,
     title: says.title,
     subtitle: subtitleOf(text, decision),
-    // Do not force a page break here: the table's length varies with the number of data centres.
+    // Let the browser place page breaks, because the table's length varies with the number of data centres.
     pages: [[el('div.dense', first, second)]],
     footer: says.footer,
   };

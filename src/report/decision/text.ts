@@ -181,8 +181,8 @@ export function gridNotes(
 }
 
 /**
- * Builds the report's footnotes. They give the assumed hours per year of each kind of failure, and the requests that
- * went unanswered even without a failure.
+ * Builds the report's footnotes: the assumed hours per year of each kind of failure, and any requests that went
+ * unanswered even without a failure.
  */
 export function stepNotes(
   text: DecideMessages,

@@ -74,7 +74,7 @@ export function impactOf(w: Wording, { sites }: Incident): ReportElement {
   return section(w.says.report.who, table(w.says.report.whoHeads, rows));
 }
 
-/** Row limit, since a lossy network raises dozens of alerts. Faults and causes are kept first. */
+/** The most rows in an incident's timeline. Alerts are dropped first, as a lossy network raises dozens. */
 const ROWS_MAX = 30;
 
 export function timelineOf(w: Wording, { events, alerts, causes }: Incident): ReportElement {
@@ -147,8 +147,8 @@ export interface IncidentFacts {
   /** The run's share link; null if the run is too large for one. */
   readonly link: string | null;
   /**
-   * Suggested setting changes, or null. They come from `reruns` simulations with other settings; `before` is the
-   * incident with the original ones.
+   * Suggested setting changes, or null. `reruns` is the number of simulations run to find them, and `before` is the
+   * incident under the original settings.
    */
   readonly advice: { list: readonly Advice[]; reruns: number; before: Incident } | null;
 }

@@ -102,8 +102,8 @@ export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun
     incident.wrong === 0
       ? report.fine({ n: incident.requests })
       : battery.cost({ n: incident.requests, harm: report.harm(incident) });
-  // Always name a violated invariant that was guaranteed. Name any other only if no reply was inconsistent, to avoid
-  // reporting the same harm twice.
+  // Name a violated invariant if it was guaranteed. If it was not, name it only when all replies were consistent, so
+  // that the same harm is not reported twice.
   const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,

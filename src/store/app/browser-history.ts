@@ -7,7 +7,7 @@ interface Entry {
   readonly run?: number;
   /** True if the guided intro, which has no URL of its own, was playing at this entry. */
   readonly opening?: boolean;
-  /** The number of open overlays, such as presenter view, that stay open across page navigation. */
+  /** The number of open overlays that survive page navigation, such as presenter view. */
   readonly lasting?: number;
 }
 
@@ -23,8 +23,8 @@ function nextNumber(): number {
 }
 
 /**
- * Call after browser navigation. Returns 'link' if the history entry is new, 'opening' on a return to the guided intro,
- * and otherwise what changed: the run, the page or nothing.
+ * Call after browser navigation. Returns 'link' for a new history entry (such as a pasted share link), 'opening' on a
+ * return to the guided intro, or else what changed.
  */
 export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
   const before = shown;
@@ -55,7 +55,7 @@ export function visitPage(address: string): void {
   push(address, run === undefined ? {} : { run });
 }
 
-/** Sets the current history entry's URL to a share link, and clears the entry's guided intro flag. */
+/** Sets the current history entry's URL to a share link, and marks the entry as outside the guided intro. */
 export function replaceEntryUrl(address: string): void {
   history.replaceState({ ...entry(), opening: false }, '', address);
 }

@@ -56,7 +56,7 @@ export function createBrowserApp(): App {
   motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
   followHistory(app, (then) => {
     if (workshop.now()) then();
-    // Continue even if the lazy-loaded code (`workshop`) fails to load. Opening the share link will report the failure.
+    // Continue even if lazy loading fails. The failure is reported when the share link is opened.
     else void workshop.load().then(then, then);
   });
   document.addEventListener('visibilitychange', () => {

@@ -207,7 +207,7 @@ class Application implements App {
 
   readonly save = (): void => {
     this.sinceSaveMs = 0;
-    // If paused while the worker is still catching up, save again later: the trace hash for the URL is not known yet.
+    // If paused, save again once the worker catches up, because only then is the URL's trace hash known.
     this.unsaved = !this.state.playing && !this.session.settled;
     const fragmentOf = (features: LazyFeatures): string => this.offer(features, {}).fragment;
     this.autosave.save(this.state, this.openingSeen, this.director.playing ? null : fragmentOf);
@@ -292,7 +292,7 @@ class Application implements App {
   private proceed(): void {
     if (this.state.asked === 'doors') this.freePlay();
     else {
-      // The primary button also resumes the guided intro if it is paused.
+      // Proceeding also resumes playback if the guided intro is paused.
       this.patch({ playing: true, notice: null });
       this.director.event({ kind: 'proceed' });
     }

@@ -18,8 +18,8 @@ export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
 }
 
 /**
- * Returns a new run of a built-in scenario, and its start time. `blank` asks to hide the prerendered map during
- * loading, because it shows a different scenario.
+ * Returns a new run of a built-in scenario, and its start time. `blank` is true if the prerendered map shows another
+ * scenario and must be hidden while loading.
  */
 export function freshStart(scenario: string, tab: AppPorts['tab']) {
   const blank = scenario !== OPENING_SCENARIO;

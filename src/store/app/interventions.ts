@@ -73,7 +73,7 @@ export class InterventionController {
     const { changes } = this.state;
     if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
     if (!pending) return;
-    // If the user rewound and then made a repair, resume playback so that the replicas can reconnect.
+    // After a repair made at a past time, resume playback so that the replicas can reconnect.
     if (pending.inPast && (pending.intervention === null || pending.intervention.kind === 'heal'))
       this.patch({ playing: true });
     const { run, scenario } = this.state;
@@ -107,7 +107,7 @@ export class InterventionController {
     if (this.parts.director.playing) return;
 
     if (!this.mayActNow(() => this.intervene(intervention))) return;
-    // Clear the share link banner, and the previous notice, whose Undo would now undo the wrong intervention.
+    // Clear the share link banner and the last notice. That notice's Undo would now undo the wrong action.
     this.patch({ notice: null, sent: null });
     if (this.parts.session.intervene([intervention])) this.pending = this.pendingOf(intervention);
   };
@@ -172,8 +172,8 @@ export class InterventionController {
   }
 
   /**
-   * Returns the repair notice's `storm` parameter: 1 if a storm (temporary delay and loss) is active. The notice
-   * mentions the storm because a repair does not end it.
+   * Returns `storm: 1` during a storm (temporary delay and loss). A repair does not end a storm, so the notice shown
+   * after a repair has to mention it.
    */
   private storm(): { readonly storm: number } {
     return { storm: stormy(this.state.slice) ? 1 : 0 };

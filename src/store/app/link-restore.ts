@@ -43,7 +43,7 @@ export class LinkRestore {
     this.store.setState({ sent: this.pending?.run ?? null });
   }
 
-  /** Uses the browser's language, or else the share link's. An embedded app ignores the browser's. */
+  /** Sets the UI language from the browser's preferred `languages`, falling back to the share link's language. */
   applyLanguage(languages: readonly string[]): void {
     const language = preferredLanguage(languages) ?? this.pending?.link.language;
     if (language) this.store.setState({ language });

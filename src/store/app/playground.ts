@@ -15,8 +15,8 @@ const carriedFrom = (state: State): Partial<Run> => ({
 });
 
 /**
- * Returns a function that opens the playground. The share link encoder must load before that function is called, so
- * that the current run can be saved in the browser history.
+ * Returns a function that opens the playground. Call it only after the share link encoder has loaded, so that the
+ * current run can be saved in the browser history.
  */
 export function playgroundOpener(
   { store, actions }: Pick<App, 'store' | 'actions'>,

@@ -30,7 +30,7 @@ const MOST_CHANGES = 200;
 
 export class Replays {
   private readonly ports: ReplayPorts;
-  /** Changes to the run, such as a new mode, waiting for the worker to apply an intervention. Oldest first. */
+  /** A FIFO queue of changes to the run, such as a new mode, that must wait until the worker is free. */
   private waiting: (() => void)[] = [];
   /** Incremented when the run is replaced, to discard late callbacks for the previous run. */
   private runs = 0;
@@ -113,7 +113,7 @@ export class Replays {
     // Update the mode toggle immediately, without waiting for the worker.
     if (mode && session.leaving)
       store.setState({ mode, ...(slice.switched && { slice: { ...slice, switched: null } }) });
-    // Autosave now only if the run is still loading. If it is ready, saving would delay its first paint.
+    // Autosave now only while the run is loading. A loaded run is about to be painted; saving would delay that.
     if (this.busy) this.ports.save();
   }
 
@@ -145,8 +145,8 @@ export class Replays {
   }
 
   /**
-   * Replays the run with changed settings, after any pending user action completes. Interrupts a replay in progress, so
-   * that rapid changes stay responsive.
+   * Replays the run with changed settings. It waits for any pending intervention, but interrupts a replay in progress
+   * so that rapid changes stay responsive.
    */
   tune(changes: readonly Setting[], mode?: Mode, rewind = true): void {
     const { director, session } = this.ports;

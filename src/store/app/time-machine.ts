@@ -20,7 +20,7 @@ const NOTHING: TimelineResults = {
 };
 
 const BETWEEN_MARKS: Micros = 1_000_000;
-/** Simulated µs between updates of the run comparison during playback. Slow motion shortens it. */
+/** Simulated µs between updates of the branch comparison during playback, at normal speed or faster. */
 const WHILE_PLAYING: Micros = 500_000;
 
 /** Timeline requests that must wait until the worker has applied a pending intervention. */
@@ -45,8 +45,8 @@ export class TimeMachine {
   /** Id of the latest request to step to another event. Replies to earlier requests are ignored. */
   private asked = 0;
   /**
-   * The latest request for the timeline's event counts. Events are counted up to the time `marked`, which is Infinity
-   * while the reply is pending.
+   * The latest request to count the events on the timeline. `marked` is the time up to which they have been counted, or
+   * Infinity while a reply is pending.
    */
   private marking: (TimelineRequest & { kind: 'marks' }) | null = null;
   private marked: Micros = -1;
@@ -63,7 +63,7 @@ export class TimeMachine {
       if (now.run !== before.run) this.forget(isSameExceptInterventions(now.run, before.run));
       this.mark(now);
       this.count(now);
-      // When the playhead moves, a cached "no further event" result is no longer valid.
+      // Moving the playhead clears the cached result that there is no event to step to.
       const moved = now.playhead !== before.playhead;
       // Seeking or resuming playback cancels pending requests to step to another event.
       const leaves = (moved && parts.session.busy) || (now.playing && !before.playing);
@@ -170,7 +170,7 @@ export class TimeMachine {
   /** Refreshes the timeline's activity counts: about once a second while playing, immediately when paused. */
   private mark({ frontier, playing, speed }: State): void {
     const pause = playing && this.marked >= 0 ? BETWEEN_MARKS * Math.max(1, speed.factor) : 0;
-    // Do not request counts while a new run is loading (`session.leaving`): that would delay its first frame.
+    // Do not refresh the timeline's counts while a new run is loading, as that would delay its first frame.
     if (!this.marking || frontier <= this.marked + pause || this.parts.session.leaving) return;
     this.marked = Infinity;
     this.parts.session.client.study(this.marking);

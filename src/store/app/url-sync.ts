@@ -16,7 +16,7 @@ function urlOf(page: PagePanel | null, fragment = fragmentNow()): string {
   const address = new URL(location.href);
   const parts = address.search.slice(1).split('&');
   const others = parts.filter((part) => part !== '' && !NAMES.has(part.replace(/=.*/s, '')));
-  // Keep the page's query parameter as it is if it already has a value, such as `glossary=quorum`.
+  // If the URL already gives this page's parameter a value, as in `glossary=quorum`, keep that value.
   const own = page && (parts.find((part) => part.startsWith(`${PAGES[page]}=`)) ?? PAGES[page]);
   address.search = [...others, ...(own ? [own] : [])].join('&');
   address.hash = fragment;
@@ -42,8 +42,8 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
 }
 
 /**
- * Keeps browser history in sync with the current run and the open full-page panel. `ready` defers a callback until the
- * app can open share links.
+ * Keeps browser history in sync with the current run and the open full-page panel. `ready` must run its callback once
+ * the app can open share links.
  */
 export function followHistory(app: App, ready: (then: () => void) => void): void {
   const { store, actions } = app;
@@ -65,7 +65,7 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
     // Show the shared-run banner only if the user opened a share link, not after Back or Forward.
     if (!isFollowed) actions.playSent(false);
   };
-  // `popstate` fires as soon as the URL changes, even via a hyperlink, so autosave cannot overwrite it first.
+  // `popstate` fires at once, even for a clicked link, so the new URL is read before autosave replaces it.
   window.addEventListener('popstate', () => {
     const [changed, page, fragment] = [syncHistoryEntry(), pageIn(location.search), fragmentNow()];
     // Back or Forward may have restored a URL with an outdated playback position, so save to rewrite the URL.

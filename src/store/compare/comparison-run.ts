@@ -214,14 +214,14 @@ export class ComparisonRun implements App {
   }
 
   /**
-   * Updates this comparison run's store with its worker's results and the main store's state. After a run is loaded,
-   * its results appear only with its first frame.
+   * Copies the main store's state and this run's latest results into this run's store. A newly loaded run shows no
+   * results until its first frame arrives.
    */
   publish(held: Partial<State> = {}): void {
     const { seekMs, store, view } = this;
     const page = this.ports.page.store.getState();
     const before = ownOf(store.getState());
-    // False while the user has rewound and playback has not yet caught up.
+    // False if the user has rewound and playback has not yet returned to where they were.
     const back = page.cameFrom === null || page.playhead >= page.cameFrom;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
     const blank = view.seek !== null && before.replaying === 'blank';

@@ -101,8 +101,8 @@ export class ComparisonRuns {
   }
 
   /**
-   * Offers the compared runs an intervention that had no effect on the main run. If it affects any of them, all runs
-   * get it; if not, `otherwise` is called. Returns false if it was not offered.
+   * Tries an intervention on the compared runs after it had no effect on the main run. If it affects any, all runs get
+   * it; if not, `otherwise` is called. Returns false if it could not be tried.
    */
   tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;

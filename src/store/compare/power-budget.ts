@@ -15,15 +15,15 @@ interface Battery {
 
 /** The battery level that counts as low: the default threshold of Chrome's Energy Saver. */
 const LOW_BATTERY = 0.2;
-/** Frames slower than this mean that the device is overloaded. It is midway between 17 ms (60 fps) and 33 ms (30 fps). */
+/** Frames slower than this mean an overloaded device. It is midway between 60 fps (17 ms) and 30 fps (33 ms). */
 const SLOW_FRAME_MS = 25;
 /** Weight of each frame in the moving average of frame time. */
 const WEIGHT = 0.1;
 /** Requests per simulated second above which traffic is heavy. Light traffic is about 30. */
 const HEAVY_RATE = 100;
 /**
- * Requirements for simulating one or two extra modes in the background. `light` and `heavy` are the minimum CPU cores
- * for each traffic level; `operations` is the maximum history length (1 KB per operation).
+ * Limits on simulating one (first row) or two extra modes in the background: the minimum CPU cores under `light` and
+ * `heavy` traffic, and the maximum `operations` in the history, at 1 KB each.
  */
 const NEEDS = [
   { light: 1, heavy: 2, operations: 70_000 },
@@ -48,7 +48,7 @@ export class PowerBudget {
     this.frameMs += (elapsedMs - this.frameMs) * WEIGHT;
   }
 
-  /** Number of background runs allowed, given the main run's operation count and rate per simulated second. */
+  /** How many background runs are allowed. `rate` is the main run's operations per simulated second. */
   affords(operations: number, rate: number): number {
     if (this.saving) return 0;
     const traffic = rate > HEAVY_RATE ? 'heavy' : 'light';
@@ -63,7 +63,7 @@ export class PowerBudget {
     return isLow || device.connection?.saveData === true;
   }
 
-  /** True while the frame rate is low. Prefetched runs are then paused, unless the dashboard charts them. */
+  /** True while the frame rate is low, which tells the app to pause background runs that are not charted. */
   get strained(): boolean {
     return this.frameMs > SLOW_FRAME_MS;
   }

@@ -16,11 +16,11 @@ import { PrefetchedRun } from './prefetched-run.ts';
 import { PowerBudget } from './power-budget.ts';
 import type { Device } from './power-budget.ts';
 
-/** Prefetch other modes only if a replay takes at least this long. The dashboard's comparison mode is exempt. */
+/** Modes that the dashboard does not chart are prefetched only if a replay takes at least this long. */
 const WORTH_MS = 200;
 /** Roughly how many operations to send to the main thread at a time. More would delay a frame. */
 const PART_OPERATIONS = 2500;
-/** Frames to leave free for painting after a switch to a prefetched run: one to draw, one to rasterize. */
+/** After a switch to a prefetched run, leave one frame free to draw it and another to rasterize it. */
 const PAINT_FRAMES = 2;
 /** The delay before trying again to prefetch a run, after the code that it needs failed to download. */
 const RETRY_MS = 10_000;
@@ -66,14 +66,11 @@ export class ModePrefetcher {
     this.openChannel = openChannel;
     this.budget = new PowerBudget(device);
     session.prefetched = (checkpoint) => this.swap(checkpoint);
-    // Publish the other mode's metrics along with each store change, so that the charts render only once.
+    // Publish the prefetched metrics together with each store update, to avoid a second chart render.
     store.subscribe(() => this.publish());
   }
 
-  /**
-   * True if the app should skip this frame's work, so that the browser can paint a newly selected run. Call exactly
-   * once per frame.
-   */
+  /** True for the few frames left idle so that the browser can paint a new run. Call exactly once per frame. */
   paints(): boolean {
     return this.paintFrames-- > 0;
   }
@@ -167,8 +164,8 @@ export class ModePrefetcher {
     const host = healthy.find((one) => one.hosts(checkpoint.run));
     const last = healthy.at(-1);
     if (host || !last || this.session.view.previousCheckpoint) return host;
-    // The new run was not prefetched. If the old run (`left`) is still needed for comparison, load the new one in
-    // another worker, to avoid simulating the old one again.
+    // No worker has prefetched the new run. If the run being left is still needed for comparison, keep it in its worker
+    // and load the new run in another.
     const next = this.alternativesOf(checkpoint.run).at(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
@@ -183,8 +180,8 @@ export class ModePrefetcher {
     if (!host) return false;
     const { client } = host;
     const { watching, focus } = shown;
-    // Show the prefetched frame at once only if it has all that is on screen: it is for the viewed key, and the event
-    // log and inspector are closed.
+    // Show the prefetched frame at once only if it is for the displayed key. The event log and inspector must also be
+    // closed, since the frame lacks their data.
     const isComplete = !watching.feed && !watching.inside && focus === client.focus;
     const snapshot = isComplete ? host.pictureOf(checkpoint.run, checkpoint.playhead) : null;
     host.adopt(shown, view.latest);

@@ -10,16 +10,19 @@ import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { countAhead } from '../run/meter-counts.ts';
 import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
 
-/** Real time between a prefetched run's updates in playback: just over the worker's 200 ms summary interval. */
+/**
+ * Real time between updates of a prefetched run during playback. It is just over the worker's 200 ms between run
+ * summaries.
+ */
 const FOLLOW_MS = 215;
 
 type Shown = Scenario['shown'] | null;
 
 export class PrefetchedRun {
   client: EngineClient;
-  /** `died`: the worker died and was restarted. Any other non-null value means the run failed. */
+  /** `died` if the worker died and was restarted, the failure if the run failed, and otherwise null. */
   trouble: 'died' | RunFailure | null = null;
-  /** The run being prefetched. Null before `follow`, and after a worker swap with the displayed run. */
+  /** The run being prefetched. Null until `follow` sets it, and again after `adopt` replaces the worker. */
   private target: Run | null = null;
   private latest: SliceOfRun | null = null;
   private picture: Partial<PrefetchedSnapshot> = {};
@@ -68,7 +71,7 @@ export class PrefetchedRun {
     return checkpoint !== null && isSameExceptInterventions(checkpoint.run, run);
   }
 
-  /** Starts prefetching `run`, reusing what it shares with the previous run and dropping that run's replies. */
+  /** Switches to prefetching `run`, reusing the previous run's work where possible. */
   follow(run: Run, shown: Shown): void {
     const { client } = this;
     if (run === this.target && shown === client.focus) return;
@@ -95,8 +98,8 @@ export class PrefetchedRun {
   }
 
   /**
-   * Returns this prefetched run's latest summary if it is valid for `run` too, that is, if both runs have the same
-   * setup and the same interventions up to the summary's time. Otherwise returns null.
+   * Returns the latest prefetched summary if `run` had the same setup and interventions up to that point. Otherwise
+   * returns null.
    */
   sliceOf(run: Run, shown: Shown): RunSummary | null {
     const { latest } = this;

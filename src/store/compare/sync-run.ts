@@ -4,7 +4,7 @@ import type { Intervention, Run } from '../../engine/index.ts';
 
 type Settings = Run['settings'];
 
-/** True if a setting may differ between side-by-side runs. `serviceMicros` may not, because it models the hardware. */
+/** True if a setting may differ between side-by-side runs. Hardware speed (`serviceMicros`) may not. */
 const isPerRunSetting = (path: string): boolean =>
   /^(?:asShipped$|services\.[^.]+\.(?!serviceMicros$))/.test(path);
 

@@ -8,7 +8,7 @@ const shared = (a: readonly string[], b: readonly string[]): number =>
 const same = (a: readonly string[], b: readonly string[]): boolean =>
   a.length === b.length && shared(a, b) === a.length;
 
-/** One side of a partition. The smallest side is the one considered cut off. */
+/** One side of a network partition. */
 export interface CutSide {
   readonly hosts: readonly string[];
   /** Index of this side in the partition's named `groups`, or null if it is not one of them. */
@@ -78,8 +78,8 @@ export function syncCutSides(before: Scenario, after: Scenario): Scenario {
 }
 
 /**
- * Creates a partition that isolates one site and is named after it: the first site with hosts that has no such
- * partition yet. Null if the draft has no links.
+ * Creates a cut that isolates the first site that has hosts and no cut named after it yet. Returns null if the draft
+ * has no links.
  */
 export function newCut(draft: Scenario): NamedCut | null {
   const taken = new Set(draft.cuts.map(({ id }) => id));

@@ -38,7 +38,7 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   return isSystem && system ? { system } : {};
 }
 
-/** The case study's fields that lost items, because those items referred to things removed from the draft. */
+/** The case study's fields that lost items. An item is dropped when something it refers to is deleted from the draft. */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {
@@ -107,8 +107,8 @@ export function knownPlaces(): readonly Site[] {
 }
 
 /**
- * Returns a link for two sites: the one that a built-in scenario has between them, or else one with a typical in-city
- * latency.
+ * Returns a network link between sites `a` and `b`. Copies a built-in scenario's link if there is one, and otherwise
+ * uses a typical in-city latency.
  */
 export function defaultLink(draft: Scenario, a: string, b: string): Fibre {
   const known = BUILT_IN.flatMap(({ fibres }) => fibres).find((fibre) =>

@@ -32,7 +32,7 @@ export interface Editor extends Omit<Unfolding, 'foldItems'> {
   readonly store: StoreApi<Editing>;
   /** Applies `change` to the draft. Consecutive changes with the same non-null `field` form one undo step. */
   readonly edit: (field: string | null, change: (draft: Scenario) => Scenario) => void;
-  /** Removes the item at path `item` by applying `change`, and counts in `took` the dependents removed with it. */
+  /** Removes the item at path `item` by applying `change`, and counts what else was removed along with it. */
   readonly remove: (item: string, change: (draft: Scenario) => Scenario) => void;
   /** Ends the current undo step, on blur or at the end of a drag. */
   readonly leave: () => void;
@@ -72,7 +72,7 @@ const withRevision = (now: Editing, page: DraftRevision, field: string | null = 
   unfolded: stillUnfolded(now.unfolded, now.draft, page.draft),
 });
 
-/** Records an edit, merging it with the previous undo step if the field is the same. */
+/** Records an edit. Consecutive edits to the same field share one undo step. */
 function commit(now: Editing, field: string | null, page: DraftRevision): Editing {
   if (page.draft === now.draft && page.strays === now.strays) return now;
   const isSameEdit = field !== null && field === now.field;
@@ -155,8 +155,8 @@ const editors = new WeakMap<App, Editor>();
 const alike = (a: Scenario, b: Scenario): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /**
- * Returns the app's scenario editor. Unless the draft has edits that have not been run yet, it is reset to the current
- * run's scenario. The reset can be undone.
+ * Returns the app's scenario editor, after resetting its draft to the current run's scenario (an undoable step). A
+ * draft with edits that have not been run is kept.
  */
 export function editorOf(app: App): Editor {
   const running = draftFromRun(app.store.getState().run) ?? smallDraft();

@@ -63,7 +63,7 @@ function referring(before: Scenario, what: EntityKind, rename: Rename): Scenario
   return { ...draft, clients, timeline: renameInTimeline(draft, { client: rename }) };
 }
 
-/** Applies a rename to the client that this client `follows`, or drops the reference if it was removed. */
+/** Updates `client.follows` when the followed client is renamed, and drops it when that client is removed. */
 export function follower(client: ClientSettings, rename: Rename): ClientSettings {
   const { follows, ...rest } = client;
   if (follows === undefined) return client;
@@ -117,8 +117,8 @@ function referringToFibres(draft: Scenario, rename: Rename): Scenario {
 }
 
 /**
- * Renames or removes the links in `item.fibres`, and updates `where` (the cut's position along each link) to match.
- * Returns the updated item in an array, or [] if no link is left.
+ * Renames or removes links in `item.fibres`, keeping `item.where` in step. Returns `[item]` as updated, or [] if no
+ * link is left.
  */
 function onFibres<T extends { fibres: string[]; where?: number[] }>(item: T, rename: Rename): T[] {
   const left = item.fibres.flatMap((id, index) => {
@@ -189,7 +189,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
   if (entry.kind === 'set') {
     const target = parseSetPath(entry.path);
     const id = target && (target.what === 'disk' ? host : fibre)(target.id);
-    // The admission rate's path names no host or link. An invalid path is left for validation to report.
+    // The `rate` path names no host or link, so there is nothing to rename. Validation reports an invalid path.
     if (!target || target.what === 'rate') return [entry];
     return id === null ? [] : [{ ...entry, path: setPath({ what: target.what, id }) }];
   }
@@ -205,7 +205,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
       ...entry,
       ...('client' in entry && { client: who }),
       ...('host' in entry && { host: where }),
-      // Replace a deleted voter with the new Raft leader, so that the list of voters is never empty.
+      // `hosts` lists Raft voters. Replace deleted ones with the new leader, so that the list is never empty.
       ...('hosts' in entry && { hosts: [...new Set(entry.hosts.map((id) => host(id) ?? where))] }),
     },
   ];

@@ -4,14 +4,14 @@ import type { Rename } from './strategies.ts';
 
 type Rule = NonNullable<ServiceSettings['policy']>['rules'][number];
 
-/** Paths, within a service, of the records that are keyed by host. */
+/** Paths of the service settings that map host ids to values. */
 export const KEYED_BY_HOST = ['raft.start', 'raft.shipEvery', 'nakamoto.hashPower'];
 const HOST_LISTS = ['raft.members', 'tendermint.byzantine'];
 
 const all = (ids: readonly string[], rename: Rename): string[] =>
   ids.flatMap((id) => rename(id) ?? []);
 
-/** Renames hosts in a policy rule. Returns [] (dropping the rule) if one of its host lists becomes empty. */
+/** Renames the hosts in a policy rule. Returns [] to drop the rule if a list in it has no host left. */
 function renameInRule(rule: Rule, rename: Rename): Rule[] {
   const hosts = rule.hosts && all(rule.hosts, rename);
   const members = rule.members && all(rule.members, rename);

@@ -86,8 +86,8 @@ export const matchesId = (step: string, id: string): boolean =>
   step.endsWith('*') ? id.startsWith(step.slice(0, -1)) : step === id;
 
 /**
- * Rewrites wildcard settings such as `clients.fan-*` to match the same items after `from` is renamed to `to`, or
- * removed if `to` is null. Call before the edit.
+ * Call before renaming the item `from` to `to` (null to remove it). Rewrites wildcard settings such as `clients.fan-*`,
+ * so that they still match the same items.
  */
 export function keepPrefixTargets(
   draft: Scenario,
@@ -107,8 +107,8 @@ export function keepPrefixTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // The rename would make the wildcard match this item. Avoid that by expanding the wildcard to its current matches,
-    // unless the item already has the same setting.
+    // The new id would match this wildcard setting. So replace the wildcard with its current matches, unless the
+    // renamed item already has the same setting.
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -137,8 +137,8 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * The key prefixes that need the setting `own` after the rename: `group`, if it still matches a key, and the new key
-   * name, if the renamed key would otherwise lose the setting.
+   * Returns the key prefixes that need the setting `own` after the rename. Includes `group` if a key still matches it,
+   * and the new key name if that key would otherwise lose the setting.
    */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {
@@ -147,7 +147,7 @@ export function renameKeyInStrategies(
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
     const joins = to === null ? undefined : longestPrefix(prefixes, to);
-    // Check whether `joins`, the prefix that the new key name matches, already has this setting and value.
+    // Check whether the key's new name already gets this same setting from its prefix, `joins`.
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
     const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;
@@ -230,7 +230,10 @@ function pathAfterEdit(steps: readonly string[], before: unknown, after: unknown
   return left && [String(now), ...left];
 }
 
-/** After an edit, updates list indexes in the settings presets' paths, and drops settings of deleted events. */
+/**
+ * Keeps the presets' setting paths valid after an edit: renumbers list indexes and drops the settings of deleted
+ * events.
+ */
 export function syncStrategyPaths(before: Scenario, after: Scenario): Scenario {
   const named = Object.values(after.strategies ?? {}).flat();
   if (!named.some(({ path }) => /^timeline\.|\.\d+(\.|$)/.test(path))) return after;

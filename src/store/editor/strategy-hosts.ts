@@ -1,6 +1,6 @@
 /**
- * Keeps a scenario's strategies (named sets of settings) valid after hosts are removed from a service. Strategies can
- * refer to hosts, since they may set a service's hosts or move clients.
+ * Updates a scenario's strategies (named sets of settings) so that they stay valid after hosts are removed from a
+ * service.
  */
 import type { Scenario, Setting } from '../../engine/index.ts';
 import { matchesId, renameInSetting, mapStrategySettings } from './strategies.ts';
@@ -45,7 +45,7 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
   const draft = mapStrategySettings(after, (setting, all) => {
     const [list, id = '', field] = setting.path.split('.');
-    // Skip non-service settings, and a service's own `hosts` list, which a preset may extend.
+    // Leave settings outside `services` alone, and also `hosts` lists, since a preset may add hosts.
     if (list !== 'services' || field === 'hosts') return [setting];
     if (isInLostRule(before, after, setting.path)) return [];
     const hosts = hostsUnder(after, all, id);

@@ -28,7 +28,7 @@ export class CheckerSlot {
       this.line = line;
       return (question) => line.ask(question);
     } catch {
-      // This runs if the browser could not start a worker.
+      // The browser could not start a worker.
       queueMicrotask(fail);
       return () => undefined;
     }

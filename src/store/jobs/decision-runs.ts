@@ -62,7 +62,7 @@ export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
     clearTimeout(timer);
     timer = undefined;
     const least = Math.min(...figures.flat().map(unbroken));
-    // Until all runs finish, use only the first `FIRST_LOOK_RUNS`, so the recommended level does not flicker.
+    // Until all runs finish, summarise only the first few, so that the recommendation does not flicker.
     const isLooking = status === 'running' && least < seeds;
     const runs = isLooking ? (least < FIRST_LOOK_RUNS ? 0 : FIRST_LOOK_RUNS) : least;
     const cells = figures.map((row) =>

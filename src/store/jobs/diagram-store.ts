@@ -131,7 +131,7 @@ const MOST_DEATHS = 3;
  * diagram.
  */
 const SILENCE_MS = 10_000;
-/** Maximum pause between diagram requests. The pause grows with the time the last diagram took. */
+/** The pause between diagram requests grows with the last diagram's build time, up to this limit. */
 const REST_MAX_MS = 800;
 
 class DiagramRequester {

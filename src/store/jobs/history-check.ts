@@ -24,7 +24,7 @@ export type {
   JudgedRecord,
 } from '../../worker/check/messages.ts';
 
-/** Progress, from 0 to 1, of two tasks: reading the file and explaining the current history's result. */
+/** How far the check has got with reading the file and with explaining a result, each from 0 to 1. */
 export interface HistoryCheckProgress {
   readonly read: number;
   readonly explained: number;
@@ -41,7 +41,7 @@ export interface HistoryCheckState {
   readonly counts: Readonly<Record<HistoryFinding, number>>;
   /** Position of the history whose details are shown, or null to show the list. */
   readonly chosen: number | null;
-  /** Position of the history whose details were open before the user went back to the list. */
+  /** Index of the history that the user last viewed before going back to the list. */
   readonly left: number | null;
   /** Progress in building the selected history's detailed report; null if none is being built. */
   readonly again: HistoryCheckProgress | null;
@@ -187,10 +187,7 @@ function modelOf({ fits, judged }: JudgedHistory): RecordedModel | null {
   return fits.find((each) => each === model) ?? null;
 }
 
-/**
- * Swaps in the result of rechecking a history and updates the counts. `fits`, the data models that match the history,
- * stays as it was.
- */
+/** Replaces a history's result after a recheck, and updates the counts of each kind of result. */
 function replaced(
   { histories, counts }: HistoryCheckState,
   again: JudgedHistory,

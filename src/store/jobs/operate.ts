@@ -47,7 +47,7 @@ const isSameSystem = (a: Run, b: Run): boolean =>
   (a.scenario === b.scenario || isSameRunPart(a.scenario, b.scenario));
 
 /**
- * Returns the stored results of the fault test suite (`battery`) and of the fault search. Each is null unless `run` has
+ * Returns the stored results of the fault test suite (`battery`) and the fault search. Each is null unless `run` has
  * the same scenario, mode and settings as a tested run.
  */
 export function resultsFor(run: Run, { battery, search }: OperateState) {
@@ -66,8 +66,8 @@ export function resultsFor(run: Run, { battery, search }: OperateState) {
 }
 
 /**
- * Between refreshes of the live incident report, pause for `REST_TIMES` times the last refresh's duration, clamped to
- * [`REST_MS`, `REST_MAX_MS`].
+ * After each refresh, the live incident report waits `REST_TIMES` times as long as the refresh took, but at least
+ * `REST_MS` and at most `REST_MAX_MS`.
  */
 const [REST_MS, REST_TIMES, REST_MAX_MS] = [200, 3, 2000];
 

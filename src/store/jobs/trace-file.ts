@@ -5,8 +5,8 @@ import type { TraceFormat, TraceNames } from '../../worker/space-time/messages.t
 import type { App } from '../state/app.ts';
 
 /**
- * Exports the run's trace up to the playhead. `from` applies only to the ShiViz format. Rejects if replaying the run
- * fails.
+ * Exports the run's trace up to the playhead. A ShiViz trace starts at `from`, and a Perfetto trace at 0. Rejects if
+ * the replay fails.
  */
 export async function traceFile(
   app: App,

@@ -1,6 +1,6 @@
 /**
- * Turns a run and a teacher's notes into a lesson. The quiz's wrong answers are the run's results under other modes and
- * partitions.
+ * Turns a run and a teacher's notes into a lesson with a quiz. The wrong answers come from replaying the run under
+ * other modes and partitions.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
@@ -75,13 +75,13 @@ const OF_RUN = [
  * has time to end.
  */
 export const SHORTEST_END: Micros = 1_200_000;
-/** The longest idle time that a lesson plays after an intervention. The rest is skipped. */
+/** A lesson skips any idle time beyond this limit after an intervention. */
 const LONGEST_WAIT: Micros = 4_000_000;
 
 const EMPTY: LessonDraft = { title: '', acts: {}, task: null, closing: '' };
 const drafts = new WeakMap<App, { readonly of: string; readonly draft: StoreApi<LessonDraft> }>();
 
-/** The lesson draft for a run. It survives further interventions and page reloads. */
+/** The draft of a lesson based on this run. It is kept across page reloads and further interventions. */
 export function lessonDraftOf(app: App, run: Run): StoreApi<LessonDraft> {
   const known = drafts.get(app);
   if (known?.of === lessonDraftKey(run)) return known.draft;
@@ -130,8 +130,8 @@ export function choicesOf(name: string): readonly ReadingValue[] | null {
 }
 
 /**
- * The run, plus a variant for each consistency mode, and one for each predefined partition in place of the run's first
- * cut.
+ * Returns the run and its variants: the same run in each consistency mode, and with its first cut replaced by each
+ * predefined partition.
  */
 function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
   const isSwitchable = focusOf(scenario).settings.switchable === true;
@@ -157,7 +157,7 @@ function optionsOf(reading: string, values: readonly ReadingValue[]): readonly P
   );
   const conditions = sorted.map((value): Condition => [reading, 'is', value]);
   if (known.length === 1) {
-    // Only the right answer is known, so offer "less than" and "more than" as the wrong answers.
+    // There are no other values to offer as wrong answers, so offer "less than" and "more than" instead.
     if (typeof own === 'number' && own > 0) conditions.unshift([reading, '<=', own - 1]);
     conditions.push([reading, '>=', typeof own === 'number' ? own + 1 : 0]);
   }

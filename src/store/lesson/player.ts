@@ -35,11 +35,11 @@ export const lessonPlaceOf = (lesson: Lesson, step: number, talk = 0): LessonPla
 const isRemark = (step: LessonStep): boolean =>
   !(step.plays || step.again || step.run || step.bet || step.exercise || step.starts);
 
-/** True if this step starts automatically after a learner-triggered step. */
+/** True if this step starts by itself when the previous step was one that waited for the learner to act. */
 const follows = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
 
-/** True if the step needs playback. False only for an exercise that is limited to changing the mode. */
+/** False if the step is an exercise in which the learner may only change the mode, and so needs no playback. */
 const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.may?.some((free) => free !== 'rule') ?? true;
 
@@ -53,7 +53,7 @@ export class Player {
   private endWalk: (() => void) | null = null;
   private cleanups: (() => void)[] = [];
   private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
-  /** An answer to the CAP proof exercise that came in a share link. It is replayed once grading finishes. */
+  /** A run from a share link that answers the current exercise. It is replayed once grading has finished. */
   private sent: Run | null = null;
   /** True while the player itself updates the app, so that `onAppChange` ignores the change. */
   private isActing = false;
@@ -149,8 +149,8 @@ export class Player {
   }
 
   /**
-   * In the CAP proof exercise, plays a run that tests the chosen answer. `pays` says whether the run includes a
-   * payment; if omitted, a run that refutes the answer is preferred.
+   * In the CAP proof exercise, plays a run that tests the learner's answer. `pays` selects the run with or without a
+   * payment. By default, a run that refutes the answer is preferred.
    */
   answer(position: number, pays?: boolean): void {
     const { marks, step, tried } = this.now;
@@ -198,7 +198,7 @@ export class Player {
     else this.leave();
   }
 
-  /** Opens a lesson, unless already open. A worker then precomputes each step's results and correct answer. */
+  /** Opens a lesson unless it is already open, and has a worker precompute the results of its steps. */
   private loadLesson(lesson: Lesson, talk: number): void {
     if (lesson === this.now.lesson && !this.now.unplayable) {
       this.store.setState({ talk });

@@ -39,7 +39,7 @@ export interface Attempt {
   readonly cells: readonly SettingsOutcome[] | null;
   /** Indexes of the answers to the CAP proof exercise that were tried so far. The last one is on screen. */
   readonly tried: readonly number[];
-  /** Which of the CAP proof's two executions, with or without a payment, the map currently shows. */
+  /** The CAP proof compares two executions, one with a payment and one without. This is the one on screen. */
   readonly world: ProofWorld | null;
 }
 

@@ -50,6 +50,9 @@ export const stopsIn = ({ lesson, steps }: SheetRow): readonly Stop[] =>
 /** The lesson steps of the presentation that lasts `talk` minutes. Empty if there is none. */
 export const stopsOf = (talk: number): readonly Stop[] => talkRows(talk).flatMap(stopsIn);
 
-/** The panel shown after the last lesson. `talk` is the presentation's length in minutes, or 0 if none. */
+/**
+ * The panel to open after the last lesson. `talk` is the classroom presentation's length in minutes, or 0 if there is
+ * none.
+ */
 export const closingPanel = (lesson: Lesson, talk: number): 'recap' | 'card' =>
   talk === 0 && lesson === BEGINNER_PATH.at(-1) ? 'recap' : 'card';

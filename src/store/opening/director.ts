@@ -67,8 +67,8 @@ export class Director {
     if (!this.opening || !playing || panel !== null || this.session.busy) return;
     if (this.pressed) {
       this.pressed = false;
-      // Apply a Next press deferred while the worker was busy, unless the intro now asks the user to act: the press
-      // would then trigger that action.
+      // The user pressed Next while the worker was busy. Apply that now, unless a prompt has appeared since, which the
+      // press would answer by accident.
       if (currentOpeningStep(this.opening).asked === null) this.event({ kind: 'proceed' });
       return;
     }
@@ -88,7 +88,7 @@ export class Director {
       if (event.kind === 'proceed') this.pressed = currentOpeningStep(this.opening).asked === null;
       return;
     }
-    // If the user is viewing an earlier time, a button press only returns to the present and does nothing else.
+    // If the user is viewing an earlier time, a button press just returns playback to the present.
     if (event.kind !== 'reread' && leaveMoment(this.store, this.session)) return;
     const { scenario, reducedMotion, led } = this.store.getState();
     const { opening, effects } = reduceOpening(this.opening, event, {

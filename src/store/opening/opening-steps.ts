@@ -21,11 +21,11 @@ export interface OpeningScriptStep {
   /** A scripted intervention applied at the start of the step. */
   readonly act?: UntimedIntervention;
   /**
-   * The simulated time that this step plays for. 'same-moment' replays the run, in another mode, up to where it had
-   * stopped.
+   * How much simulated time this step plays. 'same-moment' means replaying the run in another mode, up to the point
+   * already reached.
    */
   readonly plays: Micros | 'same-moment';
-  /** Reading time for the caption in ms, counted from when `until` holds. Infinity waits for a button press. */
+  /** How many ms the caption stays up once `until` holds. If Infinity, it stays until a button is pressed. */
   readonly reads: number;
   /** An extra condition for ending this step, checked once its simulated duration (`plays`) has elapsed. */
   readonly until?: (facts: OpeningFacts, slice: RunSummary) => boolean;
@@ -53,7 +53,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     asked: null,
     act: { kind: 'invoke', client: 'ravi', act: { kind: 'check', key: 'wallet' } },
     plays: ms(150),
-    // Allow only 1.5 s to read the caption, as the previous step already showed its first two sentences.
+    // Pause only 1.5 s for reading, as the previous step already showed the start of this caption.
     reads: 1500,
     until: ({ check }) => isOver(check),
   },

@@ -14,7 +14,7 @@ export { ASHA_AMOUNT } from './opening-steps.ts';
 export { CURTAIN, OPENING_LEADER, OPENING_SCENARIO, OPENING_SEED } from '../run/first-run.ts';
 export const REWIND_MS = 600;
 
-/** Simulated time added to a guided intro step while the result that its caption describes is pending. */
+/** If the result that an intro step describes has not happened yet, the step runs this much longer. */
 const GATE_EXTENSION: Micros = 100_000;
 const MOST_EXTENSIONS = 30;
 
@@ -28,7 +28,7 @@ interface Checkpoint {
 
 export interface Opening {
   readonly stage: number;
-  /** Real time that the user has had to read this step's caption. Starts once the step's results are known. */
+  /** Real time spent showing this step's caption, counted from when the step's results became known. */
   readonly screenMs: number;
   /** Real time since the last user action. */
   readonly idleMs: number;
@@ -39,7 +39,7 @@ export interface Opening {
   readonly facts: OpeningFacts;
   /** The simulated time at which the intro's first run ended. The replay in the other mode stops there too. */
   readonly sameMoment: Micros;
-  /** When the client Asha makes her second payment. The intro replays from just before it in the other mode. */
+  /** When the client Asha pays a second time. The intro later rewinds to just before this and switches mode. */
   readonly askedAt: Micros;
   readonly passed: readonly Checkpoint[];
 }
@@ -160,8 +160,7 @@ function enter(opening: Opening, index: number, playhead: Micros): OpeningTransi
     screenMs: 0,
     idleMs: 0,
     extensions: 0,
-    // The simulated time at which this step stops. Add 1 µs if it has an intervention, which takes effect 1 µs after
-    // the displayed frame.
+    // The simulated time at which this step stops. An intervention needs 1 µs more to take effect.
     gate: stage.act ? gate + 1 : gate,
   };
   return {
@@ -292,8 +291,8 @@ function tick(
   if (event.playhead < now.gate || !event.slice) return { opening: now, effects: [] };
   if (stage.until && !stage.until(facts, event.slice) && now.extensions < MOST_EXTENSIONS) {
     const extended = { gate: now.gate + GATE_EXTENSION, extensions: now.extensions + 1 };
-    // With reduced motion, pressing Next (`screenMs` is Infinity) before the step's results are known advances the run
-    // by just one network hop.
+    // With reduced motion, pressing Next sets `screenMs` to Infinity. While the step is unfinished, each press advances
+    // the run by one network hop.
     if (context.reducedMotion && now.screenMs === Infinity) {
       return { opening: { ...now, ...extended, screenMs: 0 }, effects: [{ kind: 'hop' }] };
     }

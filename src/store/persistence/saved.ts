@@ -31,12 +31,9 @@ export interface Saved {
   readonly openingSeen: boolean;
   /** Chosen playback speed in simulated seconds per real second; null means Auto. */
   readonly speed: number | null;
-  /**
-   * The free-play run as a URL fragment, or null if there is no run. '' means that the run is too large for a URL and
-   * is stored separately.
-   */
+  /** The user's run as a URL fragment: null if there is none, '' if it is too large and is stored separately. */
   readonly fragment: string | null;
-  /** The playhead, for a run that is too large for `fragment`. Otherwise `fragment` includes it. */
+  /** The playback position, needed only if the run is too large for `fragment`, which otherwise holds it. */
   readonly playhead: Micros;
 }
 

@@ -9,10 +9,10 @@ import type { Branch, ShareLinkOptions, ShareLinkResult, Start, State } from '..
 
 export { TEXT_MAX as TITLE_MAX } from '../../share/values.ts';
 
-/** How long before the sender's playhead a share link starts, if its start option is "earlier". */
+/** With the "earlier" option, a share link starts playback this long before the sender's playhead. */
 export const EARLIER: Micros = 3_000_000;
 
-/** The earliest start for a shared run. Skips the first election, unless an intervention occurs by then. */
+/** The earliest time a share link can start at: after the first election, or 0 if an intervention comes before that. */
 function beginning({ scenario, run }: State): Micros {
   const interventions = [...scenario.timeline, ...run.interventions];
   return interventions.some(({ at }) => at < CURTAIN) ? 0 : CURTAIN;
@@ -59,7 +59,7 @@ export function offerOf(
   const link = {
     run,
     playhead,
-    // The trace hash is known only at the current playhead, so omit it from a share link to another time.
+    // The trace hash covers the run up to now, so omit it if the share link opens at another time.
     prefixHash: playhead === shown ? hash : null,
     firstContradiction: found !== null && found <= playhead ? found : null,
     language: choice.language === true ? state.language : null,

@@ -7,10 +7,7 @@ import type { Branch } from '../../worker/shared/slice-types.ts';
 export interface BranchNode {
   /** 1-based number in order of creation. Stable regardless of which branch is on screen. */
   readonly number: number;
-  /**
-   * Ids of the saved branches that this node stands for, newest first. A branch can share a node with one that extends
-   * it. Empty if the run is unsaved.
-   */
+  /** Ids of the saved branches merged into this node, newest first. Empty if the run is unsaved. */
   readonly branches: readonly number[];
   readonly name: string | null;
   readonly run: Run;
@@ -58,8 +55,8 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
   for (const [i, branch] of [...branches.entries()].toReversed()) {
     if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
     const { id, name, shownUntil } = branch;
-    // Find the entry that this branch duplicates: an identical run, or else the oldest run that is the same for as long
-    // as this branch was played.
+    // Find a listed run that this branch duplicates: an identical one, or else the oldest one that matches the part of
+    // the branch that was played.
     const line =
       lines.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
       lines

@@ -10,7 +10,7 @@ export function checkpointState(
 ): CheckpointState {
   const { run, branches, frontier, undone } = checkpoint;
   const news = { run, branches, frontier };
-  // During the guided intro `Director` manages `canUndo`, so leave it unchanged.
+  // The guided intro sets `canUndo` itself, so leave it unchanged while the intro plays.
   if (openingStep !== null) return news;
   const canUndo = run.interventions.length + changes.done.length > 0;
   return { ...news, canUndo, canRedo: undone.length + changes.undone.length > 0 };

@@ -22,12 +22,12 @@ export interface Control {
   readonly slider: string | null;
   readonly ordered?: boolean;
   readonly options: readonly ControlOption[];
-  /** The scenario that supplies the settings that an option leaves unset. */
+  /** The scenario whose values apply to any setting that the chosen option leaves unset. */
   readonly base: Scenario;
   readonly original?: Scenario | undefined;
 }
 
-/** A case study as the app shows it. `original` is the built-in scenario that was modified for it, if any. */
+/** A case study as the app shows it. `original` is the built-in scenario that it derives from, if any. */
 export type ShownRecord = SystemRecord & { readonly original?: Scenario | undefined };
 
 export type Chosen = Pick<State, 'run' | 'scenario' | 'mode' | 'slice'>;
@@ -68,7 +68,7 @@ function choicesOf(
 export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
   choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
 
-/** The modes or presets to compare side by side. Uses the displayed key's list, else the case study's, else all modes. */
+/** The modes or presets to compare: those listed for the displayed key or the case study, else all modes. */
 export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
   const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
   const ids = offered.find((each) => each !== undefined && each.length > 0) ?? MODES;
@@ -103,8 +103,8 @@ const pathsOf = ({ options }: Control): string[] => [
 ];
 
 /**
- * True if an option sets `path` to the value in `base`. If so, that value may come from the option instead of being the
- * default.
+ * True if some option sets `path` to the value that `base` has. That value might then come from the option, not from
+ * the defaults.
  */
 const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
   options.some(({ settings }) =>
@@ -137,7 +137,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // With no exact match, look for a setting (e.g. an injected bug) whose value fits only one option.
+  // No option matches exactly. Look for a setting, such as an injected bug, whose current value fits only one option.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -155,13 +155,14 @@ export function changesTo(
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // Set the mode if the option names one, or if the run's explicit mode would override the one that the option implies.
+  // Set the mode if the option names one. Also set it if the run has an explicit mode, which would otherwise override
+  // the option.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
-  // The settings of the option's preset. Undefined if a custom scenario lacks that preset.
+  // The settings of the preset that this option selects. Undefined if the scenario has no such preset.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // Changing preset would drop all of the old preset's settings, so keep those unrelated to this control.
+  // When the preset changes, carry over those of its settings that this control does not manage.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

@@ -23,8 +23,8 @@ export const resetDecisions = ({ settings }: Run): SettingChange[] =>
     .map(({ path }) => ({ path, value: null }));
 
 /**
- * Returns the setting change that reschedules the scenario's timeline entry `id`, or turns it on or off. If `to` equals
- * the entry's default, the change removes the override instead.
+ * Returns a setting change that reschedules, enables or disables the timeline entry `id`. Going back to the default
+ * removes the setting.
  */
 export function changeDecision(
   run: Run,

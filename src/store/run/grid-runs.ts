@@ -4,8 +4,8 @@ import { runOf } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 
 /**
- * Builds the run for one cell of a case study's results grid. Prefers adding settings to `base`, because a share link
- * would have to store a modified scenario in full.
+ * Builds the run for one cell of a case study's results grid. Where possible it keeps `base`'s scenario and only adds
+ * settings, which keeps the share link short.
  */
 export function gridRun(
   record: SystemRecord,
@@ -24,8 +24,7 @@ export function gridRun(
   // Where the variant and the selected preset (`strategy`) both set a field, the preset wins.
   const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
-  // If the variant sets a mode, move it to the run's `mode` field: left as a setting, it would override the user's
-  // choice.
+  // Put the variant's mode in the run's `mode` field. As a setting, it would override the user's choice.
   const [id = '', ...others] = Object.keys(services);
   const isSwitchable = others.length === 0 && services[id]!.switchable === true;
   const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);

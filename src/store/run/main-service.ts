@@ -31,7 +31,10 @@ export const unswitched = (run: Run): Run => ({
   interventions: run.interventions.filter(({ kind }) => kind !== 'switch'),
 });
 
-/** The main service's quorum settings that differ from its mode's fixed levels. Empty if the mode has none. */
+/**
+ * Lists the main service's quorum settings that differ from its mode's preset. Empty if the mode has no fixed quorum
+ * settings.
+ */
 export function overridden(scenario: Scenario): readonly ModeField[] {
   const { id, settings } = mainServiceOf(scenario);
   const { mode, hosts, initial } = settings;
@@ -41,6 +44,6 @@ export function overridden(scenario: Scenario): readonly ModeField[] {
   return (['read', 'write', 'quorum'] as const).filter((field) => own[field] !== preset[field]);
 }
 
-/** Whether to show the read and write levels: true if they are tunable, or differ from the mode's preset. */
+/** Whether to show the read and write levels: only if they are tunable or the scenario overrides them. */
 export const hasNumbers = (scenario: Scenario, mode: Mode): boolean =>
   isTuned(mode) || (modePreset(mode).numbers === 'fixed' && overridden(scenario).length > 0);

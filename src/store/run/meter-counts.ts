@@ -44,7 +44,7 @@ class RequestCounter {
  */
 const [always, lately] = [new RunningCount<RequestCounter>(), new RunningCount<RequestCounter>()];
 
-/** Counts requests per site and replica since the current link cut began, or for the whole run if none. */
+/** Counts requests per site and replica since the current link cut. With no cut, counts the whole run. */
 export function requestsSinceCut({
   operations,
   cutSince,

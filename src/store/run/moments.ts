@@ -18,18 +18,18 @@ export function leaveMoment(store: StoreApi<State>, session: RunSession): boolea
 
 const NO_WAY_BACK = { moment: null, cameFrom: null } as const;
 
-/** When the run changes, forgets the time to return to after a jump into the past (`cameFrom`). */
+/** A jump into the past saves a return time (`cameFrom`). This clears it whenever the run changes. */
 export function forgetWithRun(store: StoreApi<State>): void {
   store.subscribe((now, before) => {
     if (now.run !== before.run && now.cameFrom !== null) store.setState(NO_WAY_BACK);
   });
 }
 
-/** A state update that drops the return point of a jump back in time (`cameFrom`) once playback reaches it. */
+/** After a jump into the past, forgets where the user jumped from once playback gets there again. */
 export const backAt = ({ moment, cameFrom }: State, playhead: Micros): Partial<State> =>
   moment !== null && cameFrom !== null && playhead >= cameFrom ? NO_WAY_BACK : {};
 
-/** Pauses and moves the playhead forward or back by a fifth of a typical network hop's latency. */
+/** Pauses playback and steps it forward or back. A step is a fifth of a typical network hop's latency. */
 export function stepBy(store: StoreApi<State>, session: RunSession, direction: 1 | -1): void {
   const micros = slowMotionFactor(store.getState().scenario) * 100_000;
   store.setState({ playing: false });

@@ -8,7 +8,7 @@ import { agreesOnBlocks } from '../../engine/internal.ts';
 import { focusOf } from './focus.ts';
 import type { Speed } from '../state/state.ts';
 
-/** The real seconds that a median network hop takes on screen while a user's operation is in flight. */
+/** While a user's operation is in flight, playback slows so that a median hop takes this many real seconds. */
 const HOP_SECONDS = 0.5;
 const AFTERMATH_FACTOR = 1 / 4;
 const AFTERMATH: Micros = 1_000_000;
@@ -68,7 +68,7 @@ export function typicalLatency(latency: LatencySpec): Micros {
   }
 }
 
-/** Choosing the slow-motion speed ignores links whose latency is below this fraction of the slowest link's. */
+/** Links with a latency below this fraction of the highest latency do not affect the slow-motion speed. */
 const WIRING = 0.1;
 
 /** The slow-motion speed (a fraction 1/n) at which the median network hop takes about half a second on screen. */
@@ -142,8 +142,7 @@ export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace 
   const target = wait ? wait.factor : base.factor;
   const because = wait ? 'wait' : base.because;
   const nextHand = input.outlook?.nextUserMoment ?? null;
-  // Playback speeds up gradually but drops to a lower `target` at once. It also brakes before the next event in a
-  // request that the user sent.
+  // Speed up gradually, but slow down at once. Also slow down ahead of the next event in a user's request.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
   const ramped = Math.min(target, pace.factor * Math.exp(step));
   const brake = nextHand === null ? Infinity : (nextHand - input.playhead) / 1e6 / BRAKE_SECONDS;

@@ -24,7 +24,7 @@ export class PendingSeek {
     return (this.to === null || time === this.to) && (!this.anew || settled);
   }
 
-  /** The metrics of the part replayed so far, which the dashboard shows until the seek ends. */
+  /** The metrics to show during a seek. They cover the part of the run replayed so far. */
   replayOver(shown: State['scenario']): State['replayed'] {
     return this.replayed && { scenario: this.held.scenario ?? shown, metrics: this.replayed };
   }

@@ -37,8 +37,8 @@ function quickest(
 }
 
 /**
- * Finds a link (`fibre`) whose cut would complete a predefined partition, and names the side that it would cut off
- * (`joins`). Null if there is none.
+ * Finds the one link (`fibre`) still to be cut for a predefined partition, if any. `joins` names the side that it would
+ * cut off.
  */
 function oneMore(
   scenario: Scenario,

@@ -13,12 +13,12 @@ export interface ViewPorts extends Pick<
   EngineListener,
   'onLoaded' | 'onIntervened' | 'onFound' | 'onReplaced' | 'onRunFailed' | 'onTrouble'
 > {
-  /** Called with each frame to show. `ended` is the seek that this frame completes, or null. */
+  /** Called with each frame to show. If the frame completes a seek, `ended` is that seek. */
   readonly onFrame: (frame: Frame, ended: PendingSeek | null) => void;
   readonly onProgress?: () => void;
 }
 
-/** A run summary (`slice`), with the run and the service and key (`shown`) that it describes. */
+/** A run's summary (`slice`), together with the run and the displayed service and key (`shown`). */
 export interface SliceOfRun {
   readonly run: Run;
   readonly shown: Scenario['shown'] | null;
@@ -33,7 +33,7 @@ export interface PrefetchedSnapshot {
 }
 
 export class RunView {
-  /** Talks to the worker of the run on screen. `switchTo` replaces it with a prefetched run's client. */
+  /** The connection to the displayed run's worker. `switchTo` replaces it with a prefetched run's connection. */
   client: EngineClient;
   private readonly listener: EngineListener;
   /** The previous run's checkpoint, kept after `switchTo` until the new run replaces it on screen. */
@@ -68,7 +68,7 @@ export class RunView {
       onInside: (inside) => this.hear({ inside }),
       onReached: (time, metrics) => {
         this.reached = time;
-        // Report partial metrics only when replaying a changed run. After a plain seek the charts are still valid.
+        // Show progress in the charts only while a changed run is replayed. A plain seek leaves them valid.
         if (!metrics || !this.seek || !(this.seek.anew || this.outdated)) return;
         this.seek.replayed = metrics;
         ports.onProgress?.();
@@ -113,7 +113,7 @@ export class RunView {
     return this.news !== null;
   }
 
-  /** Returns and clears the pending state updates from the worker, except those held back by a seek. */
+  /** Returns and clears the worker's pending state updates. Updates that arrive during a seek wait for it. */
   takeNews(): Partial<State> {
     const { news } = this;
     this.news = null;
@@ -125,7 +125,7 @@ export class RunView {
     else this.news = { ...this.news, ...news };
   }
 
-  /** Starts a seek to `to`, or to the worker's first frame if `to` is null. `anew` is true when a new run is loading. */
+  /** Starts a seek to `to`, or if null, to the time of the worker's first frame. Set `anew` for a new run. */
   lead(to: Micros | null, anew: boolean): void {
     this.seek = new PendingSeek(to, anew);
     this.reached = 0;
@@ -134,8 +134,8 @@ export class RunView {
   }
 
   /**
-   * Starts a seek within the same run, replacing any seek in progress. If the old seek had received the scenario, the
-   * new one keeps it, because the worker sends it only once.
+   * Starts a seek within the same run, replacing any seek in progress. Keeps any scenario already received, as the
+   * worker sends it only once.
    */
   leadWithin(to: Micros): void {
     const { anew = false, held } = this.seek ?? {};

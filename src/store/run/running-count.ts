@@ -24,10 +24,7 @@ class CounterCursor<C extends HistoryCounter> {
     this.counter = counter;
   }
 
-  /**
-   * True if `operations` extends the history counted so far: the last completed operation and all open ones are still
-   * in their positions.
-   */
+  /** True if `operations` continues the history counted so far, so that counting need not start again. */
   isContinuedBy(operations: Operations): boolean {
     const { latest, open } = this;
     if (latest && operations[latest.position] !== latest.one) return false;

@@ -1,7 +1,7 @@
 import type { Micros, InterventionRefusal } from '../../engine/index.ts';
 import type { Outlook, RunCheckpoint } from '../../worker/shared/messages.ts';
 
-/** Constraints on playback other than the pause button. */
+/** Conditions that can slow or stop playback even when the user has not paused it. */
 export interface Limits {
   /** Simulated time that playback must not pass. */
   readonly gate: Micros;

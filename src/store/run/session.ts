@@ -38,7 +38,7 @@ export class RunSession {
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /** Set while `hop` waits for the worker to find the next event: the latest time that it may jump to. */
+  /** While a jump to the next event (`hop`) waits for the worker, this is the latest time it may jump to. */
   private hopGate: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
@@ -47,7 +47,7 @@ export class RunSession {
   /** Switches to a worker that has already prefetched this run. Returns false if there is none. */
   prefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
 
-  /** `fresh` is the run to show as a last resort, if the current run and all earlier fallback runs crash. */
+  /** `fresh` is the run to show as a last resort, if the current run and every other fallback crash. */
   constructor(
     store: StoreApi<State>,
     openChannel: OpenChannel,
@@ -137,7 +137,7 @@ export class RunSession {
     this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
   }
 
-  /** After a run fails, loads the latest checkpoint, or else a new run. Reports a crash if nothing is left. */
+  /** After a run fails, falls back to the latest checkpoint, then to a new run, and finally reports a crash. */
   private fallBack(detail: string, why: RunFailure): void {
     const next = this.fallbacks.next();
     if (!next) {
@@ -221,7 +221,7 @@ export class RunSession {
     this.seek(hopTo(next ?? gate, this.playhead, gate));
   }
 
-  /** While a new run is loading, holds the run that it replaces (null on the first load). Otherwise null. */
+  /** Null unless a new run is loading. Its `run` is the run being replaced, or null on the first load. */
   get leaving(): { readonly run: Run | null } | null {
     return this.view.seek?.anew === true
       ? { run: this.view.previousCheckpoint?.run ?? null }

@@ -18,7 +18,7 @@ export function withLightTraffic(run: Run): Run {
 }
 
 /**
- * The settings for a level of background traffic. In built-in scenarios only, heavy traffic also raises the background
+ * The settings for a level of background traffic. In a built-in scenario, heavy traffic also raises the background
  * clients' starting balance.
  */
 export function trafficChanges({ scenario }: Run, level: TrafficLevel): SettingChange[] {

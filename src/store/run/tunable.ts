@@ -40,7 +40,7 @@ export interface Tunable {
   readonly service: string;
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly key: string;
-  /** `mode` is the run's mode. `rule` is the mode whose settings are shown; an edit switches the run to it. */
+  /** The run's mode. `rule` is the mode whose settings are shown; editing them switches the run to `rule`. */
   readonly mode: Mode;
   readonly rule: Mode;
   readonly values: ModeValues;
@@ -63,8 +63,8 @@ export interface ClientTimeouts {
 }
 
 /**
- * Describes the run's quorum settings in Tunable mode, for the service that `focus` selects. Returns null if the run's
- * scenario is invalid, which never happens in the UI.
+ * Describes the quorum settings that the service in `focus` has under Tunable mode. Null if the scenario is invalid,
+ * which never happens in the UI.
  */
 export function tunableOf(
   run: Run,

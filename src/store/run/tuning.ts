@@ -1,6 +1,6 @@
 /**
- * Keeps Tunable mode's quorum options in the run's settings, so that share links include them. Switching to another
- * mode saves them for later.
+ * Keeps Tunable mode's quorum options in the run's settings, so that share links include them. They are set aside while
+ * another mode is selected.
  */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Mode, Parsed, Run, Scenario } from '../../engine/index.ts';
@@ -50,8 +50,8 @@ function changed(settings: Settings, changes: readonly SettingChange[]): Setting
 const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
 /**
- * When `changes` turn off an injected bug, removes a custom scenario's own `bug` fields, which would keep the bug
- * active.
+ * If `changes` turn off an injected bug, also deletes the `bug` fields written in a custom scenario. Otherwise they
+ * would keep the bug active.
  */
 function withoutBugs(
   scenario: Run['scenario'],
@@ -67,12 +67,12 @@ function withoutBugs(
   return right;
 }
 
-/** Matches the path of a circuit breaker, capacity or rate limit setting. Captures service, field and bank. */
+/** Matches the path of a circuit breaker, capacity or rate limit setting. */
 const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
 
 /**
- * Deletes from a custom scenario each circuit breaker, capacity limit or rate limit that `changes` turns off. These
- * fields have no "off" value.
+ * Turns off circuit breakers, capacity limits and rate limits in a custom scenario, as `changes` asks. They have no
+ * "off" value, so they are deleted.
  */
 function unguarded(scenario: Run['scenario'], changes: readonly SettingChange[]): Run['scenario'] {
   if (typeof scenario === 'string') return scenario;
@@ -102,8 +102,8 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
- * Returns the run switched to `mode`. Tunable mode's quorum settings stay in `parked` while another mode is active,
- * because they could make AP reject requests.
+ * Returns the run switched to `mode`. Outside tunable mode, its quorum settings are set aside in `parked`, since they
+ * could make AP reject requests.
  */
 export function switched(
   before: Run,

@@ -9,7 +9,7 @@ export interface RunVersion {
   /** The settings that the user chose in Tunable mode, saved while another mode is active. */
   readonly parked: Run['settings'];
   readonly playhead: Micros;
-  /** The furthest time played, where the timeline ends. */
+  /** The furthest simulated time that playback has reached. */
   readonly frontier: Micros;
   /** Redo stack of interventions, newest last. */
   readonly undone: readonly (readonly Intervention[])[];
@@ -17,8 +17,8 @@ export interface RunVersion {
 
 export interface RunChange {
   /**
-   * What changed: `rule` is the consistency mode, `numbers` any other setting, `start` a restart, `run` the whole run,
-   * and `shown` everything that one scripted demo changed.
+   * What changed. `rule`: the consistency mode. `numbers`: another setting. `start`: the run was restarted. `run`: it
+   * was replaced. `shown`: a scripted demo played.
    */
   readonly kind: 'rule' | 'numbers' | 'seed' | 'start' | 'run' | 'shown';
   readonly before: RunVersion;
@@ -41,8 +41,8 @@ const sameInterventions = (a: Run, b: Run): boolean =>
   JSON.stringify(a.interventions) === JSON.stringify(b.interventions);
 
 /**
- * Returns the version of the run to show after undoing or redoing a change. For a change of mode (`rule`), settings
- * (`numbers`) or seed, the playhead stays where it is now.
+ * The run to show after an undo or redo. The playhead stays put if only the mode (`rule`), settings (`numbers`) or seed
+ * changes.
  */
 function landing({ kind }: RunChange, to: RunVersion, now: RunVersion): RunVersion {
   const staying = kind === 'rule' || kind === 'numbers' || kind === 'seed';
@@ -59,7 +59,7 @@ export function stepBack({ done, undone }: RunChanges, now: RunVersion): UndoSte
   return { change, changes, to: landing(last, last.before, now) };
 }
 
-/** Redoes the last undone change. Returns null if there is none, or if an intervention must be redone first. */
+/** Redoes the last undone change, or returns null if there is none or an undone intervention comes first. */
 export function stepForth({ done, undone }: RunChanges, now: RunVersion): UndoStep | null {
   const change = undone.at(-1);
   if (!change || !sameInterventions(change.before.run, now.run)) return null;

@@ -30,7 +30,7 @@ export const playgroundIn = (search: string): Playground | null => namedIn(searc
 export const isPlayground = ({ scenario }: State['run']): boolean =>
   typeof scenario === 'string' && Object.hasOwn(PLAYGROUNDS, scenario);
 
-/** The current free-play map. Null in the guided intro, a lesson, a case study or a custom scenario. */
+/** The current free-play scenario. Null in the guided intro, a lesson, a case study or a custom scenario. */
 export function playgroundOf({ run, openingStep, lesson }: State): Playground | null {
   return isPlayground(run) && openingStep === null && lesson === null
     ? (run.scenario as Playground)

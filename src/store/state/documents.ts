@@ -37,7 +37,7 @@ export interface DocumentState {
   /** The run opened from a shared link, while its banner is showing. */
   readonly sent?: Run | null;
   readonly lesson: LessonPlace | null;
-  /** During a lesson step: the time at which playback stops. Interventions are blocked while set. */
+  /** The time at which the current lesson step stops playback. While it is set, the user cannot intervene. */
   readonly stopAt: Micros | null;
   readonly embedded: boolean;
 }

@@ -46,8 +46,8 @@ export interface OpeningFacts {
   /** Id of the predefined partition whose links the user cut; null if the user cut other links. */
   readonly cut: string | null;
   /**
-   * The operations under CP: client Asha pays Rs 100 (`first`), client Ravi reads (`check`), then they pay Rs 400
-   * (`asha`) and Rs 300 (`ravi`).
+   * The intro's operations under CP, in order: Asha pays Rs 100 (`first`), Ravi reads (`check`), Asha pays Rs 400
+   * (`asha`) and Ravi pays Rs 300 (`ravi`).
    */
   readonly first: OperationFact | null;
   readonly check: OperationFact | null;

@@ -18,7 +18,7 @@ export interface Preferences {
 
 export interface PreferenceActions {
   readonly setLanguage: (language: Language) => void;
-  /** Restarts the guided intro's reading timer. Call it when the displayed text changes. */
+  /** Tells the guided intro that its text has changed, e.g. to another language, so that it may start over. */
   readonly reread: () => void;
   readonly setTheme: (theme: Theme) => void;
   readonly setSound: (on: boolean) => void;

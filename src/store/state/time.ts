@@ -30,7 +30,7 @@ export interface TimelineResults {
   readonly comparison: Comparison | null;
   /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
-  /** The operations or accounts that each subscribed metric counts, keyed by `{ casesOf: metric }` as JSON. */
+  /** The items, such as operations, behind each subscribed metric. Keys are the JSON of `{ casesOf: metric }`. */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
 }
 
@@ -58,7 +58,7 @@ export interface TimeState {
   /** The furthest simulated time played so far. An intervention at an earlier time starts a new branch. */
   readonly frontier: Micros;
   readonly branches: readonly Branch[];
-  /** Results of timeline queries (event stepping, event counts, branch comparison). Null until the first. */
+  /** Results of timeline queries (stepping, event counts, branch comparison). Null before any query. */
   readonly timelineResults: TimelineResults | null;
   /** Where the playhead was before the user moved it back, or null if they have not. */
   readonly cameFrom: Micros | null;

@@ -10,13 +10,16 @@ import type { ShellContext } from './context.ts';
 import { storyTime } from './story-clock.ts';
 import { kilometresAt } from './track-position.ts';
 
-/** A fallback that shows values as plain numbers, until the messages for the scenario's kind of value have loaded. */
+/** Wording that shows values as plain numbers, used until the scenario's own wording has loaded. */
 const bare = (words: Messages): Messages => ({
   ...words,
   outcome: { ...words.outcome, sees: ({ sees }) => count(sees) },
 });
 
-/** Strips a value kind's unit, such as minutes, which may not suit a custom case study. Keeps rupees. */
+/**
+ * Drops the unit (such as minutes) from a kind of value, for case studies that supply their own wording. Money keeps
+ * its unit.
+ */
 const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
   CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
 

@@ -7,7 +7,7 @@ type OverlayKind = 'room' | 'beside' | 'panel' | 'term';
 interface Entry {
   readonly above?: number;
   readonly visit?: number;
-  /** The number of open overlays that survive navigation (the side-by-side view and presenter view). */
+  /** The number of open overlays that stay open across navigation, such as presenter view. */
   readonly lasting?: number;
   /**
    * The number of overlays (such as the side-by-side view) carried over from the previous page. They have no history
@@ -67,7 +67,7 @@ function onPopState(): void {
   if (leaving === here()) return;
   const isOurs = leaving !== null;
   leaving = null;
-  // Back closes an overlay only within one page. History entries of the same page share a `visit` id.
+  // Whether this history entry belongs to the same page. If it does not, Back closes no overlay.
   const isSameVisit = entry().visit === visit;
   let gone = isOurs ? 0 : steps().length - counted();
   const { panel } = entry();
@@ -76,7 +76,7 @@ function onPopState(): void {
     reopen(panel);
     return;
   }
-  // Back or Forward led to another page of the app. Its URL decides what is shown, so close no overlays.
+  // Back or Forward went to another page of the app. Close no overlays: the new URL decides what is shown.
   if (!isSameVisit && !isOurs) {
     open.delete('panel');
     gone = 0;

@@ -1,4 +1,4 @@
-/** Compares the run side by side with the same run under other modes or settings, as many as fit. */
+/** Opens a side-by-side comparison of the current run with itself under other modes or settings. */
 import { isSameRunPart } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 import { changesTo, comparedChoices, optionInForce } from '../../store/run/choices.ts';

@@ -14,7 +14,7 @@ export interface ShellContext {
   readonly app: App;
   /** In a side-by-side comparison, this run's position from the left: 2, 3, ... Undefined for the first run. */
   readonly runIndex?: number;
-  /** The main run's app, in a side-by-side comparison where `app` belongs to another run. */
+  /** The main run's `App`. Set in a side-by-side comparison, when `app` belongs to one of the other runs. */
   readonly page?: App;
   /** The case study that the run belongs to, with its text in the current language. */
   readonly system?:
@@ -30,9 +30,9 @@ export interface ShellContext {
       }
     | undefined;
   readonly words: Messages;
-  /** The kind of value that `words` is phrased for, such as minutes or seats. Unset for money. */
+  /** The kind of value, such as minutes or seats, that the messages in `words` talk about. Unset for money. */
   readonly kept?: ValueKind;
-  /** True while the wording for the displayed kind of value (such as seats) is loading. Show no text until then. */
+  /** True while the wording for a non-money value (such as seats) is loading. No text should be shown yet. */
   readonly wordless?: boolean;
   /** The language of `words`. Follows `State.language` once its catalogue has loaded. */
   readonly language: Language;

@@ -84,7 +84,9 @@ export interface RunName {
   readonly detail: string | undefined;
 }
 
-/** Names a compared run by its mode or preset. If all runs share that, uses the slider values that differ. */
+/**
+ * Names a compared run after its mode or preset. If that is the same for all runs, uses the slider values that differ.
+ */
 export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
   const record = shell.system?.record;
   const choices = comparedChoices(record, run.scenario);

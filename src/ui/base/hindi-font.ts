@@ -10,8 +10,8 @@ export function needsHindiFont(language: Language): boolean {
   context.font = `32px ${getComputedStyle(document.body).fontFamily}`;
   const width = (text: string): number => context.measureText(text).width;
   if (width('₹') === width(MISSING_GLYPH)) return true;
-  // Without a Devanagari font, every letter is drawn as the same placeholder box. Detect that by widths: two different
-  // letters are equally wide, and a ligature is exactly as wide as its three parts.
+  // Without a Devanagari font, every character is drawn as an identical box. Two different letters then have the same
+  // width, and a ligature is as wide as its three parts.
   const boxed = width('क') === width('ष') && width('क्ष') === width('क') + width('्') + width('ष');
   return boxed && language === 'hi';
 }

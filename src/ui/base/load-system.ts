@@ -14,7 +14,7 @@ import { loadGallery } from '../../i18n/catalogues.ts';
 import type { Notice } from '../../store/state/state.ts';
 import type { ShellContext } from './context.ts';
 
-/** Maximum number of unusable parts of a case study that the notice lists. */
+/** When invalid parts of a case study are left out, the warning names at most this many of them. */
 const MOST_LISTED = 5;
 
 function omissionNotice({ problem, omitted }: ReturnType<typeof readCarriedSystem>): Notice | null {
@@ -40,7 +40,7 @@ export async function loadSystem(
   if (!found) return { system: undefined, notice: omissionNotice(own) };
   const { record, builtIn } = found;
   const baseScenario = withoutVariant(scenario);
-  // Check the original case study for unusable parts, since a variant of it may omit parts on purpose.
+  // Warn about missing parts only for the base case study, since a variant may omit parts on purpose.
   const ofBase = baseScenario === scenario ? own : readCarriedSystem(baseScenario);
   const base = ofBase.carried?.record ?? record;
   const system = {

@@ -13,8 +13,8 @@ const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   seats: [1, 2, 4, 6],
 };
 /**
- * Payment amounts offered. The smallest fits one replica's escrow share; the largest exceeds a card terminal's offline
- * limit.
+ * The payment amounts that the user can pick. They range from one that a replica's escrow share covers to one above a
+ * card terminal's offline limit.
  */
 const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
 /** Transfer amounts. The last exceeds the built-in accounts' balances, so that the user can see a declined payment. */
@@ -22,8 +22,8 @@ const TRANSFERS = [100, 300, 2000, 9000];
 const MOST_PAYEES = 8;
 const ONE = [1];
 /**
- * Indexes of the first two clients' default payment amounts. They differ, so that paying on both sides of a partition
- * gives different balances.
+ * The first two clients' default payments, as indexes into the amounts on offer. They differ so that a partition's two
+ * sides end up with different balances.
  */
 const FIRST = [4, 3];
 
@@ -58,7 +58,7 @@ export function transfersOf(scenario: Scenario, screen: Screen, client: string) 
   return payees.slice(0, MOST_PAYEES).flatMap((to) => amounts.map((amount) => ({ to, amount })));
 }
 
-/** The index of the money transfer selected for a client: the user's choice if valid, else the second (or only) one. */
+/** The index in `all` of the selected money transfer: `chosen` if valid, else the second (or only) one. */
 export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
   chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
 
@@ -89,8 +89,8 @@ export function offeredAmount(
     hosts.map((host) => id === owner?.service && host === owner.host),
   );
   const held = frame()?.replicas[slots.indexOf(true)]?.value ?? 0;
-  // Cap the first client's payment at the balance, and the second client's at half the balance. Each payment is then
-  // affordable alone, but together they can overdraw.
+  // Cap the payment at the whole balance for the first client and at half for the second. Either can then be paid
+  // alone, but both together can overdraw.
   return held > 0 ? Math.min(wanted, Math.ceil(held / (index + 1))) : wanted;
 }
 

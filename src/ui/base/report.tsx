@@ -7,8 +7,8 @@ import '../../report/report.css';
 import './report-print.css';
 
 /**
- * Renders a report node as React elements. `heading` is the tag to use in place of `h2`. `linked`, if given, wraps each
- * count of operations, e.g. in a link.
+ * Renders a report as React elements, with `heading` in place of `h2`. `linked` can turn a figure that counts
+ * operations into a link.
  */
 export function rendered(
   node: ReportNode,

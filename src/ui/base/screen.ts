@@ -22,12 +22,9 @@ export interface Screen {
   readonly transfers?: Readonly<Record<string, number>>;
   readonly section: 'none' | 'promises';
   readonly view: MapViewTransform;
-  /** The ids of the two clients whose cards are shown. An empty string selects the default client. */
+  /** The ids of the two clients whose panels are shown. An empty string selects the default client. */
   readonly cards: readonly [first: string, second: string];
-  /**
-   * The client whose payment the user chose to follow. The choice expires when a payment newer than the id `since`
-   * starts.
-   */
+  /** The client whose payment the user chose to watch. Applies until a payment newer than `since` (an id) starts. */
   readonly followed?: { readonly client: string; readonly since: number | undefined };
   /** True in presenter view, which enlarges everything. */
   readonly room: boolean;
@@ -53,11 +50,11 @@ export interface Screen {
   /** Set by an open lesson, so that the presentation remote steps through the lesson instead of the run. */
   readonly leader?: ((direction: 1 | -1) => void) | undefined;
   /**
-   * False while this lesson step or the next has an unanswered prediction question, whose answer the map must not give
-   * away.
+   * False while the learner has yet to make a prediction for this lesson step or the next. Until then, the map must not
+   * reveal the answer.
    */
   readonly betSettled: boolean;
-  /** Duration in microseconds of the storm (a draggable area of message loss) being placed on the map, or null. */
+  /** The duration (µs) of the area of message loss that the user is placing on the map, or null if none. */
   readonly storm: number | null;
   readonly subject: string | null;
   readonly term: Term | null;

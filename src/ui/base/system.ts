@@ -29,7 +29,7 @@ function useWanted(requests: readonly string[]): void {
   }, [requestTimeline, json]);
 }
 
-/** The operations or accounts behind a metric's current value. Null until the worker replies. */
+/** Returns the operations or accounts that make up the metric `reading`. Null until the worker replies. */
 export function useCases(reading: NamedReading | undefined): readonly CaseGroup[] | null {
   const request = JSON.stringify({ casesOf: reading });
   useWanted(reading ? [request] : []);
@@ -63,7 +63,10 @@ export function useReadings(
   );
 }
 
-/** The case study's text for `key`, with metric values filled in. Null if missing or not measured yet. */
+/**
+ * The case study's text for `key`, with its metrics filled in. Null if there is no such text, or until the metrics are
+ * measured.
+ */
 export function useSystemText(key: string | undefined): string | null {
   const { system } = useShell();
   const template =

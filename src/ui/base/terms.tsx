@@ -51,7 +51,7 @@ function Text({ text }: { readonly text: string }) {
       <TermLink key={term} term={term} text={text.slice(from, to)} />,
     ]);
     const all = [...parts, text.slice(links.at(-1)!.to)].filter((part) => part !== '');
-    // Wrap the pieces so that a flex parent treats them as one item. The custom tag avoids all CSS rules.
+    // One wrapper makes the pieces a single flex item. It is a custom element, so no CSS rule matches it.
     return all.length === 1 ? all : createElement('linked-text', null, all);
   }, [text, scenario]);
 }
@@ -111,7 +111,7 @@ function relink(): void {
 }
 
 /**
- * True if a glossary link is visible. Assumed true for headings, and in Safari before 17.4, which lacks
+ * True if this use of a glossary term is visible. Only links are checked, and not in Safari before 17.4, which lacks
  * `checkVisibility`.
  */
 const isShown = (one: HTMLElement): boolean =>

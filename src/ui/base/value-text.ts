@@ -1,7 +1,7 @@
 import type { DisplayValue } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 
-/** Formats a key's value: the text in `shown` if it has any, or else the numeric value, `sees`. */
+/** Formats a key's value: its list or text (`shown`) if that is non-empty, or else its number (`sees`). */
 export function displayValueText(
   { outcome }: Messages,
   shown: DisplayValue | null,

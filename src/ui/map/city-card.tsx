@@ -1,4 +1,4 @@
-/** A popup listing the replicas that share one map label: read-only on focus, interactive once selected. */
+/** A popup that lists the replicas sharing a map label. It becomes interactive once the label is selected. */
 import { useEffect, useRef, useState } from 'react';
 import type { Point } from '../../render/geometry.ts';
 import type { SignModel } from '../../render/map-model.ts';
@@ -133,7 +133,7 @@ export function CityCard({
       aria-label={sign.name}
       onPointerDown={(event) => event.stopPropagation()}
       onBlur={({ relatedTarget }) => {
-        // Stay open if focus moves to this city's own label, as it does on the mousedown that follows a tap.
+        // Stay open if focus moves to this city's map label, which happens right after the user taps it.
         const own = relatedTarget?.closest(`[data-host="${sign.host}"]`) ?? null;
         if (relatedTarget && !own && !all.current?.contains(relatedTarget)) onDone();
       }}

@@ -31,7 +31,7 @@ export function citySigns(
   });
 }
 
-/** The value on a label shared by several replicas, or "differ". The label is sized to fit the text `room`. */
+/** The value that these replicas share, or "differ". `room` is the text that their label is sized to fit. */
 function valueOf(
   { map }: Messages,
   copies: readonly SignModel[],
@@ -51,8 +51,8 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const lamps = new Set(copies.map(({ lamp }) => lamp));
   const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
-  // Choose whose value the shared label shows: prefer replicas that store data (not payment coordinators), then those
-  // of the displayed service.
+  // One label covers all replicas here. For its value, prefer a replica that stores data over a payment coordinator,
+  // then prefer the displayed service.
   const storing = copies.filter(({ isFlow }) => !isFlow);
   const candidates = storing.length > 0 ? storing : copies;
   const own = candidates.filter(({ isOtherService }) => !isOtherService);

@@ -21,8 +21,8 @@ const LEAST_SPAN = 8;
 type Cities = Record<string, string[]>;
 
 /**
- * Groups hosts by city. The city is the host's site or, if the site's `region` names a hub (a site without hosts), that
- * hub.
+ * Groups hosts by city, which is normally the host's site. If the site's `region` names a hub (a site without hosts),
+ * the hub is the city.
  */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
@@ -53,8 +53,8 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     ...scenario.hosts.map(({ id }) => id).filter((id) => racks[id] === undefined),
   ];
   /**
-   * The map node where a site's links end: normally its first host. A site with no hosts, or with several that share
-   * its node, uses its own node.
+   * The map node where a site's links end, normally its first host. Uses the site itself if it has no hosts, or has
+   * several hosts and a node of its own.
    */
   const nodeAt = (site: string): string => {
     const [first, ...others] = scenario.hosts.filter((host) => host.site === site);
@@ -141,7 +141,7 @@ function cablesOf(
     const beside = medium && fibres.find((one) => one.a === a && one.b === b && !one.medium);
     const usual = stub ? 0 : (BOWS[beside?.id ?? id] ?? (i % 2 === 0 ? BOW : -BOW));
     const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_BOW : usual;
-    // On a phone, bend a satellite link (one with a `medium`) further, to clear the hosts and clients.
+    // On a phone, bend satellite links more, so that they do not overlap hosts and clients.
     const phone = medium ? 2.6 * bow : bow;
     return { fibre: id, a: nodeAt(a), b: nodeAt(b), bow: { wide: bow, phone } };
   });

@@ -4,7 +4,7 @@ import { isInMetro } from '../text/map-choice.ts';
 
 type Places = Readonly<Record<string, LonLat>>;
 
-/** The gap between a distant host and the area of the city's own hosts, as a fraction of the area's radius. */
+/** How far outside the city a distant host is drawn, as a fraction of the city's radius. */
 const BEYOND = 0.3;
 /** The minimum gap between two distant hosts drawn at the edge of a city map, as a fraction of the city's radius. */
 const APART = 0.35;

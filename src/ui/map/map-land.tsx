@@ -3,7 +3,7 @@ import type { Washes } from '../../render/wash.ts';
 import type { MapLayout } from '../../render/layout.ts';
 import { pathOf } from '../../render/geometry.ts';
 
-/** Fill patterns of the partition groups. The `ids` prefix keeps SVG ids unique across maps. */
+/** The fill patterns for the sides of a partition. `ids` is a prefix that keeps SVG ids unique across maps. */
 export const MapPatterns = memo(function MapPatterns({
   layout,
   ids,

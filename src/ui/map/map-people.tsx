@@ -52,7 +52,7 @@ export function MapPeople({
   /** Called when a client's pin is activated. If undefined, the pins are not buttons. */
   onEnter: ((client: string) => void) | undefined;
 }) {
-  // In presenter view, the first letter of the client's name is large enough to fill its map pin.
+  // Presenter view enlarges each client's map pin and the initial inside it.
   const r = (layout.room ? 1 : 0.82) * layout.unit;
   const letter = (layout.room ? 1.5 : 1.12) * r;
   return people.map(({ client, initial, shape, label }) => {

@@ -8,8 +8,8 @@ import { textWidth } from '../../render/text-width.ts';
 import { patternFill } from './map-land.tsx';
 
 /**
- * One piece of the tooltip that is shown while the user drags to cut links. If `pattern` is set, the text is preceded
- * by a sample of the fill pattern that marks one side of the partition.
+ * A piece of the tooltip shown while the user drags to cut links. `pattern` adds a swatch of the fill that marks one
+ * side of the partition.
  */
 export interface BubblePart {
   readonly text: string;

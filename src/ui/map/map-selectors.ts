@@ -123,7 +123,7 @@ export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
   cut: ReadonlySet<string>,
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
-/** Extends each partition side with its connected nodes that hold no replica, to help place its label. */
+/** Adds each node without a replica to the partition side that it is connected to, for label placement. */
 export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
   const chips = withPlaces(model.chips, layout, new Set(cutPlaces(model.cables).keys()));
   return chips === model.chips ? model : { ...model, chips };
@@ -146,7 +146,7 @@ export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Poi
     return curve ? [pointOnCable(curve, where)] : [];
   });
 
-/** The hosts that `focused` cannot send to, because of a partition or because `deafTo` lists them. */
+/** The hosts that `focused` cannot send to: those across a partition, and those in `deafTo(focused)`. */
 export const unreachable = (
   layout: MapLayout,
   focused: string | null,

@@ -349,8 +349,8 @@ export function MapSigns({
 }
 
 /**
- * Draws the leader badges. They are kept outside the replica buttons, because assistive tools click a button's centre
- * and a badge would shift it.
+ * Draws the leader badges. They sit outside the replica buttons, because assistive tools click a button's centre, which
+ * a badge inside would move.
  */
 export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readonly SignModel[] }) {
   return layout.signs.map((box) => {

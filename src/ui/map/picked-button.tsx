@@ -8,7 +8,7 @@ import type { MapLayout } from '../../render/layout.ts';
 import { shownPlace } from '../../render/zoomed.ts';
 import { useMeasured } from '../base/use-measured.ts';
 
-/** The action offered for a selected map element. With `more`, it becomes the first item of a menu. */
+/** An action offered for a selected map element. If `more` is set, it heads a menu of those actions. */
 export interface MapAction {
   readonly label: string;
   readonly act: () => void;

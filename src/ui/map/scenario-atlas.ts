@@ -11,7 +11,7 @@ import type { DrawnHostPositions } from './distant-hosts.ts';
 const LEAST_SPAN = 0.04;
 /** Default curvature of a cable, so that two cables between the same sites do not overlap. */
 export const BOW = 0.12;
-/** Curvature of a satellite link, large enough to clear a cable between the same sites. */
+/** Curvature of a satellite link on the map, so that it does not overlap a cable between the same sites. */
 export const SATELLITE_BOW = 0.45;
 const BELOW: SignSpot = { side: 'south', dx: -5.5, dy: 0.9 };
 const PINS = [

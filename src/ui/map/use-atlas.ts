@@ -49,7 +49,7 @@ const atlasKeyOf = ({ services, clients, ...rest }: Scenario): string =>
     clients.filter(({ workload }) => workload === undefined),
   ]);
 
-/** Preloads the code that `useAtlas` needs to return this scenario's atlas on its first call. */
+/** Preloads the map code for this scenario, so that `useAtlas` has a result on the first render. */
 export const fetchAtlas = (scenario: Scenario): Promise<unknown> => mapFor(scenario).load();
 
 export function useAtlas(scenario: Scenario): SignedAtlas {

@@ -18,7 +18,7 @@ import { readPalette } from './palette.ts';
 import { drawnPlates } from './lazy-parts.tsx';
 import type { Stroke } from './use-stroke.ts';
 
-/** One frame to paint. A new `epoch` (after a seek or restart) clears the crosses that mark lost messages. */
+/** One frame to paint. `epoch` changes on a seek or restart, which clears the marks left by lost messages. */
 interface PainterFrame {
   readonly dots: readonly DotModel[];
   readonly epoch?: number;
@@ -55,7 +55,7 @@ interface PainterInput {
 
 const MAX_DENSITY = 2;
 const MOST_NAMES = { wide: 3, phone: 2 } as const;
-/** How long the drawn gap in a cut link stays widened for a lost message's cross. Prevents flicker. */
+/** The gap in a cut link widens when a message is lost there. It stays wide this long, to avoid flicker. */
 const GAP_STAYS_MS = 2000;
 
 const cleared = (

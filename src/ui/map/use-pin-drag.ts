@@ -1,4 +1,4 @@
-/** A hook for dragging a client's marker (pin) to another host on the map. Such a drag never cuts links. */
+/** A hook for dragging a client's marker (pin) to another host on the map. */
 import { useEffect, useRef, useState } from 'react';
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import type { Point } from '../../render/geometry.ts';
@@ -26,7 +26,7 @@ export interface PinDragHandlers {
   /** True once dragging is enabled and its code has loaded. */
   readonly ready: boolean;
   readonly cancel: () => void;
-  /** Each handler returns true if it consumed the event, which then must not start a cut. */
+  /** Each handler returns true if it consumed the event, so that the map does not also start cutting links. */
   readonly down: ConsumingHandler;
   readonly move: ConsumingHandler;
   readonly up: ConsumingHandler;

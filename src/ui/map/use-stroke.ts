@@ -91,7 +91,7 @@ const signUnder = (target: EventTarget): string | null =>
     ? (target.closest('[data-host]')?.getAttribute('data-host') ?? null)
     : null;
 
-/** Handles a tap. Value labels take priority over the cables under them; messages have their own handler. */
+/** Handles a tap on a replica's label or, failing that, on a cable. Taps on messages are handled elsewhere. */
 const tap = (
   { layout, onTap, onTapSign }: Options,
   event: ReactPointerEvent<HTMLElement>,
@@ -176,7 +176,7 @@ export const useStroke = (options: Options): Stroke => {
       return;
     }
     const fresh = marksNow(held);
-    // If the drag crossed only links that were already cut, report those, so that the user is told nothing changed.
+    // If every link crossed was already cut, report them anyway, so that the user is told that nothing changed.
     const final = fresh.length > 0 ? fresh : marksNow(held, options.layout.cables);
     finish();
     if (final.length > 0) options.onEnd(final);

@@ -19,7 +19,7 @@ type Change = (view: MapViewTransform) => MapViewTransform;
 
 interface Options {
   readonly view: MapViewTransform;
-  /** If undefined, the map cannot be zoomed or panned, but a second finger still cancels the cut being drawn. */
+  /** Receives the new view after a zoom or pan. If undefined, the map cannot be zoomed or panned. */
   readonly onView: ((view: MapViewTransform) => void) | undefined;
   readonly size: ViewportSize;
   readonly drawing: boolean;

@@ -1,4 +1,4 @@
-/** The component of each panel. A few are bundled here; the rest load separately. */
+/** Maps each panel to its component. A few are bundled with this file; the rest load on demand. */
 import type { ComponentType } from 'react';
 import type { PanelId } from '../../store/state/state.ts';
 import { loadPanels, loadProof, loadShare } from '../../i18n/catalogues.ts';

@@ -134,8 +134,8 @@ function cutText(
 }
 
 /**
- * The cut links that caused a violation: the link that dropped a message, or else those that kept the write from
- * reaching the replica.
+ * The cut links to blame for a violation: the one that dropped the write's message, if any, or else those that formed
+ * the partition.
  */
 export function causeLinks(
   evidence: EvidenceContext,

@@ -59,7 +59,7 @@ export function MomentPlate(shown: ShownMoment) {
   );
 }
 
-/** Map layers that highlight a violation's links and replicas while the playhead is at the moment that caused it. */
+/** Map layers that highlight a violation's links and replicas while the playhead is at `shown.moment`. */
 export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
   onCables: (layout) => <HighlightedCables {...{ shown, layout }} />,
   onSigns: (layout, taken) => <HighlightedReplicas {...{ shown, layout, taken, frame }} />,

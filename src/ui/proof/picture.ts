@@ -3,8 +3,8 @@ import type { ProofMessages } from '../../i18n/proof/en.ts';
 
 export interface PictureBar extends ProofBar {
   /**
-   * The operation's role in a violation's proof. `misled` got the wrong reply, which would be right only if it ran both
-   * before and after `clash`.
+   * The operation's role in the proof of a violation. The `misled` operation's reply would be correct only if that
+   * operation ran both before and after the `clash` operation.
    */
   readonly part: 'misled' | 'clash' | 'origin' | 'other';
 }

@@ -33,7 +33,7 @@ export function validVersion(
     ({ op, outcome, finishedIndex }) =>
       op.f !== 'read' && outcome === 'ok' && finishedIndex < blamed.invokedIndex,
   );
-  // The newest version cannot be determined after a blind write, which does not say what it replaced.
+  // A blind write does not say which version it replaced, so the newest version cannot be determined.
   if (over.some(({ op }) => op.f !== 'update')) return null;
   let newest: OperationRecord = newer;
   for (;;) {

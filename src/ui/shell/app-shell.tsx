@@ -99,8 +99,8 @@ function SharedLinkSlot() {
 const loadEnd: Load<ComponentType> = async () => (await import('../page/end/end-card.tsx')).EndCard;
 
 /**
- * Renders the guided intro's closing screen, and preloads it a few steps earlier. If loading fails, the intro ends in
- * free play instead.
+ * Renders the guided intro's closing screen, and preloads it a few steps earlier. If loading fails, the intro just ends
+ * without it.
  */
 function EndPlace() {
   const actions = useActions();

@@ -127,7 +127,7 @@ function refusedText(words: Messages, { facts, slice }: CaptionState): CaptionTe
   const ravi = facts?.ravi;
   const side =
     ravi?.outcome === 'ok' && slice.groups.find(({ hosts }) => hosts.includes(ravi.host));
-  // Once Ravi's payment succeeds, describe it instead of Asha's refused payment.
+  // Once the second client (Ravi) has paid, describe that instead of the first client's refused payment.
   if (ravi && side) {
     const name = personName(words, ravi.client);
     const where = { side: inGroupName(words, side.name), copies: side.copies, of: side.of };
@@ -248,7 +248,7 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   const since = Math.max(periods.at(-1)!.since, epoch.switched ? epoch.since : 0);
   if (isVoted(currentMode(state))) return null;
   const serial = serialLevelIn(mainService(state.scenario), currentMode(state));
-  // At level SERIAL, replication lag cannot cause a violation, so there is nothing to explain.
+  // Replication lag cannot cause a violation at level SERIAL.
   if (serial === 'SERIAL') return null;
   const isOfLag = ({ time, cause }: FoundViolation): boolean =>
     time >= since && cause.kind === 'lag';
@@ -289,8 +289,8 @@ const without = (hosts: readonly string[], out: ReadonlySet<string>): readonly s
   hosts.filter((host) => !out.has(host));
 
 /**
- * The caption for a partition under custom quorums. A payment needs a read and a write quorum; a balance check needs
- * only a read quorum.
+ * The caption for a partition under custom quorums. A balance check needs only a read quorum, while a payment also
+ * needs a write quorum.
  */
 function byLevelsText(words: Messages, state: CaptionState, cut: string): string {
   const { free } = words;

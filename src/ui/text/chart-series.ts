@@ -3,7 +3,7 @@ import type { Availability, Micros, SecondSummary } from '../../engine/index.ts'
 import type { Metrics, ShownSide } from '../../store/state/state.ts';
 import { sumAvailability } from './figures.ts';
 
-/** How many of the latest seconds count as recent for the dashboard. */
+/** Length in seconds of the window that the dashboard treats as recent. */
 const RECENT = 3;
 
 export interface ChartPoint {
@@ -41,7 +41,7 @@ export function requestsIn(
 export const recentSeconds = ({ seconds, time }: Metrics): SecondSummary[] =>
   seconds.slice(-RECENT - 1).filter(({ at }) => at + SECOND > time - RECENT * SECOND);
 
-/** Counts recent requests since the network last changed, for one partition side or (if null) for all. */
+/** Counts the recent requests on `side` of the current partition. Pass null if there is no partition. */
 export function recentRequests(metrics: Metrics, side: ShownSide | null): Availability {
   const { periods } = metrics;
   const counts = recentSeconds(metrics).flatMap((second) => requestsIn(metrics, second));

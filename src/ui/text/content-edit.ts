@@ -1,4 +1,4 @@
-/** Describes edits to list and text values, which unlike payments have no amount. */
+/** Describes an operation that edits a list or a text, such as adding or removing an item. */
 import type { OperationRecord } from '../../engine/index.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 

@@ -24,8 +24,8 @@ export function rivalsAmong(
     ({ outcome, op, seen }) => outcome === 'ok' && op.f !== 'read' && seen,
   );
   /**
-   * The payments blamed for a violation, by the id of the version that they read. The initial version's id is the same
-   * for all wallets, so a group may mix wallets.
+   * The blamed payments, grouped by the version that they read. A group may mix wallets, because every wallet's initial
+   * version has the same id.
    */
   const blamed = new Map<number | undefined, OperationRecord[]>();
   for (const one of payments.filter(({ id }) => blames.has(id))) {
@@ -58,7 +58,7 @@ export function clientName(
   return personName(words, scenario.clients[operation.client]?.id ?? '');
 }
 
-/** The balance of a version, taken from a reply that reported it. Null if no reply did. */
+/** The account balance that `version` holds, or null if no reply reported it. */
 export function dataOf({ operations }: EvidenceContext, version: number): number | null {
   const writer = operations.get(version);
   if (writer?.outcome === 'ok' && writer.data !== undefined) return writer.data;
@@ -110,7 +110,7 @@ function headlineOf(
   return verdict.stale({ b, shown, after, a: clientName(evidence, newer), made });
 }
 
-/** Finds, from the proof's edges, an operation that read the newer version before the violating operation began. */
+/** Finds an operation in the proof that had already read the newer version before `blame` began. */
 function earlierReader(
   { operations }: EvidenceContext,
   { versions, edges }: FoundViolation,

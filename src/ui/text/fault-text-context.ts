@@ -30,8 +30,8 @@ export function faultTextContext(
 }
 
 /**
- * Names the place where a client is shown while connected to `host`. Normally that is the host, but it is the client's
- * home if `host` is its default host and is at another site.
+ * Names the place where a client of `host` is drawn. A client connected to its default host at another site is drawn at
+ * its own home; otherwise it is drawn at the host.
  */
 export function standsAt(
   { words, scenario, nameOf }: FaultTextContext,

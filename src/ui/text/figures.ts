@@ -11,10 +11,7 @@ export type Grade = 'good' | 'partial' | 'bad' | 'none';
 export const COUNTS_BELOW = 20;
 /** The lowest availability rated good: the smallest value that rounds to 95%. */
 const GOOD_FROM = 0.945;
-/**
- * Availability below this is rated `bad`. The threshold is low so that a partition side that still serves reads is
- * rated `partial`.
- */
+/** Availability below this is `bad`. It is low so that serving only reads still rates as `partial`. */
 const BAD_BELOW = 0.25;
 
 /** Formats a share as a whole percentage, or with one decimal if rounding would wrongly give 0 or 100. */
@@ -57,7 +54,7 @@ export const hasClients = (
   clients.length === 0 ||
   clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
 
-/** The title of the lagging-replicas chart. Notes that all kinds of data count, if there are several. */
+/** The title of the chart of lagging replicas. If the service has several kinds of data, it adds "any data". */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
   const { service } = focusOf(scenario);
   const kinds = focusOptions(scenario).filter((one) => one.service === service);

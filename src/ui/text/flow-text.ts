@@ -130,8 +130,8 @@ export function callName(
 }
 
 /**
- * Whether the call itself took effect. For an `undo` or `settle` (commit) call, the `effect` field instead describes
- * the earlier step being undone or committed.
+ * Whether the call itself took effect. The `effect` field is not enough: for an undo or a commit (`settle`), it
+ * describes the earlier call that is being undone or committed.
  */
 export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
   if (effect === 'unknown') return effect;
@@ -154,7 +154,7 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
     isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
   ];
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
-  // The mark for an overdue reply: pending, unless the call took effect and will not be retried.
+  // A call with an overdue reply shows as pending, unless it took effect and will not be retried.
   const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
   const mark: MarkKind = answer || effect === 'undone' ? answered : isOverdue ? silent : 'sent';
   return {
@@ -209,7 +209,7 @@ function stageCaption(speech: FlowWords, slice: RunSummary, trail: Trail): strin
   return sentence(speech, `stage.${stage}`, trail) ?? caption.stage(stage, names.join(', ') || '…');
 }
 
-/** The caption that explains which service the displayed multi-step transaction cannot reach. */
+/** A caption that names the service that the displayed transaction cannot reach, or null if there is none. */
 function reachCaption({ words, says, scenario }: FlowWords, slice: RunSummary): string | null {
   const { service, settings } = focusOf(scenario);
   const { caption } = says;

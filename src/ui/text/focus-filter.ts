@@ -20,7 +20,7 @@ export function logFocusFilter(scenario: Scenario): LogFilter {
     if (!isMultiReplicaEvent(line)) return [line];
     const here = all.filter((one) => own.includes(one));
     if (here.length === all.length) return [line];
-    // Drop other services' replicas from this log line. Its new count assumes one event per replica.
+    // Keep only the displayed service's replicas in this log line, and count one event for each.
     return here.length === 0 ? [] : [{ ...line, all: here, count: here.length }];
   };
 }

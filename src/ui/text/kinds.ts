@@ -94,8 +94,8 @@ export const isMultiReplicaEvent = ({ happening }: LogEvent): boolean =>
 export const feedKindOf = (line: LogEvent): FeedKind => KIND_OF[line.happening.kind];
 
 /**
- * Returns how many times an event-log line occurred, for display beside it. Returns 1 if the line's text already covers
- * every occurrence, e.g. by listing all affected replicas.
+ * The repeat count to show beside an event-log line. It is 1 if the text already covers every occurrence, e.g. by
+ * listing all affected replicas.
  */
 export function repeatsOf({ count, all, happening }: LogEvent): number {
   return happening.kind === 'gathering' || count <= all.length ? 1 : count;

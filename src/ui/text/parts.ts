@@ -92,8 +92,8 @@ export class SentenceParts {
   }
 
   /**
-   * The event log's name for operation `id`. A background operation gets a generic name if the line merges several
-   * events.
+   * The name that the event log shows for operation `id`. In a log line that merges several events, background
+   * operations get a generic name.
    */
   what(id: OperationId, none: string = this.context.inside.feed.whose.unnamed): string {
     const record = this.record(id);

@@ -6,7 +6,10 @@ import type { SentenceParts, TextContext } from './parts.ts';
 export const ballotNumber = ([number, proposer]: Ballot): string =>
   `${number}.${String(proposer + 1).padStart(2, '0')}`;
 
-/** Formats a ballot with its proposer, e.g. "2902.04 (Andheri)". One injected bug produces ballots without a proposer. */
+/**
+ * Formats a ballot with its proposer's name: "2902.04 (Andheri)". Under the injected bug `ballot-used-twice`, ballots
+ * have no proposer.
+ */
 export const ballotText = (ballot: Ballot, nameOf: (replica: number) => string): string =>
   ballot[1] < 0 ? ballotNumber(ballot) : `${ballotNumber(ballot)} (${nameOf(ballot[1])})`;
 

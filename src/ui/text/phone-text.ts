@@ -17,7 +17,7 @@ export interface Ticket {
 export const amountIn = (change: Change | Replacement): number =>
   change.kind === 'act' ? Number(change.fields['amount'] ?? 0) : change.amount;
 
-/** Picks the verb for a change in UI text. A custom operation is `pay` only if it has a positive amount. */
+/** The verb that the UI uses for a change. A custom operation (`act`) with a positive amount is `pay`. */
 export const changeVerb = (change: Change): 'pay' | 'add' =>
   change.kind === 'pay' || (change.kind === 'act' && amountIn(change) > 0) ? 'pay' : 'add';
 
@@ -33,7 +33,7 @@ export function amountAsked(operation: OperationRecord): number {
 
 /** Returns the balance reported in an operation's reply, or null if the reply has none. */
 export function balanceInReply(operation: OperationRecord): number | null {
-  // A `<service>:<key>` key that holds a list is a log of forwarded payments, so it has no balance.
+  // A list under a key named `<service>:<key>` is a log of forwarded payments, so it has no balance.
   const { op, reply, seen } = operation;
   if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
   if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;
@@ -71,8 +71,8 @@ const refusal = (words: Messages, host: string): Ticket['more'] => ({
 });
 
 /**
- * Describes an operation's result, as displayed to its client. For a non-numeric value, `shown` is the value that the
- * client last saw.
+ * Describes an operation's result for its client. If the key holds something other than a number, pass the client's
+ * last seen value as `shown`.
  */
 export function ticketText(
   words: Messages,

@@ -39,7 +39,7 @@ const namesIn =
     return typeof id === 'string' && id !== '' ? id : undefined;
   };
 
-/** Names the list item that `path` points into by its kind and name, e.g. "Cable causeway". '' if there is none. */
+/** Names the scenario item that `path` belongs to, such as a cable or a host. Returns '' if there is none. */
 function thingAt(
   { words, says: editorText }: Pick<ProblemTextContext, 'words' | 'says'>,
   path: string,

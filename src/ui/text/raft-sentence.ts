@@ -35,7 +35,7 @@ export function raftSentence(
         other: parts.replica(happening.to),
       });
     case 'appended': {
-      // An entry that no client wrote is data from the previous mode (negative id) or a leader's no-op.
+      // A log entry without a client is either carried over from before a mode switch (negative id) or a no-op.
       const what = parts.what(happening.id, happening.id < 0 ? whose.brought : whose.noOp);
       return text.appended({ place, what, index: happening.index });
     }

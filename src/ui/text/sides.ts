@@ -17,7 +17,7 @@ export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
 const hasCities = ({ sites }: Scenario): boolean =>
   new Set(sites.flatMap(({ region }) => region ?? [])).size > 1;
 
-/** True if the scenario has several cities and one has more than one host, so that a partition could split a city. */
+/** True if a partition could split a city: there are several cities, and some city has several hosts. */
 export const hasTornCities = (scenario: Scenario): boolean => {
   const cityOf = cityIn(scenario);
   const cities = scenario.hosts.map(({ site }) => cityOf(site));

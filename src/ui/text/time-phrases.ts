@@ -136,7 +136,7 @@ function interventionDifference(
       (intervention.kind === 'invoke') === asked;
     const more = there.filter(counts);
     if (more.length > 0) return called.with({ acts: interventionPhrases(context, more) });
-    // The current run's interventions that the branch lacks, ignoring those after the branch's end (`until`).
+    // Interventions that only the current run has, up to the time at which the other branch ends.
     const less = here.filter((intervention) => intervention.at <= until && counts(intervention));
     if (less.length > 0) return called.without({ acts: interventionPhrases(context, less) });
     const [far] = moved
@@ -147,7 +147,7 @@ function interventionDifference(
   return null;
 }
 
-/** Describes a log event. A predefined partition is described by its name, rather than link by link. */
+/** Describes a log event. If the event cuts or heals a predefined partition, uses that partition's name. */
 function lineText({ feed, hand: faultContext }: TimelineTextContext, line: LogEvent): string {
   const { kind } = line.happening;
   if (kind === 'cut' || kind === 'healed') {

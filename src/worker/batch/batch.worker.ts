@@ -31,8 +31,8 @@ function begin(question: Question): void {
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<Question>) => {
-  // Let the Web Lock that signals this worker is alive (lifeline.ts) be granted before a batch blocks the event loop.
-  // To wait for that, request a dummy lock after it.
+  // A batch blocks the event loop, so the worker's liveness Web Lock (lifeline.ts) must be granted first. Waiting for a
+  // dummy lock, requested later, ensures that.
   const held = navigator.locks
     ?.request(`${self.name} begins`, () => undefined)
     .catch(() => undefined);

@@ -16,7 +16,7 @@ import type {
 
 /** Number of other random seeds on which the answer to a lesson's prediction question is rechecked. */
 const SEEDS = 20;
-/** Cap on the total simulated µs spent rechecking a lesson's answer on other seeds. Longer runs get fewer. */
+/** Total simulated µs for rechecking a lesson's answer on other seeds. Long runs get fewer seeds. */
 const SEEDS_BUDGET = 1_200_000_000;
 
 export type ToExaminer =

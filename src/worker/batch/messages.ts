@@ -1,4 +1,4 @@
-/** Messages between the page and a batch worker, which handles one request until done or closed. */
+/** Messages between the page and a batch worker. Each worker serves one request, and may be closed early. */
 import type { Bug, Measured, CustomQuorumSystem, Run, SwarmViolation } from '../../engine/index.ts';
 import type { Sample, Sampled } from '../../engine/internal.ts';
 
@@ -25,7 +25,7 @@ export type ToTrial = HuntQuestion | MeasureQuestion | SampleQuestion;
 export interface BugSearchResult {
   readonly seed: number;
   readonly promise: string;
-  /** The failing run. The bug is injected through a run setting, so it can be switched off. */
+  /** The failing run. One of its settings injects the bug, so it can also be replayed without the bug. */
   readonly run: Run;
   readonly breach: SwarmViolation;
 }

@@ -30,7 +30,7 @@ export interface ExplainedModelReport extends Omit<ModelReport, 'rungs'> {
   readonly rungs: Readonly<Record<ConsistencyModel, ExplainedModelResult>>;
 }
 
-/** Checks a run against each consistency model. The report omits values, which the main thread already has. */
+/** Checks a run against each consistency model. Omits the values read and written: the main thread has them. */
 export function explainedReportOfRun(
   all: readonly OperationRecord[],
   { services }: Pick<Scenario, 'services'>,

@@ -25,7 +25,7 @@ export interface FileQuestion {
   readonly name: string;
   /** The data model to check against. Null means the one that the file declares or its operations suggest. */
   readonly model: RecordedModel | null;
-  /** Index of one history to check against every consistency model, or null to check all histories. */
+  /** If set, only the history with this index is checked, but against every consistency model. */
   readonly only: number | null;
 }
 
@@ -63,7 +63,7 @@ export type CheckFailure = 'unreadable' | 'broke';
 export type FromJudge =
   | {
       readonly kind: 'judged';
-      /** The histories checked since the previous message, up to a limit per verdict. `counts` has the full totals. */
+      /** Histories checked since the last message. The number per verdict is capped, but `counts` includes all. */
       readonly histories: readonly JudgedHistory[];
       readonly counts: Readonly<Record<HistoryFinding, number>>;
       /**

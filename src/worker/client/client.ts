@@ -111,8 +111,8 @@ export class EngineClient {
       this.present(before, { type: 'resume', runId: before.runId });
       return;
     }
-    // Keep the old run paused in the worker, so that returning to it is fast. But drop it if a pending intervention
-    // would change it off screen.
+    // Keep the old run in the worker, so that returning to it is fast, unless an intervention is still about to change
+    // it.
     const retain = this.isShown && !this.intervening;
     if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
     if (retain) this.before = current;
@@ -130,8 +130,8 @@ export class EngineClient {
   }
 
   /**
-   * Switches to a run that was simulated in advance. If its results are already on the page (`isShown`), briefly delays
-   * messages to the worker so that the browser can paint first.
+   * Switches to a run that was simulated in advance. If it is already on screen (`isShown`), lets the browser paint
+   * before messaging the worker.
    */
   show(checkpoint: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];
@@ -143,8 +143,8 @@ export class EngineClient {
   }
 
   /**
-   * Requests the frame at `time`, or returns false if another request is pending. The worker may send an earlier frame,
-   * unless this is a seek (`sought`).
+   * Requests the frame at `time`; returns false if another request is pending. If the simulation is behind, the worker
+   * sends its latest frame instead, except for a seek (`sought`).
    */
   ask(time: Micros, sought: boolean): boolean {
     if (this.asking || this.intervening || !this.channel) return false;
@@ -312,7 +312,7 @@ export class EngineClient {
         this.listener.onLoaded(withFocus((current.scenario ??= message.scenario), this.focus));
         return;
       case 'frame':
-        // Ignore frames during a load: they may answer a request made before the run was paused and resumed.
+        // A frame that arrives during a load may answer an outdated request, so ignore it.
         if (this.loading) return;
         if (slice) this.listener.onSlice(slice);
         this.onFrameMessage(current, message);

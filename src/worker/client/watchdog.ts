@@ -7,7 +7,7 @@ const MOST_RESTARTS = 3;
 /** A worker that has delivered frames for this long counts as healthy. */
 const HEALTHY_MS = 10_000;
 
-/** Decides when to replace an unresponsive worker and when to give up. Ignores time in a hidden tab. */
+/** Decides when to replace an unresponsive worker or give up. Time while the tab is hidden does not count. */
 export class Watchdog {
   private isLoadingCode = true;
   private silentMs = 0;

@@ -1,4 +1,4 @@
-/** Advances a simulation, adding each intervention only when it is due, so that clones hold no future ones. */
+/** Advances a simulation. Interventions are added only when due, so its clones contain only past ones. */
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
 export function advanceSimulation(

@@ -1,7 +1,7 @@
 import type { Simulation } from '../../engine/index.ts';
 import type { RunSummary, TreeBlock } from '../shared/slice-types.ts';
 
-/** The UI gets only recent blocks, starting this many heights below the tip of the shortest chain. */
+/** The UI gets no block that is more than this far below the tip of the shortest chain. */
 const HEIGHTS = 60;
 
 /** Returns the recent blocks of a service's running replicas, and each replica's chain tip and status. */

@@ -80,8 +80,8 @@ function belowZeroOf({ scenario, replicas }: Simulation, looked: Focus) {
 }
 
 /**
- * Computes the map's per-host details, such as which writes each host lacks. `looked` is the key being viewed, and
- * `asked` lists its operations.
+ * Computes what the map shows about each host, such as the writes that it lacks. `asked` lists the operations on the
+ * displayed key (`looked`).
  */
 export function holdingsOf(
   simulation: Simulation,

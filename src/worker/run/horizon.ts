@@ -45,7 +45,7 @@ export class Horizon {
   private readonly seenFlights = new Map<number, Micros>();
   private watchUntil: Micros = 0;
 
-  /** Discards the slow-motion moments found after the simulation's current time, and searches again from there. */
+  /** Forgets the events found beyond the simulation's current time, and resumes looking ahead from there. */
   restart(simulation: Simulation, planned: readonly Intervention[]): void {
     const { now } = simulation;
     this.userMoments.dropAfter(now);
@@ -108,7 +108,7 @@ export class Horizon {
     return this.userMoments.next(time);
   }
 
-  /** Updates the set of leaders and returns true if it changed. Cheaper than scanning the protocol's event log. */
+  /** Updates `leaders` and returns true if it changed. This is cheaper than scanning the event log. */
   private findLeaders(simulation: Simulation): boolean {
     const { leaders } = this;
     this.leadersSeenAt = simulation.now;

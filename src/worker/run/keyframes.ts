@@ -18,8 +18,8 @@ const OPERATIONS_PER_CLONE = 5000;
 /** Target wall time for replaying from one keyframe to the next. */
 const REPLAY_MS = 4;
 /**
- * Maximum time to spend cloning keyframes, as a fraction of the wall time spent simulating. The true cost is about
- * three times higher, because copy-on-write defers some of the copying.
+ * The most time to spend cloning keyframes, as a fraction of the wall time spent simulating. Cloning really costs about
+ * three times this, because copy-on-write defers some of the copying.
  */
 const CLONE_SHARE = 0.0125;
 const SPACING_MIN = 200;
@@ -54,8 +54,8 @@ export class Keyframes {
   }
 
   /**
-   * Saves a snapshot of `simulation` if enough events have passed since the last. Takes the current wall-clock time
-   * (`beforeMs`) and returns the time after saving.
+   * Saves a snapshot of `simulation` if enough events have passed since the last. `beforeMs` and the result are the
+   * wall-clock times before and after the call.
    */
   offer(simulation: Simulation, beforeMs: number, wallMs: () => number): number {
     const last = this.keyframes.at(-1);

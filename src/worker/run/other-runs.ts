@@ -1,4 +1,4 @@
-/** Caches the runs in other modes or presets that some metrics compare against. Rewinding restarts them. */
+/** Caches the reruns, in another mode or preset, that some metrics need. A rewind starts them over. */
 import type { Simulation } from '../../engine/index.ts';
 import {
   isObserved,
@@ -16,8 +16,8 @@ export class OtherRunCache {
   private runs = new Map<string, Simulation>();
 
   /**
-   * Some metrics (`readings`) need the same run under another mode or settings preset. Advances those runs to the time
-   * of `simulation`, and drops unused ones.
+   * Some metrics (`readings`) are measured on a rerun with another mode or settings preset. Advances each rerun to the
+   * time of `simulation`, and drops those no longer needed.
    */
   *catchUp(readings: readonly Reading[], simulation: Simulation): Generator<undefined, OtherRuns> {
     const wanted = new Map<string, Measurement[]>();

@@ -44,8 +44,8 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Test only each replica's last update, which includes its earlier ones. An earlier one could wrongly look missing,
-    // e.g. an add that a later remove cancelled.
+    // Check only each replica's last update, as it includes the earlier ones. Checked alone, an add that was later
+    // removed would look missing.
     .filter((made) => isMissed(made.at(-1)!))
     .map((made) => firstOf(made, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));
@@ -81,8 +81,8 @@ function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): M
 }
 
 /**
- * The operations that led to a version. A blind write is treated as depending on every operation that finished before
- * it began.
+ * Returns the operations that led to `version`. For a blind write, these are taken to be all operations that finished
+ * before the write began.
  */
 function chainOf(simulation: Simulation, version: VersionId): OperationRecord[] {
   const chain: OperationRecord[] = [];

@@ -16,7 +16,7 @@ import { StepKeeper, StepReader, stepCounts, nextStep, stepsOf } from './steps.t
 const SEARCHED: Micros = 60_000_000;
 /** When looking for the next event to step to, the search simulates ahead in chunks of this length. */
 const LOOK_EVERY: Micros = 250_000;
-/** The worker yields to other work after simulating a compared branch for this long, in real time. */
+/** While simulating a branch for comparison, the worker yields after this many real milliseconds. */
 const HALT_MS = 4;
 
 type Report = (found: RunQueryResult) => void;
@@ -149,8 +149,8 @@ export class QueryRunner {
   }
 
   /**
-   * Finds when the replicas stopped changing, by replaying from time `from` until they match their final state in
-   * `scout`.
+   * Finds when the replicas stopped changing. Replays from time `from` until they hold the same versions as in `scout`,
+   * a simulation that has already run ahead.
    */
   private *rest(from: Micros, scout: Simulation): Generator<undefined, Micros, undefined> {
     const rests = this.host.at(from);
@@ -178,7 +178,7 @@ export class QueryRunner {
     this.report({ kind, question, by, direction, at, lines, end: null });
   }
 
-  /** Tells the page that there is no event to step to. Presenter view then jumps to the time `end`, if given. */
+  /** Tells the page that there is no event to step to. `end`, if given, is a time to jump to instead. */
   private end({ kind, question, by, direction }: Of<'step'>, end: Micros | null): void {
     this.report({ kind, question, by, direction, at: null, lines: [], end });
   }

@@ -1,6 +1,6 @@
 /**
- * Serves frames of one run and records interventions. `shown` is the simulation at the last frame; `scout` runs ahead
- * to save keyframes. Has no messaging or clock, so it also runs in Node.
+ * Simulates one run, serves its frames and records interventions: `shown` is the displayed simulation, and `scout` runs
+ * ahead to save keyframes. Has no messaging or clock of its own, so it also runs in Node.
  */
 import {
   isSameExceptInterventions,
@@ -45,18 +45,18 @@ export interface HostPorts {
 
 /** Step size for simulating ahead. Shorter than any network hop, so that every message is seen in flight. */
 export const STRIDE: Micros = 5_000;
-/** How far ahead of the playhead the worker simulates at full priority, to have frames ready if playback speeds up. */
+/** The worker simulates this far past the playhead at full priority, in case playback speeds up. */
 const SOON: Micros = 1_000_000;
 /**
- * Beyond `SOON`, the worker simulates for only this fraction of its time, to leave CPU for rendering and side-by-side
- * runs.
+ * Once the worker is `SOON` ahead of the playhead, it simulates for only this fraction of the time. That leaves CPU for
+ * rendering and side-by-side runs.
  */
 const BACKGROUND_SHARE = 0.25;
 /** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
 const WORTH_A_CLONE: Micros = 500_000;
 /**
- * After this many new operations, the displayed simulation is cloned afresh from a keyframe. The clone shares the
- * keyframe's history, which saves memory.
+ * The displayed simulation is cloned again from a keyframe after this many new operations, because sharing the
+ * keyframe's history saves memory.
  */
 const WORTH_SHARING = 5000;
 
@@ -139,7 +139,7 @@ export class RunHost {
   /** Simulates ahead of playback for up to about `budgetMs`. Returns true if urgent work remains. */
   work(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // Simulating up to `soon` is urgent, and the rest is not. `frontier` is the furthest time played so far.
+    // Simulate at full priority up to `soon`. `frontier` is the furthest time played so far.
     const soon = Math.max(this.playhead + SOON, this.frontier);
     const target = Math.max(this.playhead + AHEAD, soon);
     const begun = wallMs();
@@ -278,7 +278,7 @@ export class RunHost {
     return isSameExceptInterventions(this.run, run);
   }
 
-  /** Switches to another checkpoint of this run, reusing the simulation up to the first differing intervention. */
+  /** Switches to `checkpoint`, reusing what was simulated up to the first intervention that differs. */
   take(checkpoint: RunCheckpoint): void {
     const same = sameUntil(this.run.interventions, checkpoint.run.interventions);
     this.run = checkpoint.run;
@@ -318,7 +318,7 @@ export class RunHost {
     this.restartHorizon();
   }
 
-  /** Replaces the run's interventions. The old and new lists agree up to time `same`, so results up to then are kept. */
+  /** Replaces the run's interventions. Reuses the simulation up to time `same`, where the two lists diverge. */
   private replayed(
     interventions: Run['interventions'],
     same: Micros,
@@ -342,8 +342,7 @@ export class RunHost {
     const { playhead } = this;
     const isAwaited = scout.now < playhead && playhead - this.shown.now > WORTH_A_CLONE;
     this.advance(scout, Math.min(scout.now + STRIDE, target, isAwaited ? playhead : Infinity));
-    // If the look-ahead simulation (`scout`) has just reached the playhead, display a clone of it instead of simulating
-    // the same period again.
+    // Once the look-ahead simulation (`scout`) reaches the playhead, display its clone, to avoid simulating twice.
     if (isAwaited && scout.now === playhead) this.shown = scout.clone();
     this.horizon.watch(scout);
     const afterMs = wallMs();
@@ -383,7 +382,7 @@ export class RunHost {
   private show(time: Micros): void {
     const keyframe = this.keyframes.before(time);
     const ahead = keyframe.now - this.shown.now;
-    // A clone shares its keyframe's history, so re-cloning from a much newer keyframe saves memory.
+    // Cloning a much newer keyframe saves memory, because the clone shares that keyframe's history.
     const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
     if (this.shown.now > time || ahead > WORTH_A_CLONE || isApart) {
       this.shown = keyframe.clone();

@@ -28,7 +28,7 @@ export interface ServePorts {
 const SLICE_MS = 8;
 /** The most wall-clock time that the worker spends simulating before it answers a request for a frame. */
 const FRAME_MS = 8;
-/** Interval between metrics updates during a seek. A quicker seek sends no update, which avoids chart flicker. */
+/** Interval between metrics updates during a seek. Seeks shorter than this send none, to avoid flicker. */
 const PROGRESS_MS = 125;
 
 /** The worker's state for one run: its simulator (`host`) and the senders that stream updates to the page. */

@@ -1,6 +1,5 @@
 /**
- * Throttles run summaries to five a second. An unchanged summary is still resent once a second, to refresh the trace
- * hash.
+ * Limits run summaries to five a second. An unchanged one is sent once a second, to keep the page's trace hash current.
  */
 import type { Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
 import { measuredPart } from '../shared/focus.ts';
@@ -10,12 +9,12 @@ import { sliceKey, takeSlice } from './slice.ts';
 const SLICE_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
 
-/** Each time the history grows by this many operations, run summaries are sent 1 ms further apart. */
+/** Divide the history's length by this to get the interval between run summaries, in ms. */
 const OPERATIONS_PER_MS = 60;
 
 /**
- * Milliseconds between run summaries. If the metrics cover only some keys, each summary rescans the history, so a
- * longer history gets a longer interval.
+ * Milliseconds between run summaries. The interval grows with the history if only some keys are measured, because each
+ * summary must then rescan the history.
  */
 function intervalFor({ operations }: Simulation, scenario: Scenario): number {
   const wanted = Math.min(REFRESH_EVERY_MS, operations.length / OPERATIONS_PER_MS);

@@ -168,7 +168,7 @@ const VOLATILE_FIELDS = [
 export function sliceKey(slice: RunSummary): string {
   const { operations, violations, lostWrites, seconds: _, ...rest } = slice;
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
-  // Comparing list lengths is enough: an operation that finishes shows up as a change in `rest.meters`.
+  // List lengths suffice to detect a change, because an operation that finishes also changes `rest.meters`.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     VOLATILE_FIELDS.includes(name) ? undefined : value,

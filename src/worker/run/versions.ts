@@ -10,7 +10,7 @@ interface Known {
   readonly newest: Map<Key, OperationRecord>;
 }
 
-/** Scan state per simulation. A history only grows, so each frame processes only new operations. */
+/** Caches how far each simulation's history has been scanned, so that only new operations are processed. */
 const knownOf = new WeakMap<Simulation, Known>();
 
 function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord | null {
@@ -35,8 +35,8 @@ function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord |
 }
 
 /**
- * Returns the versions that a value of `key` must incorporate to be up to date: the newest acknowledged one at each
- * replica, and the newest acknowledged one overall.
+ * The versions that an up-to-date value of `key` must include: the newest acknowledged write overall, and the newest
+ * one that each replica has applied.
  */
 export function livingVersions(simulation: Simulation, key: Key): readonly VersionId[] {
   const living = new Set<VersionId>();
@@ -51,7 +51,7 @@ export function livingVersions(simulation: Simulation, key: Key): readonly Versi
   return [...living];
 }
 
-/** The writes in `living` that `version` does not include. */
+/** Returns the writes in `living` that are neither `version` nor one of its ancestors. */
 export const missedBy = (
   simulation: Simulation,
   version: VersionId,

@@ -23,7 +23,7 @@ export class FeedSender {
   }
 }
 
-/** Rebuilds the event log from the worker's deltas. Each run, and each opening of the log, gets a new one. */
+/** Rebuilds the event log from the worker's deltas. Use a new receiver per run and whenever the log opens. */
 export class FeedReceiver {
   private lines = new Map<number, LogEvent>();
 

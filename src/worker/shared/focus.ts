@@ -24,7 +24,7 @@ export interface Focus {
   readonly isFlow: boolean;
   /** True if the service transfers money from a payer to a payee, in a multi-step transaction. */
   readonly isTransfer: boolean;
-  /** True if the key is used by another service's multi-step transactions, e.g. a card terminal's. */
+  /** True if another service, such as a card terminal, runs multi-step transactions on this key. */
   readonly isBehindFlows: boolean;
   /** True if the value is the sum of its writes, so that each host's contribution can be shown. */
   readonly addsUp: boolean;
@@ -57,7 +57,7 @@ export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | n
   text: null,
 };
 
-/** The kind of value to show for each data type, if the key declares no unit. Unlisted types show rupees. */
+/** How each data type's values are displayed if the key has no unit. Other types are displayed as rupees. */
 const BARE: Readonly<Record<string, StoredValueKind>> = {
   counter: 'count',
   board: 'board',
@@ -151,8 +151,8 @@ const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
     const seen = new Map<StoredValueKind, Focus>();
     for (const key of Object.keys(settings.initial)) {
       const option = focusFor(services, service, key);
-      // Do not let the user select card terminals or payment orders. They only forward payments to another service, and
-      // are displayed together with that service's accounts.
+      // Card terminals and payment orders only forward payments to another service, so they are shown with that service
+      // and cannot be selected.
       const isFrontEnd = /terminal|orders/.test(groupOf(settings, key)?.kind ?? '');
       if (!isFrontEnd && !seen.has(option.kept)) seen.set(option.kept, option);
     }
@@ -177,7 +177,10 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
   });
 }
 
-/** The key that a user-controlled client acts on: its own, or the displayed key if that holds another type of value. */
+/**
+ * The key that a user-controlled client acts on: its own if that holds the displayed kind of value, or else the
+ * displayed key.
+ */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
   const { key, settings, kept: valueKind } = focus;
   if (client.key === undefined || client.workload) return null;

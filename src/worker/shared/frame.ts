@@ -87,7 +87,7 @@ export interface FlightFrame {
   readonly fibre: number;
   /** Index of the client whose access link the message is on, otherwise -1. */
   readonly client: number;
-  /** Position in thousandths of the link's length, from its end `a` (on a client's access link, from the client). */
+  /** Distance along the link in thousandths, measured from end `a`, or from the client on an access link. */
   readonly where: number;
   /** 1 if the message moves towards the link's end `b`, or from a client towards its site. Otherwise -1. */
   readonly heading: 1 | -1;

@@ -64,7 +64,7 @@ function levelSize(level: ConsistencyLevelName | number, of: number): number {
 const isLocal = (level: ConsistencyLevelName | number): boolean =>
   level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
 
-/** The hosts that may store replicas. If coordinators are separate, the clients' hosts store none. */
+/** The hosts that may store data. With `coordinator: 'outside'`, hosts that clients contact only coordinate. */
 function storingHosts(scenario: Scenario): readonly string[] {
   const { clients } = scenario;
   const { service: id, settings } = focusOf(scenario);
@@ -87,7 +87,7 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
   const needOf = (level: ConsistencyLevelName | number): QuorumNeed => {
     if ((!isLocal(level) && level !== 'EACH_QUORUM') || regions.length === 1)
       return { need: levelSize(level, replicas), of: replicas, where: 'anywhere' };
-    // Use the region with the most replicas: its quorum size is enough for every region.
+    // The quorum size can differ by region, so report the largest: that of the region with the most replicas.
     const of = Math.max(...regions);
     const where = isLocal(level) ? 'own-region' : 'every-region';
     return { need: levelSize(level, of), of, where };
@@ -130,7 +130,7 @@ interface Known {
   /** Hosts that hold a replica of the key. */
   readonly keepers: readonly string[];
   readonly decidersFor: (hosts: readonly string[]) => Group['deciders'];
-  /** Whether each host can serve reads and writes. Null if they just need a majority, as in Raft. */
+  /** Whether each host can serve reads and writes. Null if a majority alone decides that, as in Raft. */
   readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
@@ -149,7 +149,7 @@ export function withLocalReads(
     .map(({ slot }) => ({ read: write || statuses[slot] !== null, write }));
 }
 
-/** Whether each host can serve reads and writes. A host refuses reads if its data is too stale. */
+/** Whether the replicas on `hosts` can serve reads and writes, allowing for any staleness bound. */
 function withinStalenessBound(
   simulation: Simulation,
   focus: Focus,
@@ -206,8 +206,8 @@ export function patternsOf<S extends Side>(
 }
 
 /**
- * The partition sides that result from cutting the links in `cut`, smallest first. `known` is the replicas' live state,
- * and defaults to the scenario's initial settings.
+ * The partition sides that cutting the links in `cut` would create, smallest first. Uses the replicas' current state
+ * (`known`) if given, or else the scenario's settings.
  */
 export function groupsOf(
   scenario: Scenario,
@@ -217,15 +217,15 @@ export function groupsOf(
 ): Group[] {
   const service = mainService(scenario);
   const sides = sidesOf(scenario, cut);
-  // True if we can tell which side has a majority: the replicas' state is `known`, or the mode uses a log.
+  // True if the voters can be determined: `known` is given, or the mode uses a replicated log.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { keepers, decidersFor, powersFor } = known ?? {
     keepers: service.hosts,
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // `silent`: make no claim about which requests each side of the partition can serve. Either there is no partition, or
-  // injected bugs or shards could make the claim false.
+  // If `silent`, do not state what each side can serve: there is no partition, or bugs or shards could make the
+  // statement false.
   const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));

@@ -111,7 +111,7 @@ export type RunQuery =
    * metric counted, send `{casesOf: reading}` instead.
    */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
-  /** Compares the current run with a branch at `time`. `branch` is the branch's id and `run` is its run. */
+  /** Compares the current run with `run` at `time`. `branch` is the id of the timeline branch holding `run`. */
   | { readonly kind: 'differ'; readonly branch: number; readonly run: Run; readonly time: Micros };
 
 export interface TimelineCounts {
@@ -129,8 +129,8 @@ export interface Stepped {
   readonly at: Micros | null;
   readonly lines: readonly LogEvent[];
   /**
-   * Where presenter view jumps if no event was found: back to the run's start, or forward to the last change of a
-   * replica's value.
+   * The time that presenter view jumps to if there is no such event. Stepping back, it is the run's start. Stepping
+   * forward, it is when a replica's value last changed.
    */
   readonly end: Micros | null;
 }
@@ -150,7 +150,7 @@ export type RunQueryResult =
       readonly values: Readonly<Record<string, number | null>>;
       readonly cases: Readonly<Record<string, readonly CaseGroup[]>>;
     }
-  /** The other run could not be simulated, or the query code failed to load. */
+  /** A query failed, e.g. because its code did not load or the run being compared threw an error. */
   | { readonly kind: 'failed'; readonly of: RunQuery['kind']; readonly detail: string };
 
 /** A summary of what is simulated ahead of the playhead. Used only to set the automatic playback speed. */
@@ -257,7 +257,7 @@ export interface Differences {
 export type StepKind = 'event' | 'decision' | 'fault' | 'contradiction';
 
 /**
- * The kind of event that stepping jumps to. Presenter view uses `narrated`: any reply, fault, violation or
+ * The kind of event that the user can step to. `narrated`, used in presenter view, means any reply, fault, violation or
  * intervention.
  */
 export type Stride = StepKind | 'narrated';

@@ -25,7 +25,7 @@ const ABSENT = NaN;
 const MOST_TEMPLATES = 20_000;
 const SOME_VALUE = { id: 0, data: 0 };
 
-/** True if a reply's values are plain numbers. Other replies vary too much to be worth deduplicating. */
+/** True if a reply holds only plain numbers. Other replies are rarely alike, so they are not deduplicated. */
 const isPlain = ({ seen, is }: Reply): boolean =>
   is === undefined && seen?.is === undefined && seen?.mark === undefined;
 

@@ -1,4 +1,4 @@
-/** Computes the interventions that repair all active faults, except timed message loss, which ends by itself. */
+/** Computes the interventions that repair all active faults. Timed message loss is left to expire. */
 import { setPath } from '../../engine/index.ts';
 import type { Scenario, SetWhat, Simulation } from '../../engine/index.ts';
 import type { UntimedIntervention } from './messages.ts';

@@ -63,8 +63,8 @@ export class SliceSender {
   private run: Run | undefined;
 
   /**
-   * Encodes a run summary as a delta from the last one sent. Passing the same `run` object again enables a faster
-   * comparison, so do that only if its interventions are unchanged.
+   * Encodes a run summary as a delta from the last one sent. If `run` is the same object as last time, its
+   * interventions are assumed unchanged, which is faster.
    */
   pack(slice: RunSummary, run?: Run): SliceDelta {
     const isAlike = run && run === this.run ? isSameState : undefined;

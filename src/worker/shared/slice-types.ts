@@ -51,7 +51,7 @@ export interface Group {
   readonly statement: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
 }
 
-/** The state of a user-controlled client: what it knows, plus facts that only the simulator knows. */
+/** What a user-controlled client knows, plus facts about that client that only the simulator knows. */
 export interface Phone {
   readonly client: string;
   readonly name: string;
@@ -127,8 +127,8 @@ export interface RunSummary extends Holdings {
    */
   readonly signs: readonly (DisplayValue | null)[] | null;
   /**
-   * The staleness that each replica would report for a read (µs, rounded down to a whole second), or null if it would
-   * refuse the read. Absent if the map shows only stored values.
+   * The staleness that a read would report at each replica (µs, rounded down to whole seconds), or null if the read
+   * would be refused. Absent if the map shows only stored values.
    */
   readonly looks?: readonly (ReplicaReadStatus | null)[];
   /** Each host's role and replication lag. Set only if the service has non-voting replicas or had a forced failover. */
@@ -218,7 +218,7 @@ export interface Holdings {
   readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
   /** Each host's contribution to a counter-like value: the sum of the acknowledged writes sent to that host. */
   readonly contributions?: Readonly<Record<string, number>>;
-  /** Per host, how much of a counter's acknowledged total it is missing. Omits hosts under a second behind. */
+  /** How far each host's counter is short of the acknowledged total. Omits hosts that lag by less than 1 s. */
   readonly lacking?: Readonly<Record<string, number>>;
   /** For each host, the keys whose value on that host is negative. */
   readonly belowZero?: Readonly<Record<string, readonly Key[]>>;
@@ -230,7 +230,7 @@ export interface TreeBlock {
   readonly height: number;
   /** The host that mined or proposed this block. */
   readonly by: string;
-  /** The number of writes in this block. `phones` lists the interactive clients that sent any of them. */
+  /** The number of writes in this block. `phones` lists the user-controlled clients that sent them. */
   readonly writes: number;
   readonly phones: readonly string[];
 }

@@ -84,7 +84,7 @@ const takenSpot = ({ ended, endedAt }: Passage): Spot => ({ place: ended, at: en
 
 interface Cones {
   readonly litOf: (passage: Passage) => Lit;
-  /** Whether the event with index `place`, on diagram row `line`, is in the selection's causal past or future. */
+  /** Whether an event is in the selection's causal past or future. `line` is its row, `place` its index. */
   readonly at: (line: number, place: number) => Lit;
   readonly reaches: readonly CausalRange[];
 }

@@ -104,7 +104,7 @@ function chainTo(known: Known, passage: Passage): Passage[] {
   return chain.toReversed();
 }
 
-/** The ids of the operations and versions that a payload mentions, except the client operation that it serves. */
+/** The ids of the writes and other operations that a replica's message carries or refers to. */
 function namedIn(payload: Payload): readonly OperationId[] {
   if ('version' in payload) return [payload.version.value.id];
   if ('proposal' in payload) return [payload.proposal.version?.value.id ?? 0];

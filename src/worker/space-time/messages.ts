@@ -88,8 +88,8 @@ export interface DiagramNote extends NoteName {
 }
 
 /**
- * Where the selected item's causal past ends and its causal future begins, on one row of the space-time diagram. Null
- * if that past or future does not reach the row.
+ * On one row of the space-time diagram, the times at which the selected item's causal past ends and its causal future
+ * begins. Each is null if it does not reach this row.
  */
 export interface CausalRange {
   readonly line: number;

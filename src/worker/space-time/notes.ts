@@ -6,7 +6,7 @@ import { AGAIN_WITHIN, isOwn } from './select-messages.ts';
 import type { Known } from './known.ts';
 import type { NoteName, DiagramFilter } from './messages.ts';
 
-/** Maps each kind of protocol event to the message class whose filter toggle also shows or hides it. */
+/** Assigns each protocol event to a message class, so that the diagram's filter hides them together. */
 const KINDS: Readonly<Record<(RaftNote | DynamoNote | BlockNote)['kind'], MessageClass>> = {
   'became-pre-candidate': 'vote',
   'became-candidate': 'vote',
@@ -89,8 +89,8 @@ function wanted({ slot, note }: LoggedNote, { line, kinds }: DiagramFilter): boo
 }
 
 /**
- * Returns the protocol events that match `filter`. If `filter.folded` is set, drops quick repeats of an event at one
- * replica, unless they concern a displayed client.
+ * Returns the protocol events that match `filter`. With `filter.folded`, an event that soon repeats at the same replica
+ * is listed once, unless it concerns a displayed client.
  */
 export function chooseNotes(
   { notes, operation }: Known,

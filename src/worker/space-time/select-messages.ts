@@ -6,17 +6,14 @@ import type { Known } from './known.ts';
 import type { LeftOut, DiagramFilter } from './messages.ts';
 
 export const MOST_DRAWN = 900;
-/** An event counts as a repeat if a similar one happened within this time. The event log does the same. */
+/** An event counts as a repeat if a similar one happened within this time, as in the event log. */
 export const AGAIN_WITHIN: Micros = 3_000_000;
 
 /** Returns a message's class for filtering. Merkle root comparisons count as heartbeats. */
 export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
   kind === 'merkle' ? 'beat' : messageClass;
 
-/**
- * Whether a message is drawn and, if not, why. `not-asked` means hidden by the filter; such messages are not counted as
- * omitted.
- */
+/** `drawn`, or why a message is not drawn. `not-asked` (hidden by the filter) does not count as omitted. */
 type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
 
 export interface MessageSelection {
@@ -42,7 +39,7 @@ export function selectMessages({ passages }: Known, filter: DiagramFilter): Mess
   return { drawn, answers };
 }
 
-/** Selects the latest `MOST_DRAWN` messages that ended at or after `from`, and counts the omitted ones by reason. */
+/** Picks up to `MOST_DRAWN` of the latest messages that ended since `from`, and counts the rest by reason. */
 export function selectionSince(
   { passages }: Known,
   { drawn, answers }: MessageSelection,
@@ -67,8 +64,8 @@ class Repeats {
   private readonly last = new Map<string, Map<number, Passage>>();
 
   /**
-   * Records a message and returns true if it repeats an earlier one. If `own` is not 0, only messages of the operation
-   * with that id are compared.
+   * Records a message and returns true if it repeats an earlier one. A non-zero `own` limits the comparison to that
+   * operation's messages.
    */
   has(passage: Passage, own: OperationId): boolean {
     const { from, to, kind } = passage.flight;
@@ -102,7 +99,6 @@ function isRepeat({ flight }: Passage, { flight: before }: Passage, own: boolean
   if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
     return false;
   const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;
-  // For a client shown in the diagram (`own`), omit a repeat only if it is not a request and the previous message was
-  // dropped.
+  // `own` marks a displayed client's messages. Omit those only if they follow a dropped message and are not requests.
   return same && (!own || (before.fate === 'died' && flight.messageClass !== 'request'));
 }

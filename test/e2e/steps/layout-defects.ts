@@ -81,7 +81,7 @@ function findDefects(): string[] {
   const isAbove = (cover: Element, one: Element): boolean => {
     const opened = cover.closest('dialog, .end-card, .veil, [data-many]');
     if (opened && !opened.contains(one)) return true;
-    // A shared link's banner may cover content if the user can scroll that content into view.
+    // The share link banner may cover content that the user can scroll into view.
     if (cover.closest('.lent-sent') && stage.scrollHeight > stage.clientHeight + 1) return true;
     for (let at: Element | null = cover; at; at = parentOf(at)) {
       if (styleOf(at).position === 'sticky') return true;

@@ -12,7 +12,7 @@ export interface OpeningActions {
   readonly rule: () => Promise<void>;
   readonly repair: () => Promise<void>;
   readonly end: () => Promise<void>;
-  /** Presses Next, unless the caption already contains the text `unless`. Null if the intro advances by itself. */
+  /** Presses Next, unless the caption already contains the given text. Null if the intro advances by itself. */
   readonly next: ((unless: string | null) => Promise<void>) | null;
   /** Called with a step's name after its assertions have passed. */
   readonly saw?: (beat: string) => Promise<void>;
@@ -178,7 +178,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     await expectSideLabel(context, 'north', 3, null);
     await actions.saw?.('refused');
     await expectShown(context, 'ravi', words.outcome.paid, words.outcome.left({ left: 200 }));
-    // Check the verdict before the caption, because on a phone the mode selector soon takes the verdict's place.
+    // Check the verdict first: on a small screen, the mode selector soon replaces it.
     await expect(on.verdict(visit)).toContainText(words.verdict.fits);
     await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 3 }));
     const north = { side: words.inGroup.north, copies: 3, of: 5 };
@@ -254,7 +254,7 @@ async function settledBeats(context: OpeningContext): Promise<void> {
     );
     for (const { id } of mumbai.fibres) await expect(on.cable(visit, id, false)).toBeVisible();
     await expect(on.chip(visit, 'south')).toHaveCount(0);
-    // Client Asha's displayed balance is still the one from the last reply she received.
+    // Asha's client still shows 100, because it has received no reply since.
     await expectBalance(context, 'asha', 100);
     await expect(on.verdict(visit)).toContainText(words.verdict.paidFrom({ paid: 700, had: 500 }));
     await actions.saw?.('settled');

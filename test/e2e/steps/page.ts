@@ -38,7 +38,7 @@ export async function visit(page: Page, language: Language = 'en', address = '/'
   await page.goto(address, { waitUntil: 'commit' });
   if (language !== 'en') {
     const name = LANGUAGE_CHOICES.find(({ id }) => id === language)?.name ?? '';
-    // Retry until the script has loaded, which turns the pre-rendered radio inputs into buttons.
+    // Retry until the app has loaded: the language choices become buttons only then.
     await expect(async () => {
       await button({ page }, name).first().click();
       await expect(page.locator('html')).toHaveAttribute('lang', language, { timeout: 500 });
@@ -161,7 +161,7 @@ export async function openFromMenu(on: On, title: string): Promise<void> {
 
 export const operationRows = (on: On): Locator => panel(on).locator('tbody tr');
 
-/** Makes free play in this tab start without traffic, as if the user had chosen Off. */
+/** Turns off the background traffic that would start in this tab once the guided intro ends. */
 export const withoutTraffic = ({ page }: On): Promise<void> =>
   page.evaluate((key) => sessionStorage.setItem(key, 'off'), TRAFFIC_KEY);
 

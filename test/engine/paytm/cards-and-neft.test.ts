@@ -143,7 +143,7 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
       'the clearing centre settles at once instead of in batches',
       { clearing: { ...clearing, under: () => clearing.under!({ every: 50_000 }) } },
     ],
-  ])('the results differ from the correct ones when this bug is injected: %s', (_, kinds) => {
+  ])('the outcome of the payments exposes this injected bug: %s', (_, kinds) => {
     expect(paid(kinds)).not.toEqual(RIGHT);
   });
 });

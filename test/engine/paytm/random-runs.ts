@@ -68,7 +68,7 @@ export const faultPlans = fc.record({
 });
 export type FaultPlan = typeof faultPlans extends fc.Arbitrary<infer One> ? One : never;
 
-/** These election timeouts are longer than the slowest disk write in these runs. */
+/** The election timeouts exceed the slowest disk write that the random runs can have. */
 const raft = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) };
 
 type Services = Record<string, ServiceSettings>;

@@ -32,7 +32,7 @@ const buggyLedger = (wrong: (right: Kind) => Partial<Kind>): Kind => ({
   },
 });
 
-/** The lowest balance on any replica, or the initial balance minus all acknowledged payments if lower. */
+/** The lowest balance reached in a run, either on a replica or as implied by the acknowledged payments. */
 function lowest(plan: FaultPlan, limit: number | 'share', kind: Kind): number {
   const run = startWithFaults(plan, wallet({ join: 'merge', limit }), { ledger: kind });
   let least = BALANCE;
@@ -58,7 +58,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
     },
   );
 
-  // Unacknowledged payments can overdraw the wallet, because leaving CP mode also applies Raft's uncommitted entries.
+  // Count only acknowledged payments: leaving CP also applies uncommitted ones, which can overdraw.
   test(
     'acknowledged payments never total more than the initial balance, even across a switch to CP and back',
     { timeout: LONG },

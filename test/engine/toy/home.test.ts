@@ -10,7 +10,7 @@ import { checkpointAt } from '../../worker/opening-run.ts';
 import { check, ISLAND, ms, pay, resolved, runOf, switchTo } from '../runs.ts';
 import { HOME_MODES, home } from './home.ts';
 
-/** The toy protocol `home` runs under the mode name AP, because scenarios cannot define new modes. */
+/** Scenarios cannot define new modes, so the toy protocol `home` takes over the AP mode. */
 const HOME: Mode = 'ap';
 const parts: FullEngineParts = {
   ...fullEngineParts,

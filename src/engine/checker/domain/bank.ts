@@ -27,8 +27,8 @@ interface Transfer {
  */
 const TRIES = 100_000;
 /**
- * With more candidate transfers than this, none is blamed for a wrong total: some subset of them would match the error
- * by chance.
+ * No transfer is blamed for a wrong total if more than this many are suspects, because some subset of them would then
+ * match the error by chance.
  */
 const SUSPECTS = 500;
 

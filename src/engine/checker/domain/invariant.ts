@@ -18,7 +18,7 @@ export interface Breach<Kind extends string> {
 }
 
 export interface InvariantJudgement<Kind extends string> {
-  /** `unknown` if there was nothing to check yet. */
+  /** The verdict is `unknown` if there has been nothing to check yet. */
   readonly verdict: Verdict;
   readonly checked: number;
   readonly breaches: number;

@@ -4,7 +4,7 @@ import type { Sequential } from './collections.ts';
 import { IMPOSSIBLE, Numbering } from './machine.ts';
 import type { Machine, SearchTask } from './machine.ts';
 
-/** The memory overhead of a stored state, in characters, added to the length of its JSON. */
+/** Estimated memory cost of storing a state, in characters, on top of the length of its JSON. */
 const MORE_CHARACTERS = 400;
 /** Storing this many characters of state counts as one search step, so the step limit also limits memory use. */
 const CHARACTERS_A_STEP = 100;
@@ -16,7 +16,7 @@ export class CollectionMachine<State> implements Machine {
   private readonly object: Sequential<State>;
   private readonly states: State[];
   private readonly stateNumbers = new Numbering();
-  /** One example operation per action number. Operations with equal arguments and results share a number. */
+  /** The distinct operations. Those with equal arguments and results share one entry. */
   private readonly operations: RecordedOperation[] = [];
   private readonly wanted: unknown[] = [];
   private readonly wantNumbers = new Numbering();

@@ -7,7 +7,7 @@ import type { RecordedOperation } from '../../history/recorded.ts';
 
 export interface Sequential<State> {
   readonly initial: State;
-  /** The state after `operation`, or undefined if its result is impossible. Any result fits an unknown outcome. */
+  /** The state after `operation`, or undefined if its result is impossible. An unknown outcome allows any result. */
   after(state: State, operation: RecordedOperation): State | undefined;
   looks(operation: RecordedOperation): boolean;
   /** Returns values that must be written before `operation` can apply in `state`. Used only to prune the search. */
@@ -52,8 +52,7 @@ export function appendable(init: unknown, operations: Operations): Sequential<st
       const text = f === 'put' ? (asked as string) : `${state!}${asked as string}`;
       return leadsOn(text) ? text : null;
     },
-    // Helps the search prune: unless the current string is a prefix of the read's result, a `put` must come before the
-    // read.
+    // A read whose result does not start with the current string needs a `put` first. This prunes the search.
     wants: (state, { answered }) =>
       state === null || !(answered as string).startsWith(state) ? [answered] : [],
     gives: ({ f, asked }, answer) => f === 'put' && (answer as string).startsWith(asked as string),
@@ -170,8 +169,8 @@ interface Step {
 }
 
 /**
- * The sequential model of multi-register transactions. Reads of null are ignored, unless `isNilSeen` says that null
- * means "never written".
+ * The sequential model of transactions on several registers. A read of null is ignored, unless `isNilSeen` is set: then
+ * null means that the register was never written.
  */
 export function multiRegister(
   init: unknown,
@@ -202,8 +201,8 @@ export function multiRegister(
         if (!reads) after[key] = returned.has(name(step)) ? value : null;
         else if (valueIn(after, key) !== value) return undefined;
       }
-      // Drop keys that are never read again, to shrink the state. Read-only transactions are exempt: the search
-      // requires them to leave the state unchanged.
+      // Shrink the state by dropping keys that are never read again. Not after a read-only transaction, which the
+      // search assumes changes nothing.
       if (this.looks(operation)) return state;
       const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
       return sorted(Object.fromEntries(live));

@@ -21,8 +21,8 @@ export class Configurations {
   private count = 0;
 
   /**
-   * Records a visit to the configuration `same`. Returns false if an earlier visit used no more unknown-outcome
-   * operations from any group (`spent` has the count per group).
+   * Records a visit to configuration `same`. Returns false if the visit is redundant: an earlier one used no more
+   * operations of unknown outcome (`spent`, counted per group).
    */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);

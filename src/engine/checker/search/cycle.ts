@@ -75,13 +75,13 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
         order.add({ from: reader, to: index, why: 'overwrite' });
       }
     }
-    // Give up unless the matched appends add up to the string read, since it is then unclear which ones the read saw.
+    // If the appends found do not account for the whole string, we cannot tell which ones the read saw.
     if (unexplained !== 0) return [];
   }
   return order.cycle(blame) ?? [];
 }
 
-/** Adds the ordering that keeps the write `other` from falling between a read and the write that it saw. */
+/** The write `other` cannot fall between a read and the write that it saw. Adds the edge that this implies. */
 function inferOverwrite(order: Order, { by: reader, of }: Observation, other: number): void {
   if (of === null) order.add({ from: reader, to: other, why: 'overwrite' });
   else if (order.path(of, other)) {
@@ -125,8 +125,8 @@ function observationsIn(
       const same = writes.filter(
         (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
       );
-      // Find the writes that this read could have seen, except those superseded by a write of the same value before the
-      // read began.
+      // Find the writes that the read may have seen. Skip a write if the same value was written again before the read
+      // began.
       const again = Math.max(
         -1,
         ...same.map(({ call, end }) => (end < operation.call ? call : -1)),
@@ -161,7 +161,7 @@ class Order {
     }
   }
 
-  /** The shortest cycle through `wanted`, or else through the first operation that is on a cycle. */
+  /** Finds the shortest cycle through operation `wanted`. If there is none, tries the other operations. */
   cycle(wanted: number): readonly JudgedEdge[] | null {
     for (const start of [wanted, ...this.operations.map(({ index }) => index)]) {
       const path = this.path(start, start);

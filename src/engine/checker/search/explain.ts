@@ -80,7 +80,7 @@ function candidateResults(
       init,
       ...put.map(({ asked }) => asked),
       ...got.map(({ answered }) => answered),
-      // The `get` may have missed an append, so also try its result with each appended value added.
+      // The `get` may have missed an append, so also try its result followed by each appended string.
       ...append.map(({ asked }) => `${operation.answered as string}${asked as string}`),
     ]);
   }

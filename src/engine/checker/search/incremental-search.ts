@@ -1,10 +1,10 @@
 /** A search for a linearization that runs in resumable slices. */
 export interface IncrementalSearch {
   readonly steps: number;
-  /** After a failed search, `reached` to `limit` is the estimated range of the first non-linearizable event. */
+  /** After a failed search, the event that breaks linearizability is probably between `reached` and `limit`. */
   readonly reached: number;
   readonly limit: number;
-  /** Runs for about `steps`. Returns true if linearizable, false if not, null if unfinished. */
+  /** Runs about `steps` more steps. Returns whether the history is linearizable, or null if unfinished. */
   run(steps: number): boolean | null;
 }
 

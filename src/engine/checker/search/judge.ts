@@ -20,8 +20,8 @@ const MAX_STEPS = 4_000_000;
 /** Step budget for minimising a counterexample. Only counterexamples with hundreds of operations exceed it. */
 const MOST_TO_EXPLAIN = 100_000;
 /**
- * A history's objects, such as its keys, are searched round-robin. Each gets this many steps in the first round, and
- * the number is multiplied by `LONGER` each round.
+ * The search takes turns among a history's independent objects, such as keys. Each gets this many steps in the first
+ * round, and `LONGER` times more in each later round.
  */
 const FIRST_TURN = 2000;
 const LONGER = 4;
@@ -112,8 +112,8 @@ export class LinearizabilityJudge {
   }
 
   /**
-   * Binary-searches for the first event that makes the history of `object` non-linearizable. The bounds start from
-   * `failed`, the search that found the violation.
+   * Binary-searches for the first event that makes the history of `object` non-linearizable. `failed`, the search that
+   * found the violation, supplies the lower bound and first guess.
    */
   private *findFirstBad(
     object: JudgedObject,
@@ -150,7 +150,7 @@ export class LinearizabilityJudge {
     this.witness = query.value;
   }
 
-  /** Runs `search` for up to `turn` steps. Pauses (yields) when the budget of the current `run` call is spent. */
+  /** Runs `search` for up to `turn` steps, yielding whenever the judge has used up its `allowed` steps. */
   private *runSearch(search: IncrementalSearch, turn: number): Generator<void, boolean | null> {
     const until = search.steps + turn;
     for (;;) {

@@ -5,8 +5,8 @@ import type { RecordedTransaction } from '../steps.ts';
 /** A transaction, or a part of one, that the search orders as one atomic step. */
 export interface SerialUnit {
   /**
-   * The transaction took effect between the event indices `call` and `end`. `end` is capped at the end of any
-   * transaction that read its writes.
+   * The transaction took effect between the event indices `call` and `end`. `end` is lowered if a transaction that read
+   * its writes completed sooner.
    */
   call: number;
   end: number;

@@ -56,8 +56,8 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly endOf: Int32Array;
   private readonly known = new Configurations();
   /**
-   * The operations linearized so far, in order. A negative entry ~i means one from group i of identical operations with
-   * an unknown outcome.
+   * The operations linearized so far, in order. Identical operations of unknown outcome are grouped, and the entry ~i
+   * (negative) stands for any member of group i.
    */
   private readonly placed: number[] = [];
   private readonly frames: Frame[] = [];
@@ -68,8 +68,8 @@ export class LinearizationSearch implements IncrementalSearch {
    */
   private readonly here: number[] = [];
   /**
-   * If the last linearized operation has an unknown outcome, the state before it; otherwise `IMPOSSIBLE`. Used to prune
-   * orders in which that operation makes no difference.
+   * The state before the last linearized operation, if that operation's outcome is unknown; otherwise `IMPOSSIBLE`.
+   * Used to prune orders in which the operation makes no difference.
    */
   private without = IMPOSSIBLE;
   private arrived = true;
@@ -175,8 +175,8 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * The operations of unknown outcome to try next: those that were invoked before event `before`, change the state, and
-   * differ from every operation in `branches`.
+   * Picks the operations of unknown outcome worth trying next: those invoked before event `before` that change the
+   * state and duplicate nothing in `branches`.
    */
   private optionalBranches(branches: readonly number[], before: number): number[] {
     const { machine, state, required } = this;

@@ -43,12 +43,12 @@ interface Version {
   lastRead: number;
 }
 
-/** A decision that one writer of a register precedes another. */
+/** An assumption made by the search: of two transactions that write one register, `first` is earlier. */
 type Choice = readonly [first: number, second: number];
 
 /**
- * A constraint on the search: while the choices in `because` hold, a transaction must come after at least one of the
- * transactions in `on`.
+ * Makes a transaction wait until one of the transactions in `on` has been ordered. Applies only while the choices in
+ * `because` hold.
  */
 interface Wait {
   readonly on: readonly number[];
@@ -61,7 +61,7 @@ interface Node {
   readonly after: number;
   readonly reads: Version[];
   readonly writes: Version[];
-  /** Ordering constraints learned when choosing this transaction next led to a dead end. */
+  /** Ordering constraints learned from dead ends that the search hit after picking this transaction. */
   readonly learned: Wait[];
 }
 
@@ -104,8 +104,8 @@ export class SerialOrder implements IncrementalSearch {
   }
 
   /**
-   * Finds a transaction that can come next in the serial order: tries `start`, then the transactions that it must wait
-   * for, and so on. If all of them are blocked, returns what each is waiting for.
+   * Finds a transaction that can come next in the serial order, among `start` and those that it waits for. If none can,
+   * returns what blocks each.
    */
   private readyFrom(start: number, isTimed: boolean): number | ReadonlyMap<number, Wait> {
     const waits = new Map<number, Wait>();
@@ -128,8 +128,7 @@ export class SerialOrder implements IncrementalSearch {
     for (const { writer } of reads) if (placed[writer] === 0) return always(writer);
     if (isTimed && nodes[this.next]!.end < call) return always(this.next);
     for (const { register, lastRead } of isTimed ? writes : []) {
-      // Any other writer that ended before the last read of this transaction's value must be ordered first, or it would
-      // overwrite the value before that read.
+      // This write must survive until its last read, so order it after every other write that ended before that read.
       const writer = register.writers.first(placed, at);
       if (writer !== NOBODY && nodes[writer]!.end < lastRead) return always(writer);
     }
@@ -150,8 +149,7 @@ export class SerialOrder implements IncrementalSearch {
    * those choices. Returns false if no choice caused it.
    */
   private learn(waits: ReadonlyMap<number, Wait>): boolean {
-    // Collect the last waiting transaction and all that it transitively waits for. Other blocked transactions are not
-    // part of the deadlock.
+    // Find the deadlock: the last transaction in `waits`, and all that it waits for, directly or indirectly.
     const stuck = new Set([...waits.keys()].slice(-1));
     const choices = new Map<number, Choice>();
     for (const at of stuck) {

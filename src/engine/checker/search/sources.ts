@@ -1,6 +1,6 @@
 /**
- * Finds the writes that each result may depend on. When shrinking a failing history, a write's possible readers must be
- * removed with it, or they would look like violations.
+ * Finds the writes that each result may depend on. Shrinking a counterexample needs this: removing a write but not its
+ * readers would create false violations.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { firstUnder } from '../../history/recorded.ts';
@@ -15,7 +15,7 @@ export interface KeyAccess extends RegisterEffect {
   readonly key: string;
 }
 
-/** The search is quadratic, so it is limited to `MOST` operations on a register and `MOST_SLOWLY` on a collection. */
+/** `sourcesOf` takes quadratic time, so it gives up beyond this many operations (fewer for a collection). */
 const MOST = 30_000;
 const MOST_SLOWLY = 3000;
 
@@ -23,8 +23,8 @@ const MOST_SLOWLY = 3000;
 export function sourcesOf(model: RecordedModel, known: Operations): Links | null {
   if (known.length > MOST) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
-  // If the history's last completion is a failure, treat that operation's outcome as unknown: earlier reads may still
-  // have seen its value.
+  // If the last operation to complete failed, treat its outcome as unknown, since a read may have seen its value before
+  // the failure.
   const adjusted = known.map((operation): RecordedOperation => {
     const refused = operation.type === 'fail' && operation.end === last;
     return refused ? { ...operation, type: 'info' } : operation;
@@ -144,7 +144,7 @@ function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAcce
       const ofKey = writes.get(access.key) ?? [];
       const sources = visibleWrites(ofKey, known[reader]!).filter(fits);
       if (sources.length > 0 || !sees) return sources.map(({ at }) => at);
-      // The value read had already been overwritten, so the source is the latest earlier write of that value.
+      // The read is stale, so its source is the last write of that value to begin before the read ended.
       const old = ofKey.findLast((made) => made.call < known[reader]!.end && fits(made));
       return old ? [old.at] : [];
     }),

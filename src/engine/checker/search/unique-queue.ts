@@ -100,8 +100,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
   return empty.every(({ call, end }) =>
-    // A dequeue may return "empty" only if the queue could be empty at some moment during it. Search onwards from its
-    // start, and from the start of each unknown-outcome dequeue within it.
+    // A dequeue may return "empty" only if the queue could be empty during the call. Search for such a moment from the
+    // call's start, and from each later start of a dequeue with an unknown outcome.
     [call, ...open.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
@@ -109,7 +109,7 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   );
 }
 
-/** By FIFO, each element must leave before any later-enqueued one is returned. Computes these deadlines. */
+/** Returns each element's dequeue deadline under FIFO: the first return of an element enqueued after it. */
 function deadlines(elements: readonly Element[]): readonly number[] {
   const due = elements.map(() => Infinity);
   const late = [...elements.keys()].sort((a, b) => elements[b]!.put.end - elements[a]!.put.end);

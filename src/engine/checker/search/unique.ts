@@ -53,13 +53,13 @@ function hasOrder(register: Register): boolean {
     }
     chains.push(chain);
   }
-  // A value that no chain reached is part of a cycle of updates, which is a violation.
+  // A value in no chain of updates must lie on a cycle of updates, which is a violation.
   return chained === values.size && areOrderable(chains);
 }
 
 /**
- * Returns each value that the register must have held at some point, with bounds on when. Returns null if an operation
- * observed a value that the register cannot have held.
+ * Returns each value that the register must have held, with bounds on when. Null if a value was seen without or before
+ * its write, or if two updates replaced the same value.
  */
 function currentValues({ initial, claims }: Register): Map<number, Value> | null {
   const makers = new Map<number, RegisterClaim>();
@@ -96,8 +96,8 @@ function widen(span: Span, s: number, f: number): void {
 }
 
 /**
- * True if the update chains can run one after another. A chain must span from its first completion `f` to its last
- * invocation `s`. If `s` comes before `f`, any one instant between them will do.
+ * True if the chains can be ordered without overlap. A chain with `f < s` occupies that whole interval; any other needs
+ * only one instant from `s` to `f`.
  */
 function areOrderable(chains: readonly Span[]): boolean {
   const lasting = chains.filter(({ f, s }) => f < s).sort((a, b) => a.f - b.f);

@@ -7,8 +7,8 @@ import { hasUniqueValues } from './unique.ts';
 type Operations = readonly RecordedOperation[];
 
 /**
- * Models in which each operation depends on the previous one. If shrinking a counterexample removes an operation, its
- * successor counts as a blind write.
+ * Models in which each operation depends on the one before it. In a shrunk counterexample, an operation whose
+ * predecessor was removed is treated as a blind write.
  */
 const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']);
 
@@ -66,7 +66,7 @@ export class HistorySubset {
   }
 
   private isLink({ f, type }: RecordedOperation): boolean {
-    // True for a read-modify-write, which can be kept as a blind write when the write it read is removed.
+    // True for a read-modify-write. If the write it depends on is removed, it can stay as a blind write.
     return this.chained && f !== 'read' && (f !== 'cas' || type !== 'fail');
   }
 }

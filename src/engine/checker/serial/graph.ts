@@ -56,7 +56,7 @@ class IntList {
 }
 
 export class DependencyGraph {
-  /** The number of transactions. They are the graph's first nodes; later nodes only relay edges between them. */
+  /** The number of transactions, which are the first nodes. Later nodes are helpers that only connect them. */
   readonly transactions: number;
   private nodes: number;
   private readonly from = new IntList();
@@ -95,7 +95,7 @@ export class RangeEdges {
   private readonly graph: DependencyGraph;
   private readonly places: ReadonlyMap<number, number>;
   private readonly targets: readonly number[];
-  /** The segment tree node for each range (start, length) of `targets`. It has a path to every target in that range. */
+  /** The segment tree's nodes, keyed by range of `targets`. Each has a path to every target in its range. */
   private readonly nodes = new Map<string, number>();
 
   constructor(graph: DependencyGraph, targets: readonly number[]) {

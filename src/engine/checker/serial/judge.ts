@@ -104,8 +104,8 @@ export function isolationOf(
 }
 
 /**
- * Finds example cycles for each kind of anomaly, omitting redundant ones. Also returns the strongest isolation level
- * that allows the cycles.
+ * Finds example cycles for each kind of anomaly, and the strongest isolation level that allows them. Redundant examples
+ * are omitted.
  */
 function cyclesOf(dependencies: BuiltDependencyGraph) {
   const finder = new Cycles(dependencies);

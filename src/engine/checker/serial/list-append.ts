@@ -120,7 +120,10 @@ export class Lists {
     }
   }
 
-  /** True if `returned` is a prefix of the longest list read so far, or extends it and so replaces it. */
+  /**
+   * True if `returned` and the longest list read so far agree: one is a prefix of the other. Keeps the longer of the
+   * two.
+   */
   private compare(by: number, list: List, returned: readonly unknown[]): boolean {
     const { elements, longest } = list;
     const common = Math.min(returned.length, longest.length);
@@ -190,7 +193,7 @@ export class Lists {
   depend(graph: DependencyGraph): void {
     for (const list of this.lists.values()) {
       const writers = list.longest.map((each, place) => this.writerOf(list, each, place));
-      // `written[i]` is the transaction that appended element `i`; if unknown, the last known writer before it.
+      // `written[i]` is the last transaction known to have appended an element at or before index `i`.
       const written: number[] = [];
       let last = NOBODY;
       for (const writer of writers) {
@@ -219,8 +222,8 @@ export class Lists {
   }
 
   /**
-   * The transaction that appended the element found at index `place`, or `NOBODY` if it did not commit. If an element
-   * appears twice in the list, only its first position has a writer.
+   * The transaction that appended the element at index `place`. `NOBODY` if that transaction did not commit, or if the
+   * element already appears earlier in the list.
    */
   private writerOf({ elements }: List, name: unknown, place: number): number {
     const element = elements.get(valueKeyOf(name));

@@ -97,7 +97,7 @@ export class RwRegisters {
     }
   }
 
-  /** The version that a read returned. Null if it is ambiguous, aborted or the reader's own later write. */
+  /** The version that a read saw. Null if its writer is ambiguous, has aborted, or is the reader itself. */
   private versionRead(by: number, key: string, name: unknown): Version | null {
     const { versions, unwritten } = this.registerOf(key);
     const version = versions.get(name);
@@ -173,8 +173,8 @@ export class RwRegisters {
   }
 
   /**
-   * Finds the transactions that must have overwritten this version: for each process that wrote or read it, that
-   * process's next write to the register.
+   * Finds the transactions that must have overwritten this version. Once a process has written or read the version, its
+   * next write to the register must come later.
    */
   private overwritersOf(
     { by, readers }: Version,

@@ -1,6 +1,6 @@
 /**
- * Checks eventual and strong eventual consistency. If replica state is unavailable, compares the reads after each key's
- * last write. Differing reads give `unknown`, as the replicas may yet converge.
+ * Checks eventual and strong eventual consistency, from replica state or else from each key's final reads. Differing
+ * reads give only `unknown`, as the replicas may yet converge.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { OperationId } from '../../model.ts';
@@ -20,7 +20,7 @@ export interface ReplicaConvergence {
 
 export interface ConvergenceResult {
   readonly verdict: Verdict;
-  /** The number of acknowledged writes checked. For `convergenceOfReads`, the number of final reads. */
+  /** How many operations were checked: acknowledged writes, or final reads in `convergenceOfReads`. */
   readonly checked: number;
   /** Indices of the operations that prove a violation: the lost writes, or two final reads that disagree. */
   readonly operations: readonly number[];

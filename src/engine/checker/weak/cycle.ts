@@ -4,14 +4,11 @@ export interface OrderEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /** On a write-write edge, the read that forces this order: it follows `from` but returned `to`'s value. */
+  /** On a write-write edge, the read that forces the order: it comes after `from` but saw `to`'s value. */
   readonly reader?: number;
   /** On an anti-dependency edge (`from` read a value that `to` overwrote), the operation that wrote that value. */
   readonly replaced?: number;
-  /**
-   * The path that implies this edge, if any, kept for building proofs. It lies within the graph's first `rests.edges`
-   * edges.
-   */
+  /** The path that implies this edge, kept for proofs. The path uses only the graph's first `rests.edges` edges. */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }
 
@@ -89,7 +86,7 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
     if (shortest?.length === 2) break;
   }
   if (shortest) return shortest;
-  // No start node tried lies on a cycle. Every node in `core` leads to a cycle, so walk until one is reached.
+  // None of the nodes tried is on a cycle. Every node in `core` leads to one, so follow edges to reach it.
   const start = nodeOnCycle(graph, core[0]!.from);
   return path(graph, start, start);
 }

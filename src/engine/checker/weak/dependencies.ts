@@ -103,8 +103,8 @@ export class SessionDependencies implements SessionChains {
   }
 
   /**
-   * Returns the last of a session's first `count` transactions that wrote a given key, or `NOBODY`. `writers` lists all
-   * of the session's transactions that wrote it.
+   * Given one session's writers of a key, returns the last one among the session's first `count` transactions, or
+   * `NOBODY`.
    */
   lastWriter({ by: writers }: Writes, count: number): number {
     let low = 0;
@@ -118,8 +118,8 @@ export class SessionDependencies implements SessionChains {
   }
 
   /**
-   * Returns the transactions that transaction `by` read from. If the outcome of `by` is unknown, also includes a reader
-   * of its writes, as proof that it committed.
+   * Returns the transactions that `by` read from. If the outcome of `by` is unknown, adds a transaction that read from
+   * `by`, which proves that `by` committed.
    */
   around(by: number): readonly number[] {
     const writers = this.reads[by]!.map(({ from }) => from);

@@ -68,8 +68,8 @@ export class WeakModels {
   }
 
   /**
-   * Builds a proof that the history is not linearizable. It starts from the operations at the indices `few`, and adds
-   * related operations until a contradiction appears. Returns null if none does.
+   * Returns a proof that the history is not linearizable, or null if it finds none. Starts from the operations indexed
+   * by `few` and adds related ones until they contradict each other.
    */
   proofInTime(few: readonly number[]): ModelProof | null {
     // Skip operations that failed or have no result.
@@ -111,8 +111,8 @@ export class WeakModels {
   }
 
   /**
-   * Checks the history against `model`. As a shortcut, starts with the operations that violated a stronger model
-   * (`few`).
+   * Checks the history against `model`. For speed, it first checks only `few`, the operations that violated a stronger
+   * model.
    */
   judge(model: WeakModel, few: readonly number[] = []): ModelVerdict {
     const judge = (fewer: SessionDependencies): EdgeCycle | null => {

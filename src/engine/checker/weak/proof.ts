@@ -129,8 +129,8 @@ function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycl
 }
 
 /**
- * Returns the cycle and the evidence for it: the edges it was inferred from, and reads that prove a transaction of
- * unknown outcome committed.
+ * Returns the cycle and the edges that justify it: those from which its edges were inferred, and reads that prove that
+ * a transaction with an unknown outcome did commit.
  */
 function unfolded(
   all: readonly WeakModelTransaction[],

@@ -1,6 +1,6 @@
 /**
- * One session's view of the transaction order: the partial order shared by all sessions, plus its own edges. Storing
- * its edges separately avoids recomputing the shared order.
+ * One session's view of the transaction order: a partial order shared by all sessions, plus edges that only this
+ * session has. Keeping the two apart avoids recomputing the shared order.
  */
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains, PartialOrder } from './partial-order.ts';

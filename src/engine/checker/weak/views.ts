@@ -141,7 +141,7 @@ export function saturateEdges(
   }
 }
 
-/** Drops the elements that come after one minimal element of `some`. By transitivity, they need no edges of their own. */
+/** Picks a minimal element of `some` and drops all its successors, as transitivity already orders them. */
 function foremost(
   some: readonly number[],
   precedes: (a: number, b: number) => boolean,
@@ -150,7 +150,7 @@ function foremost(
   return some.filter((each) => !precedes(first, each));
 }
 
-/** Of one session's transactions that write a key, the first that comes after `writer` in `order`. */
+/** Returns the first transaction in `writers` (all from one session) that follows `writer` in `order`. */
 function nextWriter(
   { by: writers }: Writes,
   writer: number,

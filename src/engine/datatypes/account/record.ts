@@ -17,7 +17,7 @@ export interface Posting {
   /** Change to the balance in rupees; negative for a debit. */
   readonly amount: number;
   readonly fate: PostingStatus;
-  /** How many duplicates of this posting were applied by retries. Undoing it does not reverse them. */
+  /** How many extra times retries applied this posting. Undoing the posting leaves those duplicates in place. */
   readonly repeats?: number;
 }
 
@@ -64,8 +64,8 @@ function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Cont
   if (of !== undefined) {
     const posting = postingOf(account, Number(of));
     const isSettled = request.name === 'settle';
-    // `settle` commits only a `held` (reserved) debit or credit. `undo` is recorded even for an unknown one, which may
-    // yet arrive.
+    // `settle` has no effect unless the debit or credit is `held` (reserved). `undo` is always recorded, since the
+    // debit or credit that it cancels may still arrive.
     if (isSettled && posting?.fate !== 'held') return seen;
     const known = posting ?? { id: Number(of), amount: 0 };
     return contentOf(post(account, { ...known, fate: isSettled ? 'done' : 'undone' }));
@@ -89,7 +89,7 @@ function resultOf(content: Content, id: OperationId, request: Change): ChangeRes
   return fate === 'done' || (fate === 'held' && !settles) ? 'ok' : 'insufficient';
 }
 
-/** Applies a change without an idempotency key: a retry is applied again, unless it would overdraw. */
+/** Applies a change without deduplication: a retry takes effect again, unless it would overdraw the account. */
 const repeating: Kind['change'] = (seen, request, at) => {
   const account = accountOf(seen);
   const first = postingOf(account, at.id ?? 0);
@@ -99,10 +99,7 @@ const repeating: Kind['change'] = (seen, request, at) => {
   return contentOf({ balance: account.balance + first.amount, postings });
 };
 
-/**
- * Injected bug: the account does not deduplicate retries. A retry changes the balance again, yet `postings` keeps only
- * one entry for the operation.
- */
+/** Injected bug: the account does not deduplicate retries, so each retry changes the balance again. */
 const forgets: Partial<Kind> = {
   change: (seen, request, at) => {
     const { balance, postings } = accountOf(seen);
@@ -122,7 +119,7 @@ const forgetsUndos: Partial<Kind> = {
 
 export const account: Kind = {
   name: 'account',
-  // Clients cannot call an account (`acts` is empty). Other services can, using the operations in `serves`.
+  // Only other services can call an account. `acts` would list the operations open to clients.
   acts: [],
   serves: [...Object.keys(ACTS), 'settle', 'undo'],
   initial: (written) => contentOf({ balance: written, postings: [] }),

@@ -27,7 +27,7 @@ const joinedBy =
     return contentOf({ ...merge(state, other), from: state.from });
   };
 
-/** How far the counter is below the lowest value that its history of requests allows: a provable loss. */
+/** The amount that the counter has provably lost: how far it is below the minimum that `requests` allow. */
 export function missingFromCounter(
   content: Content,
   requests: readonly RequestedChange[],

@@ -8,8 +8,8 @@ import type { Counts } from '../record.ts';
 
 export interface RightsTransfers {
   /**
-   * When the counter's spending rights were last divided among the replicas (initially 0). Earlier transfers are
-   * ignored.
+   * When the counter's spending rights were last divided among the replicas (initially 0). Transfers made before then
+   * no longer count.
    */
   readonly since: Micros;
   /** The total spending rights transferred, for each (giver, receiver) pair of replicas. */

@@ -1,6 +1,6 @@
 /**
- * Runs multi-step payments through their state machine (`FlowTable`). A customer's payments are all stored under one
- * key, the account address `service:name`.
+ * Runs multi-step payments through their state machine (`FlowTable`). All of a customer's payments are stored under the
+ * key of that customer's account (`service:name`).
  */
 import { STEPS, ordinalOf, parentOperation } from '../../model.ts';
 import type { Change, Content, ChangeFields, Json, Key, OperationId } from '../../model.ts';
@@ -17,7 +17,7 @@ export interface Payment<Stage extends string = string> {
   readonly stage: Stage;
   /** Indices of the current stage's calls that have succeeded. */
   readonly done?: readonly number[];
-  /** Set when a service call times out and `failover` is on. Later calls then try another replica first. */
+  /** Set after a call times out, if `failover` is on. The payment's later calls try another replica first. */
   readonly late?: true;
   /** Set if a debit was declined, so that the client is told "insufficient funds" and not "money returned". */
   readonly short?: true;
@@ -111,8 +111,8 @@ function returned(table: FlowTable, seen: Content, result: ChangeFields): Conten
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
   const [payment, step] = [paymentIn(seen, parentOperation(call)), ordinalOf(call) % STEPS];
-  // Ignore a result that no payment is waiting for. For `pay-to`, return an equal copy rather than `seen` itself, or
-  // the trace hashes of existing runs would change.
+  // Ignore a result that no payment is waiting for. `pay-to` returns a copy of `seen` only to keep the trace hashes of
+  // existing runs unchanged.
   if (!payment || !openSteps(table, payment).includes(step))
     return table.request === 'pay-to' ? contentOf(table, payments) : seen;
   const at = payments.indexOf(payment);
@@ -161,7 +161,7 @@ const transfers = ({ calls }: FlowTable): Partial<Kind> => ({
   needs: (content, payer, asked, id) => {
     const request = actionFieldsOf(asked, 'pay-to');
     if (!request || paymentIn(content, id)) return [];
-    // The services that the payment calls. Undo and commit calls (those with `of`) add no new ones.
+    // List the services that the payment calls. Skip undo and commit calls (`of`), which go to the same ones.
     return Object.values(calls).flatMap((call) =>
       call.of === undefined ? calleeOf(call, payer, String(request['to'])).service : [],
     );

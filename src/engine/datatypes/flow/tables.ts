@@ -4,8 +4,8 @@ import type { FlowCall, FlowStage, FlowTable } from './table.ts';
 const seconds = (...times: number[]): number[] => times.map((time) => time * 1_000_000);
 
 /**
- * Never retries: the call times out (6 s) before the first retry is due (12 s). UPI, India's instant payment system,
- * must reply within 15 s (NPCI circular, April 2025); we assume 6 s per bank.
+ * One attempt only: the call times out before its first retry is due. We assume 6 s per bank, since UPI (India's
+ * instant payment system) must reply within 15 s (NPCI circular, April 2025).
  */
 const ONCE = { timeout: 6_000_000, backoff: seconds(12) };
 /** Retries until the bank answers. This models reconciliation, which at real banks may take until the next day. */
@@ -104,10 +104,7 @@ export const TWO_PHASE = {
 export type SwitchStage = keyof typeof SAGA.stages | keyof typeof TWO_PHASE.stages;
 export const isOver = (stage: SwitchStage): boolean => stage in ENDS;
 
-/**
- * The Reserve Bank of India's cap per offline sale, in rupees (August 2023). It caps total offline spending at Rs
- * 2,000.
- */
+/** The Reserve Bank of India's cap per offline sale, in rupees (August 2023). Its cap on the total is Rs 2,000. */
 export const FLOOR_LIMIT = 500;
 
 /** A card terminal that approves small sales offline. The shop bears the loss if the bank later declines one. */

@@ -97,8 +97,8 @@ function unconfirmed(seen: Content, { replica, others = [] }: ChangeContext): nu
 }
 
 /**
- * Bounds overdrafts: a replica's payments that some other replica has not yet confirmed may total at most `limit`. Does
- * not apply with a replicated log.
+ * Bounds overdrafts: a replica may pay out at most `limit` beyond what all the other replicas have confirmed. Does not
+ * apply with a replicated log.
  */
 const within = (limit: number): Partial<Kind> => ({
   needsOthers: true,
@@ -146,10 +146,10 @@ export const ledgerWith = (rights: Kind): Kind => ({
   join,
   missing: (content, request) =>
     request.filter(({ id, outcome }) => outcome === 'ok' && !has(content, id)).length,
-  // Adapts the ledger to a key's settings. A spending `limit` applies only if replicas merge their ledgers.
+  // A key's spending `limit` applies only if replicas merge their ledgers.
   under: ({ join: joining, limit }) => {
     if (joining !== 'merge' || limit === undefined) return {};
-    // Forbid calls from other services (empty `serves`), since their debits would bypass the spending limit.
+    // An empty `serves` forbids calls from other services, whose debits would bypass the spending limit.
     return { ...(limit === 'share' ? sharedOut(rights) : within(limit)), serves: [] };
   },
 });

@@ -24,7 +24,7 @@ const tagsOf = ({ items }: OrSet, item: string): readonly ChangeTag[] =>
 const sorted = (items: ReadonlyMap<string, readonly ChangeTag[]>): OrSet['items'] =>
   [...items].filter(([, tags]) => tags.length > 0).sort(([a], [b]) => (a < b ? -1 : 1));
 
-/** Adds `item` with `tag`, this add's unique id, which replaces any earlier tags of the item. */
+/** Adds `item` to the set. `tag` uniquely identifies this add, and replaces the item's earlier tags. */
 export function add(state: OrSet, item: string, tag: ChangeTag): OrSet {
   const items = new Map(state.items).set(item, [tag]);
   return { items: sorted(items), heard: greater(state.heard, [tag]) };

@@ -30,7 +30,7 @@ function written(
   return contentOf(insert(state, graphemes, after, nextTag(state, at.replica), at.client));
 }
 
-/** Counts the insertions of a string. `letters` is in creation order, so later edits cannot split a match. */
+/** Counts how often a string was inserted. `letters` is in creation order, so each insertion is contiguous. */
 const timesWritten = (letters: TextCharacters, textKind: string): number =>
   letters
     .map(({ sign }) => sign)
@@ -38,8 +38,8 @@ const timesWritten = (letters: TextCharacters, textKind: string): number =>
     .split(textKind).length - 1;
 
 /**
- * Counts acknowledged characters that are missing but were never deleted. Looks for both single characters and whole
- * inserted strings, since either check alone can miss a loss.
+ * Counts the characters lost from acknowledged writes; deleted ones do not count. It matches both single characters and
+ * whole strings, since either check alone can miss a loss.
  */
 export function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
@@ -85,8 +85,8 @@ export const textKind: Kind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // Edit positions refer to the text that the client saw. These are the ids of its characters, minus any that
-    // last-writer-wins has since discarded.
+    // Returns the ids of the characters that the client saw, since edit positions refer to those. Characters that
+    // last-writer-wins has since discarded are left out.
     const there = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {

@@ -15,7 +15,7 @@ import type { Coordination, DynamoMessage, DynamoStep } from './types.ts';
 
 const NO_REPLICAS: readonly ReplicaId[] = [];
 
-/** The history stores which replicas answered each read. Sharing the one-replica lists saves memory. */
+/** Cached one-replica lists. They save memory, as the history keeps the list of who answered each read. */
 const SINGLES: (readonly ReplicaId[])[] = [];
 const only = (replica: ReplicaId): readonly ReplicaId[] => (SINGLES[replica] ??= [replica]);
 
@@ -177,7 +177,7 @@ function conclude(
   if (age > step.config.darkAfter) {
     return step.out.respond(id, { outcome: 'failed', why: 'too-old', answeredBy: readFrom });
   }
-  // Injected bug: use the request's time as the update's timestamp, which may be older than the version read.
+  // Injected bug: timestamp the update with the request's time, which may precede the version that it read.
   const late = step.config.bug === 'stamp-of-send-time' ? askedAt : null;
   const seen = newest.value;
   switch (op.f) {

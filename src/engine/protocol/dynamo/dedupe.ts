@@ -1,6 +1,6 @@
 /**
  * Deduplicates retries by remembering each client's latest writes, the only ones that it can retry. A real store would
- * instead give a retry a new timestamp.
+ * apply a retry again, with a new timestamp.
  */
 import { clientOf } from '../../model.ts';
 import type { ClientId, OperationId } from '../../model.ts';

@@ -7,7 +7,10 @@ import type { Out, ReplicaId, Request } from '../../model.ts';
 import { placementOf, regionOf } from './placement.ts';
 import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
 
-/** Forwards the request if this replica may not coordinate it. Returns true if it did. */
+/**
+ * If only replicas on the key's preference list may coordinate, and this one is not on it, forwards the request to the
+ * nearest live one. Returns true if it did.
+ */
 export function forwardsToOwner(step: DynamoStep, request: Request): boolean {
   if (!step.config.membersCoordinate) return false;
   const { live: everywhere } = placementOf(step, request.op.key);

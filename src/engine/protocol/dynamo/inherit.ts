@@ -30,8 +30,8 @@ function versionOf(
 }
 
 /**
- * Builds a replica's journal at a switch to Dynamo. Keys that it owns are stored; others become hints. With hinted
- * handoff on, CRDT values converted by the switch are hinted too, to spread them quickly.
+ * Builds a replica's journal when its service switches to Dynamo. Values of keys that it does not own become hints.
+ * With hinted handoff on, converted CRDT values are hinted too, to spread quickly.
  */
 export function inherit(
   self: ReplicaId,

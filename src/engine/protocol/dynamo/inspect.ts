@@ -45,8 +45,7 @@ export interface DynamoInspection extends ReplicaInspection {
   })[];
   readonly hintCount: number;
   /**
-   * Both Paxos lists are truncated for display: `acceptors` keeps the highest ballots, and `proposers` the oldest
-   * entries.
+   * Both Paxos lists are truncated for display: `acceptors` to the highest ballots, `proposers` to the oldest entries.
    */
   readonly acceptors: readonly InspectedAcceptor[];
   readonly acceptorCount: number;

@@ -10,8 +10,8 @@ import { stored } from './store.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
 
 /**
- * Creates the version for a write. `base` is the version that the write read, or null for a blind write. `dated`
- * overrides the timestamp.
+ * Creates a write's new version. `base` is the version read beforehand, or null for a blind write. `dated` overrides
+ * the timestamp.
  */
 export function newVersion(
   step: DynamoStep,
@@ -85,8 +85,8 @@ export function mergingVersion(
 }
 
 /**
- * Timestamps a write later than this replica's earlier ones. Unless `bareClock` or client timestamps are on, it is also
- * later than the key's known versions, so clock skew cannot make it lose.
+ * Gives a write a timestamp above this replica's earlier ones. To withstand clock skew, it also exceeds those of the
+ * key's known versions, unless `bareClock` or client timestamps are on.
  */
 function nextStamp(
   { state, config, now }: DynamoStep,

@@ -18,8 +18,8 @@ export function findStaleReplicas(
 }
 
 /**
- * Sends `newest` to the `stale` replicas, and returns those other than this one. An `operation` of 0 asks for no
- * acknowledgements.
+ * Sends `newest` to the `stale` replicas and returns their ids, without this replica's. They acknowledge the repair
+ * unless `operation` is 0.
  */
 export function repair(
   step: DynamoStep,
@@ -56,7 +56,7 @@ export function onReadRepair(
 const applyRepair = (step: DynamoStep, version: DynamoVersion): void =>
   apply(step, version, step.config.bug === 'repair-writes-older');
 
-/** A repair must keep the version's original timestamp. Only the injected bug restamps it. */
+/** Returns `version` unchanged, unless an injected bug makes read repair give it a new timestamp. */
 function withRepairStamp(
   { state, config, now }: DynamoStep,
   version: DynamoVersion,

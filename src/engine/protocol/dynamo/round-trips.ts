@@ -48,8 +48,8 @@ export function rankOf({ self, nearness }: DynamoState, replica: ReplicaId): num
 }
 
 /**
- * Re-ranks the peers by round-trip time and clears the placement cache. Differences within jitter are ignored, so that
- * the cache is rarely cleared.
+ * Re-ranks the peers if their order by round-trip time has changed. Differences within jitter are ignored, because
+ * re-ranking clears the placement cache.
  */
 export function keepInOrder(state: DynamoState): void {
   if (isInOrder(state)) return;

@@ -78,7 +78,7 @@ function askOneMore(step: DynamoStep, reading: Extract<Coordination, { kind: 're
   state.coordinations.set(id, { ...reading, asked });
 }
 
-/** When a blocking read repair is slow, sends it to the key's other replicas too and counts their acknowledgements. */
+/** Extends a slow blocking read repair to the key's other replicas, whose acknowledgements also count. */
 function repairOthers(
   step: DynamoStep,
   { request, newest, readFrom }: Extract<Coordination, { kind: 'repairing' }>,

@@ -47,7 +47,7 @@ export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void 
   if (state.debts.length > 0) state.debts = state.debts.filter((debt) => debt.owner !== owner);
 }
 
-/** The time, on `peer`'s clock, up to which it has received all of this replica's writes. Null if unknown. */
+/** `peer` has all of this replica's writes up to the returned time (on `peer`'s clock). Null if unknown. */
 export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId): Micros | null {
   const { sentAt, heardAt } = state.ways[peer]!;
   if (sentAt === null) return null;
@@ -56,8 +56,8 @@ export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId):
     (least, debt) => (debt.owner === peer && !isForgotten ? Math.min(least, debt.since) : least),
     steady,
   );
-  // Convert `since` from our clock to the peer's. When ours showed `heardAt`, the peer's showed at least `sentAt`, so
-  // the result may be too early but never too late.
+  // Convert `since` to the peer's clock. The conversion ignores network delay, so the result may be too early but never
+  // too late.
   return since === NEVER ? null : sentAt + since - heardAt;
 }
 

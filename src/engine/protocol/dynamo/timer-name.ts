@@ -5,7 +5,7 @@ import type { OperationId } from '../../model.ts';
 type Name = `operation/${OperationId}`;
 
 const CACHE_SIZE = 256;
-/** Each client has a cache slot, which holds its latest operation id and that operation's timer name. */
+/** Caches the timer name of each client's latest operation, in parallel arrays indexed by client. */
 const ids = new Float64Array(CACHE_SIZE).fill(NaN);
 const names = new Array<Name>(CACHE_SIZE);
 

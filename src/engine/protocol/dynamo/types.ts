@@ -56,8 +56,8 @@ export interface DynamoConfig {
   /** A replica that is silent for longer than this is suspected to be down. */
   readonly suspectAfter: Micros;
   /**
-   * How a write is timestamped. `coordinator`: after every timestamp that the coordinator holds for the key. `client`:
-   * by the coordinator's clock alone, with ties broken by client id.
+   * `coordinator` gives a write a timestamp later than any that its coordinator stores for the key. `client` uses the
+   * coordinator's clock alone and breaks ties by client id.
    */
   readonly stamp: 'coordinator' | 'client';
   /** If true, writes get the coordinator's clock time even when a stored timestamp is later, as in Cassandra. */
@@ -116,7 +116,7 @@ export interface DynamoVersion extends HeldVersion {
   readonly stamp: Stamp;
   /** Version vector, used only to detect lost writes. Last-write-wins ignores it. */
   readonly vector: VersionVector;
-  /** The value that an update or compare-and-set read, kept so that any replica can answer a retry. */
+  /** The value that this version's update or compare-and-set read. It lets any replica answer a retry. */
   readonly seen: Value | null;
 }
 
@@ -132,8 +132,8 @@ export interface HintStore {
   /** All hints, oldest first. */
   list: Hint[];
   /**
-   * The highest write id ever stored as a hint, per target replica and client. A higher id cannot be a duplicate, which
-   * saves a search.
+   * The highest write id hinted so far, by target replica and client. A hint with a higher id must be new, so no search
+   * for a duplicate is needed.
    */
   readonly latest: Map<ClientId, VersionId>[];
 }
@@ -285,7 +285,7 @@ export type Coordination =
       readonly newest: DynamoVersion;
       readonly age: Micros;
       readonly readFrom: readonly ReplicaId[];
-      /** The replicas known to hold the newest version, which this read repair no longer has to update. */
+      /** The replicas known to hold the newest version, and so needing no read repair. */
       readonly upToDate: readonly ReplicaId[];
     }
   | {

@@ -117,8 +117,8 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
 const USUAL_REPLICATION = 3;
 
 /**
- * Returns settings for three replicas per key, in total or per region. Null if every host must store every key, or if
- * too few replicas would remain for the quorums.
+ * Returns settings that store each key on three replicas, in total or per region. Null if every host must store every
+ * key, or if the quorums need more replicas.
  */
 function threeReplicas(
   setup: ProtocolSetup,
@@ -127,7 +127,7 @@ function threeReplicas(
   const { n, perRegion, age, darkAfter } = setup.settings as DynamoScenarioSettings;
   // Bounded staleness (`age`, `darkAfter`) needs every host to store every key, so do not limit the replica count.
   if (age === true || darkAfter !== undefined) return null;
-  // Keep the scenario's own `n` or `perRegion`. The two are mutually exclusive.
+  // If the scenario already sets a replica count (`n` or `perRegion`, never both), keep it.
   if (n !== undefined) return { n };
   if (perRegion !== undefined) return { perRegion };
   const outside = outsideOf(setup);

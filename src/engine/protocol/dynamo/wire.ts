@@ -101,9 +101,7 @@ export function serves(message: DynamoMessage): OperationId {
   }
 }
 
-/**
- * Lists a message's numeric fields to speed up trace hashing. Null means that the hasher must scan the message itself.
- */
+/** Lists a message's numeric fields, as a fast path for trace hashing. Null if there is no fast path. */
 export function numbers(message: DynamoMessage): readonly number[] | null {
   if (message.kind === 'heartbeat') {
     const { sentAt, echo, held, upTo } = message;

@@ -79,8 +79,8 @@ function broadcast({ self, config }: NakamotoState, message: NakamotoMessage, ou
 }
 
 /**
- * Bitcoin paper, step 3: "Each node works on finding a difficult proof-of-work." Mining is memoryless, so a new tip
- * need not restart the timer.
+ * Starts mining (Bitcoin paper, step 3). Mining is memoryless, so the timer need not restart when the chain's tip
+ * changes.
  */
 const work = ({ config }: NakamotoState, out: Out<Types>): void =>
   out.setTimer('mine', 1, LIMITS.duration, config.ownInterval);
@@ -139,7 +139,7 @@ function followIfLonger(state: NakamotoState, tip: LedgerBlock): number {
   return discarded.length;
 }
 
-/** Returns a refusal if the request is invalid both at the chain's tip and at the newest confirmed block, else null. */
+/** Refuses a request only if it fails both at the chain's tip and at the newest confirmed block. */
 function refusalOf(state: NakamotoState, request: Request): Reply | null {
   const { key } = request.op;
   const replyAt = ({ wallets: { cells } }: Applied): Reply => {
@@ -152,7 +152,7 @@ function refusalOf(state: NakamotoState, request: Request): Reply | null {
   return reply.outcome === 'ok' ? null : reply;
 }
 
-/** Removes from the mempool the payments whose money is already spent, and returns their refusals. */
+/** Drops the mempool's payments that can no longer be funded, and returns the failure reply for each. */
 function dropConflicts(state: NakamotoState): Map<OperationId, Reply> {
   const refusals = new Map<OperationId, Reply>();
   for (const [id, request] of state.mempool) {
@@ -198,7 +198,7 @@ function receive(state: NakamotoState, blocks: readonly LedgerBlock[], out: Out<
   settle(state, out);
 }
 
-/** Bitcoin paper: "If a node does not receive a block, it will request it when it receives the next block." */
+/** Asks `peer` for the blocks that this replica has missed, as the Bitcoin paper describes. */
 function askForBlocks({ chain }: NakamotoState, peer: ReplicaId, out: Out<Types>): void {
   const locator: BlockId[] = [];
   for (let back = 1; back < chain.length; back *= 2) locator.push(chain.at(-back)!.block.id);
@@ -278,7 +278,7 @@ function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
 }
 
 const branches: Branches<Types> = {
-  // Equal ranks, since any chain may yet win. So a payment is lost only if no replica's chain has it.
+  // All chains rank equally, since each may yet win. A payment thus counts as lost only if no chain has it.
   rank: () => 1,
   operations: ({ state, journal }, from) =>
     requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),
@@ -301,7 +301,7 @@ export const nakamotoProtocol: Protocol<Types> = {
     for (const { blocks } of journal) {
       store(state, blocks);
       followIfLonger(state, blocks.at(-1)!);
-      // Drop unaffordable payments after each replayed record, so that a later deposit cannot revive them.
+      // Drop unaffordable payments at every step of the replay, or a later deposit could make them valid.
       dropConflicts(state);
     }
     return state;

@@ -33,7 +33,7 @@ export interface PolicyConfig {
 export const activeRules = (policy: PolicySettings | undefined): readonly PolicyRule[] =>
   policy && !policy.off ? policy.rules.filter(({ off }) => !off) : [];
 
-/** A third of the shortest `silentAfter` timeout, so that a reachable replica never appears silent. */
+/** Health checks run three times per shortest `silentAfter`, so a reachable replica never seems silent. */
 export const healthCheckInterval = (policy: PolicySettings | undefined): Micros =>
   Math.min(
     ...activeRules(policy).map(({ when }) =>

@@ -4,7 +4,10 @@ import type { Micros, OperationId, ReplicaId } from '../../model.ts';
 import type { PolicyConfig, Rule } from './config.ts';
 import type { Signals } from './notes.ts';
 
-/** Counters for one interval between rule evaluations. `timely` and `late` count requests to other replicas. */
+/**
+ * Counters for one interval between rule evaluations. `timely` and `late` count peers' replies; an overdue reply counts
+ * as late.
+ */
 interface Interval {
   readonly since: Micros;
   requests: number;
@@ -12,11 +15,11 @@ interface Interval {
   late: number;
 }
 
-/** A replica's load and peer statistics. All times are by its monotonic clock. */
+/** A replica's statistics on its own load and on its peers. Times come from its monotonic clock. */
 export interface Monitor {
   /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
   readonly intervals: Interval[];
-  /** Per peer: when it was last heard from, and when each request that it has not yet answered was sent. */
+  /** For each peer: when it was last heard from, and (`awaited`) the send times of requests it has yet to answer. */
   readonly heardAt: Micros[];
   readonly awaited: Map<OperationId, Micros>[];
 }

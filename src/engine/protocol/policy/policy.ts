@@ -84,7 +84,7 @@ function commandFor(
   if (protocol.facts(state).role !== 'leader')
     return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
-  // Already the leader, so only change the voters. `yields` lets a concurrent takeover by another replica win.
+  // This replica already leads, so only change the voters. `yields` lets a concurrent takeover by a non-leader win.
   return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 

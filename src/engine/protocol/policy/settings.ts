@@ -58,9 +58,7 @@ export interface PolicySettings {
 }
 
 const optional = v.exactOptional;
-/**
- * A duration in an adaptive policy: 30 ms to 60 s, to bound the cost of its timers, health checks and stored intervals.
- */
+/** A duration in an adaptive policy. The limits (30 ms to 60 s) bound the policy's CPU and memory cost. */
 const interval = micros(30_000, 60_000_000);
 const hosts = listSchema(id, LIMITS.hosts, 1);
 

@@ -189,7 +189,7 @@ function commitUpTo(
   if (match <= state.commitIndex) return false;
   advanceCommit(state, lead, context);
   if (state.commitIndex < lastIndex(state.log)) return false;
-  // All entries are committed, so no further entry will carry the new commit index to the followers. Send it now.
+  // Send the new commit index now, since there is no uncommitted entry left whose replication would carry it.
   replicate(state, lead, context, serves);
   return true;
 }

@@ -17,7 +17,7 @@ interface Breaker {
   readonly silences: number;
   /** When the next trial request is admitted; null if the breaker is closed. */
   readonly triesAt: Micros | null;
-  /** The id of the trial request admitted while half-open. Cleared if a call made for that request times out. */
+  /** The id of the trial request that the half-open breaker admitted. Cleared if the trial times out. */
   readonly trial?: OperationId;
 }
 /** Circuit breakers by service. A service has no entry if its last call got a reply. */
@@ -83,10 +83,7 @@ export function closeBreaker(breakers: Breakers, service: string): Breakers {
   return new Map([...breakers].filter(([name]) => name !== service));
 }
 
-/**
- * Records a timed-out call. A half-open breaker keeps waiting for its trial request, unless that is the call that timed
- * out.
- */
+/** Counts a timed-out call against the service's circuit breaker, which opens after `after` timeouts in a row. */
 export function recordBreakerTimeout(
   breakers: Breakers,
   service: string,

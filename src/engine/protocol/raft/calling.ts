@@ -31,7 +31,7 @@ interface CallingState extends RaftState, AdmissionState {
   // Clients waiting for an outcome. Leader only; cleared on stepping down.
   readonly waiting: Map<OperationId, PendingReply>;
   readonly errands: OutboundCalls;
-  /** The term in which this leader last scanned all keys for pending calls; 0 if this replica is not the leader. */
+  /** The term in which this replica, as leader, last looked for pending service calls; 0 if it is not leader. */
   calledIn: number;
 }
 
@@ -40,8 +40,8 @@ const leads = ({ role, log, commitIndex, term }: RaftState): boolean =>
   role.kind === 'leader' && termAt(log, commitIndex) === term;
 
 /**
- * True if the operation will still get a reply or time out: this leader is committing it, or it awaits a service call
- * with a timeout.
+ * True if this leader is committing the operation or waiting, with a timeout, for a service call made for it. Such an
+ * operation is sure to end.
  */
 function isUnderWay({ role, errands }: CallingState, operation: OperationId): boolean {
   if (role.kind === 'leader' && role.writes.has(operation)) return true;

@@ -9,14 +9,14 @@ import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * Scales a timestamp below 1 (the lowest term) without losing precision. At a mode switch, a version that never reached
- * the Raft log then loses to every logged one.
+ * At a mode switch, versions that never reached the Raft log must lose to those that did. Multiplying their timestamps
+ * by this puts them below 1, the lowest term, without losing precision.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 
 /**
- * Exports the data for a mode switch, including uncommitted log entries. Versions are stamped with (term, index), which
- * is far below any clock time, so later writes override them.
+ * Exports the data, including uncommitted entries, for a mode switch. Each version's timestamp is its (term, index),
+ * which is far below any clock time, so later writes win.
  */
 export function exportVersions(
   state: RaftState,

@@ -1,6 +1,6 @@
 /**
- * Starts Raft after a switch from another protocol. Each replica has an empty log and sends its old data to the leader,
- * which serves once it has a majority's data and has waited briefly for the rest.
+ * Starts Raft, with empty logs, after a switch from another protocol. Replicas send their old data to the leader. It
+ * serves clients once a majority has done so, after a brief wait for the rest.
  */
 import type { KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
@@ -68,8 +68,8 @@ function submitVersions(state: JoiningState, context: RaftContext): void {
 }
 
 /**
- * After a switch to Raft, starts serving clients once every replica has sent its old data to the leader. After an
- * election timeout, a majority is enough.
+ * After a switch to Raft, starts serving clients once the leader has every replica's old data. If that takes longer
+ * than an election timeout, a majority's data is enough.
  */
 function open(state: JoiningState, context: RaftContext): void {
   const { open: isOpen, brought } = state.machine as Merging;
@@ -129,7 +129,7 @@ export function createJoiningRaft<S extends object>(
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
     versions: (state) => (hasJoined(state) ? raft.versions(state) : (state as JoiningState).brings),
-    // Report data from before the switch to Raft (`brings`) as hints until it is committed, so that the metrics count
+    // Until the data from before the switch to Raft is committed, report it as handoff hints, so that the metrics count
     // it as pending.
     hintsFor: (state) =>
       hasJoined(state)

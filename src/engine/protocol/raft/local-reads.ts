@@ -18,8 +18,8 @@ type ReadSettings = Pick<RaftScenarioSettings, 'maxAge' | 'age' | 'session' | 'w
 /** The leader's record of a follower's clock, used to bound the staleness of that follower's reads. */
 interface FollowerClock {
   /**
-   * A clock reading from the follower, and when the leader received it. It cannot be used to bound staleness until a
-   * majority has acknowledged a later heartbeat.
+   * The follower's reported clock time, and when the leader received it. It waits here, unused, until a majority has
+   * acknowledged a later heartbeat.
    */
   readonly waiting: { readonly time: Micros; readonly receivedAt: Micros } | null;
   readonly confirmed: Micros;
@@ -52,8 +52,8 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
   let { waiting, confirmed, mark } = state.clocks[to] ?? UNHEARD;
   if (!lead) return null;
   if (waiting && waiting.receivedAt < lead.confirmed) [confirmed, waiting] = [waiting.time, null];
-  // `mark` tells the follower that the log up to `index` was current at `time`. If entries are sent in batches, keep
-  // the old mark until a batch includes `commitIndex`.
+  // A mark tells the follower that the log up to `index` was current at `time`. It advances only if the entries up to
+  // `commitIndex` are being sent, which batching can delay.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
   if (isReachable && confirmed > -Infinity) mark = { time: confirmed, index: state.commitIndex };
   state.clocks = { ...state.clocks, [to]: { waiting, confirmed, mark } };
@@ -82,7 +82,7 @@ export function createLocalReadsRaft(
   const isRecent = (state: AgedState, { after }: Request, now: Micros): boolean =>
     ageOf(state, now) <= maxAge && !(after && isBefore(positionOf(state), after));
 
-  /** Wraps `out` to add staleness information to replies and messages. Replies to reads report `age`. */
+  /** Wraps `out` to add staleness information to replies and messages, such as the data's `age` on a read. */
   function effects(
     state: AgedState,
     now: Micros,
@@ -90,7 +90,7 @@ export function createLocalReadsRaft(
     out: Out<RaftTypes>,
   ): Out<RaftTypes> {
     const completed = (reply: Reply): Reply => {
-      // Add the log position and data age only to this replica's own replies, not to refusals or relayed replies.
+      // Leave refusals and replies relayed from another replica unchanged.
       if (reply.answeredBy[0] !== state.self) return reply;
       const isRead = reply.outcome === 'ok' && reply.seen && reply.data === undefined;
       return {
@@ -129,7 +129,7 @@ export function createLocalReadsRaft(
         if (isRecent(state, request, now))
           return raft.step(state, input, config, effects(state, now, ageOf(state, now), out));
         // This replica is too stale, so refuse the read or forward it to the leader. Always refuse if the client has
-        // seen a later forced takeover, since this replica's leader is then stale too.
+        // seen a later forced failover, because this replica's leader is then stale too.
         if (whenStale === 'refuse' || (request.after?.[0] ?? 0) > epoch) {
           out.note({ kind: 'refused', id: request.id, why: 'too-old' });
           return out.respond(request.id, { outcome: 'failed', why: 'too-old', answeredBy: [] });

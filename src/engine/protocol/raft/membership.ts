@@ -55,8 +55,8 @@ function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members 
 }
 
 /**
- * Lets a sole voter acknowledge its own heartbeats, so that it stays leader even if no learner replies. Skipped for
- * single-replica services, so that their saved runs replay unchanged.
+ * Lets a sole voter acknowledge its own heartbeats, so that it stays leader even if no learner replies. Does nothing in
+ * a single-replica service, to keep old saved runs replaying the same.
  */
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { configuration, members, role: lead, self } = state;

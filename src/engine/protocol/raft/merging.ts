@@ -1,6 +1,7 @@
 /**
- * Carries data over when a service switches to Raft. Requests are refused until a majority has logged its old data. Old
- * data that arrives late never overwrites a new write (CRDTs merge), so earlier replies stay valid.
+ * Carries data over when a service switches to Raft. Requests are refused until a majority of replicas have put their
+ * old data in the log. Old data that arrives later never overwrites a new write (CRDTs merge), so earlier replies stay
+ * valid.
  */
 import { compareVersions } from '../../causality/stamp.ts';
 import { NO_HISTORY, joinVectors } from '../../causality/version-vector.ts';
@@ -22,8 +23,8 @@ import type { StateMachine } from '../state-machine/types.ts';
 import { majority } from './state.ts';
 
 /**
- * A log command used after a switch to Raft: either one replica's data from before the switch, or `open`, which starts
- * serving clients. The inherited `op` is unused.
+ * A log command used in a switch to Raft. It carries one replica's earlier data, or `open` to start serving clients.
+ * The inherited `op` is unused.
  */
 export interface MergeRequest extends Request {
   readonly merge: { readonly from: ReplicaId; readonly versions: readonly HeldVersion[] } | 'open';

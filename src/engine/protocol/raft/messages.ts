@@ -104,7 +104,7 @@ type RaftPayload =
       /** On success, the index up to which the logs match. On rejection, the rejected prevLogIndex. */
       readonly index: number;
       readonly refused: null | {
-        /** Term of the conflicting entry; -1 if the log is too short. */
+        /** The term of the follower's entry at `prevLogIndex`, or -1 if its log is too short to have one. */
         readonly conflictTerm: number;
         /** First index of the conflicting term, or one past the end of the log. */
         readonly conflictIndex: number;
@@ -122,7 +122,7 @@ type RaftPayload =
       readonly round: number;
       readonly snapshot: Snapshot;
       readonly ids: readonly VersionId[];
-      /** Set after a forced takeover: the receiver must discard its log and adopt this snapshot. */
+      /** Set after a forced failover, to make the receiver discard its log and adopt this snapshot. */
       readonly invitation?: true;
       readonly serves: OperationId;
     }
@@ -150,9 +150,9 @@ export type RaftRecord =
     };
 
 /**
- * `election`: no word from a leader (or, on a leader, from a majority). `gather`: requests stop waiting for a leader.
- * `call`: an outbound call is due for a retry. `request`: a queued request times out. `ship`: a learner's next entries
- * are due.
+ * When each timer fires. `election`: a follower has not heard from a leader, or a leader from a majority. `gather`:
+ * requests stop waiting for a leader. `call`: a service call is due for a retry. `request`: a queued request expires.
+ * `ship`: entries are due to be sent to a learner.
  */
 export type RaftTimer = 'election' | 'heartbeat' | 'gather' | 'call' | 'batch' | 'request' | 'ship';
 
@@ -163,7 +163,7 @@ export type RaftNote =
       readonly kind: 'became-leader';
       readonly term: number;
       readonly votes: number;
-      /** The total number of voters. Set only if some replicas are non-voters. */
+      /** The number of voters that `votes` is out of. Omitted if every replica is a voter. */
       readonly of?: number;
     }
   | {

@@ -76,7 +76,7 @@ export function syncCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // A new stage of the payment makes the same call. Restart its backoff and timeout; keep its attempts.
+      // The payment reached a new stage with this call still open, so restart the call's backoff and timeout.
       const nextAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
     }
@@ -102,7 +102,7 @@ export function retryCallSoon(
   now: Micros,
 ): void {
   const nextAt = Math.min(outbound.nextAt, now + RETRY_AFTER_REFUSAL);
-  // `sendCall` already counted a backoff step. Undo that, since a refusal should not lengthen the backoff.
+  // A refused call should not lengthen the backoff, so undo the increase made by `sendCall`.
   outboundCalls.set(outbound.call.id, {
     ...outbound,
     nextAt,

@@ -18,7 +18,7 @@ import type { RaftState, RaftTypes } from './state.ts';
 interface Open {
   readonly request: Request;
   readonly until: Micros;
-  /** Set while the request is queued after a refusal: that refusal, and the term and leader at the time. */
+  /** Set while a refused request awaits a retry. Holds the refusal and the term and leader at that time. */
   readonly queued?: {
     readonly reply: Reply;
     readonly term: number;
@@ -74,7 +74,7 @@ function dequeue({ open, term, leader }: QueueingState, now: Micros): Request[] 
   const requests: Request[] = [];
   if (leader === null) return requests;
   for (const [id, { request, until, queued }] of open) {
-    // Stop tracking a request that is past its deadline and no longer in the queue.
+    // Forget an expired request, unless it is still queued.
     if (!queued && until <= now) open.delete(id);
     if (queued?.reply.outcome !== 'failed' || until <= now) continue;
     if (queued.term === term && queued.leader === leader) continue;

@@ -16,7 +16,7 @@ function answerRead(
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
-  // The leader serves reads for a learner that gets the log in batches, to save waiting for the next batch.
+  // A paced learner gets the log in batches and so lags behind. The leader serves its reads instead.
   const isPaced = state.role.kind === 'leader' && state.role.progress[origin]!.pace;
   if (context.config.reads === 'follower' && origin !== state.self && !isPaced) {
     // The follower serves the read itself once it has applied this index (follower-reads.ts).

@@ -172,8 +172,8 @@ export function confirmRounds(state: RaftState, lead: LeaderState, context: Raft
   if (round <= lead.confirmed) return;
   lead.confirmed = round;
   if (!config.checkQuorum) return;
-  // The leader steps down `limit` after sending the last heartbeat that a majority acknowledged. Timing from the send
-  // (`round`) keeps network delay from extending its leadership.
+  // The leader steps down if no majority acknowledges a heartbeat for this long. The time counts from when the
+  // heartbeat was sent (`round`), so that network delay cannot extend leadership.
   const limit = config.electionTimeoutMax;
   // Cap the wait: if the clock was set back, `round` is in the future and would delay stepping down.
   const left = Math.min(2 * limit, Math.max(1, round + limit - now));
@@ -196,8 +196,8 @@ export function advanceCommit(state: RaftState, lead: LeaderState, context: Raft
 }
 
 /**
- * Returns the stored reply if the request is a duplicate, else null. Only a client's latest reply is stored, so older
- * requests get `unknown`.
+ * Returns the reply for a duplicate request, or null if the request is new. Only each client's latest reply is stored,
+ * so a duplicate of an older request gets the outcome `unknown`.
  */
 export function knownReply(
   state: RaftState,

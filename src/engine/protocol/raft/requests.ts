@@ -93,10 +93,7 @@ function noteGathering(state: RaftState, { out }: RaftContext): void {
   out.note({ kind: 'gathering', ...probeResult(state) });
 }
 
-/**
- * Counts a reply to a pre-vote that was sent only to probe reachability. Even a refusal shows that the sender is
- * reachable.
- */
+/** Records that `from` is reachable, because it answered our probe (a pre-vote), even if it refused. */
 export function onProbeReply(
   state: RaftState,
   context: RaftContext,

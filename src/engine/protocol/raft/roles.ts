@@ -58,7 +58,7 @@ export function loseLeader(state: RaftState, context: RaftContext): void {
   abandonForwarded(state, context, null);
 }
 
-/** Makes the leader a follower. Pending reads fail. Appended writes become unknown, as a new leader may commit them. */
+/** Demotes the leader. Pending reads fail. Pending writes may yet commit, so their outcome is unknown. */
 export function stepDown(
   state: RaftState,
   lead: LeaderState,

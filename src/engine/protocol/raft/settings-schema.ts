@@ -62,7 +62,7 @@ export interface RaftScenarioSettings {
    * duration `pause`.
    */
   breaker?: { after: number; pause: Micros };
-  /** For each downstream service, the limit on requests per second that need to call it. */
+  /** Rate limits, by downstream service: how many client requests per second may use that service. */
   limits?: Record<string, number>;
   /** For a bank: the debits and credits it accepts per second, beyond which it declines. Absent means unlimited. */
   capacity?: number;
@@ -74,7 +74,7 @@ export interface RaftStart {
   term?: number;
   /** The term of each entry in the replica's initial log, from index 1. All are no-ops, and terms must not decrease. */
   log?: number[];
-  /** How long this replica's election timer has already run at the start. It is added to the service's `elapsed`. */
+  /** Time already elapsed on this replica's election timer at startup, on top of the service-wide `elapsed`. */
   elapsed?: Micros;
 }
 

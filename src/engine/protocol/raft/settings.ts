@@ -16,7 +16,7 @@ export interface RaftSettings {
   heartbeat?: Micros;
   /** Enables Pre-Vote (dissertation 9.6): a replica checks that it could win before incrementing its term. */
   preVote?: boolean;
-  /** Dissertation 6.2: a leader steps down after an election timeout without a majority. */
+  /** If true, a leader steps down when it hears from no majority for an election timeout (dissertation 6.2). */
   checkQuorum?: boolean;
   /** How long a replica without a leader probes its peers before it replies `no-leader`. */
   gather?: Micros;
@@ -50,7 +50,7 @@ export interface RaftInitialState {
 export interface RaftConfig {
   /** All replicas of the service, including non-voters. */
   readonly members: readonly ReplicaId[];
-  /** The bootstrap voters, written to log entry 0. After that the log decides. */
+  /** The initial voters, written to log entry 0. Later membership changes in the log override them. */
   readonly voters: readonly ReplicaId[];
   readonly membership: Membership;
   readonly electionTimeoutMin: Micros;
@@ -62,13 +62,13 @@ export interface RaftConfig {
   readonly stickyLeader: boolean;
   readonly diskStallsLeader: boolean;
   /**
-   * How long a request waits for a leader. If 0, a leaderless replica refuses it after probing its peers for at most
+   * How long a request waits for a leader. If 0, it waits only while the replica probes its peers, for at most
    * `gather`.
    */
   readonly requestTimeout: Micros;
   readonly snapshotAfter: number;
   readonly reads: Reads;
-  /** How long no other leader can be elected after a majority acknowledges a heartbeat round. 0 disables leases. */
+  /** The leader's lease, counted from a heartbeat round that a majority acknowledged. 0 disables leases. */
   readonly lease: Micros;
   readonly past?: RaftInitialState;
   /** Per replica: how often the leader sends it log entries while it is a learner. 0 means without delay. */

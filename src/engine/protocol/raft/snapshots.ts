@@ -30,7 +30,7 @@ export function operationsUpTo(
   return [...chunks, added];
 }
 
-/** Snapshots the applied state. Null only if an injected bug has truncated applied entries. */
+/** Snapshots the applied state. Null only if an injected bug has removed applied entries from the log. */
 export function takeSnapshot(state: RaftState, { config, machine }: RaftContext): Snapshot | null {
   const index = state.lastApplied;
   const last = entryAt(state.log, index);
@@ -63,8 +63,8 @@ function persistSnapshot(
 }
 
 /**
- * Compacts the older half of a long log, keeping the rest for lagging followers (as in etcd). Needs no fsync, since the
- * old entries stay on disk until the snapshot is written.
+ * Replaces the older half of a long log with a snapshot. The rest is kept for lagging followers, as in etcd. No fsync
+ * is needed: old entries stay on disk until the snapshot is written.
  */
 export function compact(state: RaftState, context: RaftContext): void {
   const { log, lastApplied } = state;
@@ -137,8 +137,8 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // Refuse an old term's snapshot explicitly. The reply's term is not enough: a sender re-elected since then would
-    // see its current term and assume success.
+    // Refuse a snapshot from an old term explicitly. Otherwise a sender that has since been re-elected would see its
+    // own term in the reply and assume success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,

@@ -77,7 +77,7 @@ export interface LeaderState {
   /** The newest heartbeat round acknowledged by a majority. */
   confirmed: Round;
   reads: PendingRead[];
-  /** The last log entry in a one-element array, shared by the journal and messages to avoid allocations. */
+  /** The last log entry, as a one-element array that disk writes and messages share to avoid allocations. */
   newest: readonly RaftEntry[];
   /** When the current wait for an fsync began; null if the whole log is on disk. */
   syncingSince: Micros | null;
@@ -118,9 +118,9 @@ export interface RaftState {
   wanted: MembershipRequest | null;
   /** Identifies the latest forced takeover in this log's history; 0 if there was none (takeover.ts). */
   epoch: number;
-  /** True during the delay between a forced takeover and this replica becoming leader. */
+  /** True while this replica, having forced a takeover, waits out the delay before it becomes leader. */
   opening: boolean;
-  /** For each replica that missed the latest forced leadership takeover, when it was last sent a snapshot. */
+  /** When a snapshot was last sent to each replica that missed the latest forced takeover. */
   invitedAt: Readonly<Record<ReplicaId, Micros>>;
   /** The operation ids of the log entries that the last snapshot replaced. */
   compacted: Snapshot['operations'];

@@ -1,6 +1,6 @@
 /**
- * Forced takeover (not part of Raft), like etcd's `--force-new-cluster`. One replica commits its whole log and names
- * new voters, which starts a new epoch. The others roll back writes not in that log.
+ * Forced takeover, like etcd's `--force-new-cluster` (not part of Raft). One replica starts a new epoch by committing
+ * its whole log and naming new voters. The others roll back writes that it lacks.
  */
 import type { Branches, Input, Out, ReplicaId } from '../../model.ts';
 import { delegateOut } from '../delegate-out.ts';
@@ -74,12 +74,12 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
     order: Math.max(order, state.configuration.order),
   } as const;
   appendEntry(log, entry);
-  // Persist the entry before applying the log, so that replies to pending writes wait for the disk sync.
+  // Persist the new entry first, so that the replies sent by `applyCommitted` wait for the disk sync.
   out.persist({ kind: 'entries', from: lastIndex(log), entries: [entry] });
   onStored(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
   applyCommitted(state, context);
-  // Keep the original state machine, which `install` replaces: it records which keys changed in this step.
+  // `install` replaces the state machine. Put the original back, as it knows which keys this step changed.
   const { machine } = state;
   install(state, context, takeSnapshot(state, context)!);
   state.machine = machine;

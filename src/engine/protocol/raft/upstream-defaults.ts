@@ -53,8 +53,8 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     sets: { own: { diskStallsLeader: true } },
   },
   {
-    // Unlike this simulator, etcd retries a write only if it was never sent, because its server does not deduplicate
-    // requests (etcd client/v3/retry.go).
+    // etcd does not deduplicate requests, so unlike this simulator it retries a write only if it was never sent (etcd
+    // client/v3/retry.go).
     id: 'retries',
     modes: ['cp'],
     whose: 'etcd',

@@ -15,7 +15,7 @@ export interface Pending extends Reply {
 }
 export const isPending = (reply: Reply): reply is Pending => 'pending' in reply;
 
-/** Returns `reply` with the outcome that the stored value records for operation `id`, or null if none. */
+/** Looks up the outcome of operation `id` in the value that `reply` carries. Null if it is not recorded. */
 export function recordedReply(
   kindOf: KindOf,
   reply: Reply,

@@ -57,12 +57,12 @@ function outcomeOf(
   return content;
 }
 
-/** Upper bound on Raft terms. `writerOf` reserves one CRDT author id for each term. */
+/** Larger than any Raft term, so that logs begun at different times never share a CRDT author id. */
 const TERMS = 2 ** 16;
 
 /**
- * The base author id for CRDT changes in a Raft log begun at `since`. A leader's author id is this plus its term.
- * Adding the replica count (`copies`) avoids collisions with replica ids.
+ * A Raft leader's CRDT author id is this number plus its term. `since` (the log's start time) keeps ids of different
+ * logs apart, and `copies` keeps them above all replica ids.
  */
 export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
 
@@ -145,8 +145,8 @@ export function createRegisters(
   });
   return {
     initial: first,
-    // Calls from other services arrive out of order, so the data type deduplicates them instead of Raft's client
-    // sessions.
+    // Raft's client sessions cannot deduplicate calls from other services, which arrive out of order, so the data type
+    // does it.
     remembers: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),

@@ -16,8 +16,8 @@ interface Equivocation {
 }
 
 /**
- * A Byzantine strategy: propose a different block to each half of the replicas, and answer each vote with a matching
- * vote. At every third height, one of the two blocks also repeats old requests.
+ * A Byzantine behaviour: it proposes a different block to each half of the replicas, and agrees with every vote that it
+ * receives. At every third height, one of the blocks also repeats old requests.
  */
 const split: Equivocation = {
   proposals(state, real, to) {
@@ -56,8 +56,8 @@ function forgeries(state: TendermintState, real: BlockProposal): BlockProposal[]
 }
 
 /**
- * Random Byzantine behaviour: picks two proposals, possibly forged, and sends each replica one, both or neither. Votes
- * are random too.
+ * A Byzantine replica that acts at random. It picks two proposals, possibly forged, and sends each peer one, both or
+ * neither. It also votes at random.
  */
 const random: Equivocation = {
   proposals(state, real, to) {

@@ -222,9 +222,7 @@ const RULES: readonly Rule[] = [
   uponAnyPrecommits,
 ];
 
-/**
- * Drops old messages that no peer needs. Old precommits can go too, because validators stay locked on a decided block.
- */
+/** Drops messages of old rounds. Even precommits are safe to drop: validators stay locked on a decided block. */
 function pruneLog(state: TendermintState): void {
   const isNeeded = ({ round }: Signed): boolean =>
     Math.abs(round - state.round) <= 1 || round === state.valid?.round;
@@ -267,7 +265,7 @@ export function logMessage(state: TendermintState, message: Signed): void {
   state[list] = [...state[list], message];
 }
 
-/** Applies the decided blocks proven by a `commit` message, without voting at those past heights. */
+/** Catches up on decided blocks from the proofs in a `commit` message, without voting at those past heights. */
 export function catchUp(state: TendermintState, log: readonly Signed[], out: TendermintOut): void {
   for (const message of log) {
     logMessage(state, message);

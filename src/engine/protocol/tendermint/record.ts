@@ -145,7 +145,7 @@ export const tendermint = {
     perHeartbeat: n * (n - 1) * 2 * n,
     perRequest: 2 * n + 2 * n * n,
   }),
-  // Two heartbeats suffice to converge: a lagging replica reports its height in one, then gets all missing blocks.
+  // Converging takes two heartbeats: a lagging replica reports its height, then receives the missing blocks.
   settles: (setup) => 2 * settingsIn(setup).heartbeat,
   leave: ({ state }) => writtenVersions(protocol.versions(state as TendermintState)),
 } satisfies ProtocolRecord<TendermintSettings>;

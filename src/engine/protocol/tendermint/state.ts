@@ -67,7 +67,7 @@ export interface TendermintState extends Consensus, Applied {
   readonly asked: Set<OperationId>;
   /** Messages from this replica to itself that are still waiting for a disk sync or in the host's input queue. */
   pending: readonly Signed[];
-  /** Messages for the first round of the next block height, sent by replicas that decided the current block sooner. */
+  /** Messages that arrived early from faster replicas: those for the first round of the next height. */
   early: readonly Signed[];
   /** The timeouts already scheduled in this round. The paper schedules each only once per round. */
   scheduled: readonly TendermintTimer[];
@@ -122,7 +122,7 @@ export const sealed = (content: Omit<LedgerBlock, 'id'>): LedgerBlock => ({
 export const blockOf = (state: TendermintState, requests: readonly Request[]): LedgerBlock =>
   sealed({ parent: state.block.id, height: heightOf(state), by: state.self, requests });
 
-/** True if a block's id matches its hash. Votes name blocks by id, so a forged id could steal votes. */
+/** True if a block's id equals its hash. Votes refer to blocks by id, so a forged id could steal votes. */
 export const isSealed = (block: LedgerBlock): boolean => block.id === hashOf(block);
 
 /**

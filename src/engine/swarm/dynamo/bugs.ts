@@ -33,7 +33,7 @@ const ALL_AND_ONE = {
   service: { read: 'ONE', write: 'ALL', quorum: 'strict' },
 } as const satisfies BugProfileOverrides;
 
-/** Mergeable data, written independently at each site during frequent partitions. */
+/** Settings for runs in which sites write to CRDTs independently while the network is often partitioned. */
 const MERGING = {
   merging: true,
   service: { read: 'ONE', write: 'ONE' },

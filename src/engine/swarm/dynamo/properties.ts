@@ -101,7 +101,7 @@ function neverWentBack({ simulation }: SwarmObservation): boolean {
       const [date = FIRST_STAMP] = dates.get(returned!.id) ?? [];
       if (compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) > 0) newest.set(op.key, date);
     }
-    // Retries can give one version several timestamps. Use the newest, to avoid wrongly reporting a non-monotonic read.
+    // A retried write can have several timestamps. Take the newest, to avoid reporting a false violation.
     const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
     return compareStamps(date, newest.get(key) ?? FIRST_STAMP) >= 0;
   });
@@ -231,8 +231,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     kept: replacedWhatTheySaw,
   }),
   safety('own-writes-stay', {
-    // Each client must always be served by its local replica. That requires AP mode, the key on every host, no crashes
-    // and no clock skew.
+    // This property needs each client to be served by its local replica. So it is checked only in AP mode, with the key
+    // on every host, no crashes and no clock skew.
     given: (conditions) =>
       conditions.service.mode === 'ap' &&
       quorumsOf(conditions).owners.length === conditions.service.hosts.length &&
@@ -242,7 +242,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   }),
   safety('refused-had-no-effect', { given: noResends, kept: refusedHadNoEffect }),
   safety('changes-happen-once', {
-    // Retries are deduplicated only by Paxos, or by a fixed coordinator in a run without crashes.
+    // Checked only if retries are deduplicated: by Paxos, or by a fixed coordinator if nothing crashes.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),

@@ -19,8 +19,8 @@ export type RaftEvidence =
     };
 
 /**
- * Finds evidence in the replicas' state that `property` was violated. Null if the replies to clients are evidence
- * enough.
+ * Finds evidence in the replicas' state that `property` was violated. Returns null if the violation shows only in the
+ * replies to clients.
  */
 export function evidenceOf(seen: SwarmObservation, property: string): RaftEvidence | null {
   const { simulation, invariants } = seen;

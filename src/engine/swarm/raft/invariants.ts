@@ -96,7 +96,7 @@ export class RaftInvariants {
     this.inOffice.delete(replica);
   }
 
-  /** Call on a mode switch: if Raft runs again, it starts with empty logs in the first term. */
+  /** Call on a mode switch, because Raft starts again from empty logs and the first term. */
   beginAnew(): void {
     for (const known of [this.leaders, this.placed, this.seen, this.inOffice]) known.clear();
     this.committed.length = 0;

@@ -36,7 +36,7 @@ export const PAYMENT_BUG_CASES: readonly Bug[] = [
   }),
   payments('forgets-ids', 'account', 'no-rupee-made-or-gone', { weather: { crash: 30, cut: 20 } }),
   payments('forgets-undos', 'account', 'no-rupee-made-or-gone', {
-    // Pauses expose this bug: a call waits at a paused host while its undo overtakes it via another host.
+    // Pauses expose this bug: a call waits at a paused host while its undo arrives through another host.
     weather: { ...CALM, pause: 60 },
     pace: 2 * SECOND,
     gap: SECOND / 4,

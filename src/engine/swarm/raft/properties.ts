@@ -55,8 +55,8 @@ function appliedOnce(
 }
 
 /**
- * The voters that the scenario last requested. Null if that request may not take effect: a host was down or paused
- * then, or a crash or leadership transfer followed.
+ * The voters named by the scenario's last membership change. Null if the change may have failed, because a host was
+ * down or paused at the time, or a crash or leadership transfer followed.
  */
 function lastRequestedVoters({ scenario }: SwarmConditions): readonly string[] | null {
   const unavailable = new Set<string>();
@@ -101,7 +101,7 @@ const disksKeepUp = ({ scenario }: SwarmConditions): boolean => {
   const deadline = Math.min(...scenario.clients.map((client) => client.deadline));
   return scenario.hosts.every(({ disk }) => disk?.kind !== 'uniform' || 6 * disk.max < deadline);
 };
-/** False if reads use leases and a host's clock drifts by more than `driftBound`. */
+/** False if lease reads are enabled and some host's clock drifts by more than `driftBound`. */
 const leasesHold = ({ scenario, service }: SwarmConditions): boolean => {
   const { reads, driftBound = DRIFT_BOUND } = service.settings.raft ?? {};
   const within = scenario.hosts.every(({ clockDrift = 0 }) => Math.abs(clockDrift) <= driftBound);

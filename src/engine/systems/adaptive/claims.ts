@@ -87,7 +87,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   'mixed-storm': { settings: [...MIXED_LEVELS, DATAGRAMS], timeline: STORM },
   'one-way': { timeline: ONE_WAY },
   'one-way-slow': { settings: [policy('every', ms(5000))], timeline: ONE_WAY },
-  // A double spend: Meera's fast payment (level ONE) completes between the read and write of Kabir's.
+  // A double spend: Meera pays at consistency level ONE between the read and the write of Kabir's payment.
   money: {
     settings: ALL_AT_ONCE,
     timeline: [pays('meera', 400, ms(2540)), pays('kabir', 300, ms(2500))],
@@ -96,8 +96,8 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
 };
 
 /**
- * Returns a function that declares a metric's expected range, for a preset of settings (`strategy`) and a scenario
- * variant, at simulated time `at`.
+ * Returns a function that declares a metric's expected range at simulated time `at`, in a run with the given settings
+ * preset (`strategy`) and scenario variant.
  */
 const on = (strategy: string | null, variant?: string, at?: number) => {
   const claim = claimsOn<typeof READINGS>({
@@ -120,13 +120,13 @@ export const CLAIMS = [
   on('local-quorum')('local-answered', 'answered', [0.995, 1]),
   on('local-quorum')('local-stale', 'stale-share', [50 / 15_000, 200 / 15_000]),
   on('by-load')('load-answered', 'mumbai-at-peak', [0.95, 1]),
-  // The policy keeps half the clients at QUORUM, which gives 50 to 200 fewer stale reads than level ONE.
+  // Under this policy half the clients stay at QUORUM, so it has 50 to 200 fewer stale reads than level ONE.
   on('by-load')('load-stale', 'fewer-stale', [50, 200]),
 
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),
   on(null, 'mixed-storm', AFTER_STORM)('mixed-storm-stale', 'stale', [1, 25]),
 
-  // In 30 s a replica changes policy rule up to 30 times. Holding each rule for 10 s limits that to 4.
+  // A replica switches policy rules up to 30 times in 30 s, but at most 4 times if each must last 10 s.
   on('by-lateness', 'peak-no-hold', HALF_MINUTE)('no-hold-changes', 'most-changes', [5, 30]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-changes', 'most-changes', [1, 4]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),
@@ -147,7 +147,7 @@ export const CLAIMS = [
   on('by-lateness', 'one-way', ONE_WAY_ENDS)('lateness-delhi', 'delhi-later', 1),
   on('by-lateness', 'one-way-slow', ONE_WAY_ENDS)('slow-late', 'late-in-delhi', 3),
 
-  // Most seeds give one double spend. In a few, a delayed payment sees the other one and is declined.
+  // Most runs have one double spend. In the rest, one payment comes late, sees the other and is declined.
   {
     ...on('by-load', 'money', ms(3500))('money-policy', 'double-spends', [0, 1]),
     mean: [0.9, 1] as const,

@@ -3,7 +3,7 @@ import { CITY_ACCESS, ms } from '../../scenario/common.ts';
 import { INDIA_HOSTS, india } from '../../scenario/library/india.ts';
 import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts';
 
-/** Duration of each of the three load phases, with 52, 80 and 120 clients. The load then drops back to 52. */
+/** The load rises in three phases of this length, with 52, 80 and 120 clients, then drops back to 52. */
 const BUSY = ms(12_000);
 export const [PEAK, CLOSING] = [2 * BUSY, 3 * BUSY];
 export const REGULARS = 52;
@@ -45,7 +45,7 @@ export const policy = (field: string, value: Setting['value']): Setting => ({
   value,
 });
 
-/** Settings that enable only the given policy rules. `level` (default QUORUM) is used when none applies. */
+/** Settings that enable only the policy `rules` given. When no rule applies, `level` or else QUORUM is used. */
 const strategy = (rules: readonly string[], level?: string): Setting[] => [
   ...(level
     ? ['read', 'write'].map((field) => ({ path: `services.shop.${field}`, value: level }))

@@ -59,8 +59,8 @@ const hyderabad = { site: 'hyderabad' } as const;
 export const READINGS = {
   lost: { measure: 'lostWrites', unit: 'count' },
   rpo: { measure: 'recoveryPoint', unit: 'ms' },
-  // Recovery time (RTO) is measured in Hyderabad, the standby's site. Clients at the primary's site are never
-  // redirected, so failover does not help them.
+  // Measure recovery time (RTO) at the standby's site, Hyderabad. Failover never helps the primary's own clients,
+  // because they are not redirected.
   rto: { measure: 'longestOutage', ...hyderabad, unit: 'ms' },
   'rto-mumbai': { measure: 'longestOutage', site: 'mumbai', unit: 'ms' },
   'split-brain': { measure: 'splitBrainTime', service: SERVICE, unit: 'ms' },
@@ -76,7 +76,7 @@ export const READINGS = {
 
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
-/** Builds one `Claim` per row: the row's metric must be within its range at `at` seconds. */
+/** Builds one `Claim` per row, stating that the row's metric is in the row's range at time `at`, in seconds. */
 const about = (variant: string, strategy: string, at: number, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range]) =>
     claimsOn<typeof READINGS>({ variant, strategy })(
@@ -98,8 +98,8 @@ export const CLAIMS: Claim[] = [
   // The recovery time (`rto`, in ms) is one Raft election, 0.4 to 0.8 s, or twice that after a split vote.
   ...about('site-lost', 'majority', 14, ['lost', 0], ['rto', [350, 2000]]),
   ...about('site-lost-operator', 'async', 45, ['rto', [32_800, 33_500]]),
-  // About 50 payments/s go unanswered for the 25 s of the partition, and for up to 1 s more while a leader is elected.
-  // That is 1,250 to 1,300, with a margin of 20 on each side.
+  // Expect 1,250 to 1,300 unanswered payments, give or take 20: 50 per second for the 25 s partition, plus up to 1 s
+  // for an election.
   ...about('partition-operator', 'sync', 38, ['unanswered', [1230, 1320]], ['lost', 0]),
   // About 250 payments are lost: the primary acknowledges 25 a second for 10 s without replicating, then crashes.
   ...about('two-faults', 'semi-sync', 21, ['lost', [210, 265]]),
@@ -120,8 +120,8 @@ export const CLAIMS: Claim[] = [
   // Synchronous replication prevents split brain: an isolated primary acknowledges no writes and steps down.
   ...about('partition', 'sync', 20, ['lost', 0], ['split-brain', 0]),
   ...about('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['rto', 0], ['rto-mumbai', 0]),
-  // The slowest payment in a planned switchover: 40 ms if forwarded, up to 28 ms more if sent back, and up to 132 ms
-  // more while the voters change.
+  // In a planned switchover a payment takes up to 200 ms: 40 ms to be forwarded, 28 ms more if it is sent back, and 132
+  // ms more waiting for the voters to change.
   ...about('drill', 'async', 22, ['slowest', [40, 200]]),
   // The slow standby handles only 20 of the 50 payments per second, which caps availability at about 40%.
   ...about('drill-old', 'async', 20, ['first-unanswered', 0], ['last-availability', [0, 0.45]]),

@@ -57,15 +57,15 @@ export const CLAIMS = [
   story('promised', [4500, ANY]),
   roomFirst('paid-in-3-hours', [5900, 6400]),
   roomFirst('let-in', [0.97, 1]),
-  // Customers who were charged after their client timed out, and so never learned of it. At most 200: up to 40 a second
-  // for the 5 s before admission control starts.
+  // At most 200 customers time out and are charged without being told: up to 40 a second for the 5 s before admission
+  // control starts.
   roomFirst('untold-in-3-hours', [0, 200]),
   roomFirst('promised', [2300, 2500]),
   roomFirst('left', 0),
   // Count double charges at minute 59 of the sale, just before the payment service switches to AP.
   on('story', 'new-id', 59)('charged-twice', [10, ANY]),
   on('story', 'remedies', 70)('charged-twice', 0),
-  // With stock in a CRDT counter, no sale is lost, but stock goes negative: cities sell items just sold elsewhere.
+  // A CRDT counter loses no sale, but the stock goes negative because cities sell the same items at once.
   on('story', 'remedies', 70)('left', [-40, -1]),
   on('room-first', 'new-id', 15)('charged-twice', [0, 100]),
   on('room-first', 'remedies', 15)('charged-twice', 0),

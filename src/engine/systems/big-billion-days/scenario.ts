@@ -40,7 +40,7 @@ const client = (id: string, of: string, city: string): ClientSettings => ({
   deadline: ms(850),
 });
 
-/** Builds the background clients of the service `of`. Each stands for many customers and sends about 1 request/s. */
+/** Builds a service's background clients. Each represents many customers and sends about 1 request/s. */
 const customers = (name: string, of: string, keyOf: (n: number) => string, amount: number) =>
   numbers.map((n): ClientSettings => ({
     ...client(`${name}-${n}`, of, CITIES[n % CITIES.length]!),

@@ -28,7 +28,7 @@ export const READINGS = {
   'payment-p50': { ...median, change: 'pay' },
   'double-spends': { measure: 'breaches', invariant: 'no-double-spend', unit: 'count' },
   violations: { measure: 'violations', unit: 'count' },
-  // Rupees acknowledged minus rupees debited. Clamped at 0, since a debit may precede its acknowledgement.
+  // Rupees confirmed as paid but not debited. Clamped at 0, since a debit may precede its confirmation.
   'never-debited': {
     op: 'max',
     of: [
@@ -47,7 +47,7 @@ export const READINGS = {
 
 export const PARTITIONS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
 
-/** The cities that stay available. `ANSWERED` lists them per consistency level, for each of `PARTITIONS`. */
+/** Shorthands for which cities stay available. The lists below have one entry for each of `PARTITIONS`. */
 const [BOTH, MUMBAI, DELHI, NEITHER] = [['mumbai', 'delhi'], ['mumbai'], ['delhi'], []];
 const TWO_OF_THREE = [BOTH, BOTH, DELHI, BOTH, BOTH];
 const FIVE_OF_NINE = [BOTH, BOTH, BOTH, MUMBAI, NEITHER];
@@ -117,8 +117,8 @@ const PAID = { at: ms(3500) };
 export const CLAIMS = [
   ...CELLS,
 
-  // A write takes 3 ms plus the round trip to the farthest replica that it needs: 2.4 ms locally, 42.4 ms to Delhi,
-  // 52.4 ms to Bengaluru.
+  // A write takes 3 ms plus the round trip to the farthest replica it waits for. Round trips are 2.4 ms locally, 42.4
+  // ms to Delhi and 52.4 ms to Bengaluru.
   on('no-rival', 'local-one')('local-one-write', 'write-p50', [2, 5], WRITTEN),
   on('no-rival', 'local-quorum')('local-quorum-write', 'write-p50', [4, 8], WRITTEN),
   on('no-rival', 'quorum')('quorum-write', 'write-p50', [43, 49], WRITTEN),

@@ -63,31 +63,32 @@ const atHeal = { at: HEAL.at };
 const soonAfter = { at: ms(80_000) };
 
 export const CLAIMS = [
-  // Error in a delivery rider's displayed position, in metres. The position is 0 to 5 s old, plus 0.1 s in transit; at
-  // 6.94 m/s that gives a median of about 18 m.
+  // The median error in a delivery rider's displayed position is about 18 m: the rider moves at 6.94 m/s, and the
+  // position is 0 to 5 s old plus 0.1 s in transit.
   clock('calm-median', 'calm-median', [14, 21]),
   clock('calm-worst', 'calm-worst', [0, 40]),
   clock('available', 'availability', 1),
-  // The worst error in a delivery rider's shown position, in metres. A rider moves at 6.94 m/s, and the position is
-  // stale for the 32 s of the partition plus up to 5 s before it.
+  // The largest error in a delivery rider's displayed position, in metres. The rider moves at 6.94 m/s while the
+  // position is stale: for the 32 s partition plus up to 5 s before it.
   clock('cut-worst', 'cut-worst', [220, 265]),
   // A clock one minute fast makes an old position win under last-write-wins, so the rider appears to jump back, freeze,
   // then leap ahead.
   clock('clock-back', 'back', [100, 175]),
   clock('clock-standstill', 'healed-standstill', [33_000, 48_100]),
   clock('clock-leap', 'leap', [415, 490]),
-  // With logical clocks, the rider appears to jump backwards in only about 70% of runs, because the next write often
-  // replaces the outdated position before anyone reads it.
+  // With logical clocks, the rider appears to jump back in about 70% of runs. In the rest, the outdated position is
+  // overwritten before anyone reads it.
   logical('logical-back', 'back', [0, 175], { ...soonAfter, mean: [65, 110] }),
   logical('logical-recovers', 'healed-worst', [0, 40], soonAfter),
   sequence('sequence-back', 'all-back', 0, soonAfter),
   // The position is written every 5 s and read every 3 s, so a reader sees it stand still for 3 s or 6 s.
   sequence('sequence-standstill', 'healed-standstill', [2900, 6100], soonAfter),
-  // Nine clients are on the cut-off side of the partition. Each makes 10 or 11 reads, which gives 90 to 99.
+  // The nine clients that are cut off make 10 or 11 reads each, so 90 to 99 in all.
   majority('majority-reads', 'cut-off-reads', [90, 99], atHeal),
   majority('majority-answers', 'cut-off-answers', 0, atHeal),
   majority('majority-riders', 'cut-off-riders', 0, atHeal),
-  // A 60 s clock skew freezes the rider's shown position for 60 to 65 s. The margin allows for reads being 3 s apart.
+  // A 60 s clock skew freezes the rider's displayed position for 60 to 65 s. The range is a little wider because reads
+  // are 3 s apart.
   skew('skew-standstill', 'standstill', [59_900, 66_100]),
   skew('skew-back', 'back', 0),
   rain('rain-median', 'rain-median', [60, 85]),

@@ -1,4 +1,4 @@
-/** Riders send their positions to three replicas in Mumbai's suburbs, and their customers read them. */
+/** A delivery case study: riders write their positions to three replicas, and customers read them. */
 import { ms } from '../../scenario/common.ts';
 import { mumbai } from '../../scenario/library/mumbai.ts';
 import type { ClientSettings, Intervention, Scenario } from '../../scenario/types.ts';
@@ -9,7 +9,7 @@ import type { TrackSettings } from '../track.ts';
 const PLACES = ['bkc', 'andheri', 'vashi'];
 const FIBRES = mumbai.fibres.filter(({ a, b }) => PLACES.includes(a) && PLACES.includes(b));
 
-/** The tracked rider (client Imran), who reaches the middle of the 6.4 km route after 44 s. */
+/** The delivery rider shown on the map. He reaches the middle of his 6.4 km route after 44 s. */
 export const TRACK: TrackSettings = {
   client: 'imran',
   watcher: 'asha',

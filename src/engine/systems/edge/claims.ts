@@ -120,8 +120,8 @@ const [edgeOff, regionOff] = [on('edge-off'), on('region-off')];
 const slow = on('slow-clock', 'home', ms(35_000));
 
 /**
- * Expected share of reads that a cut-off replica answers, per run and on average. Its 5 s staleness limit lets it
- * answer for about 4 s of the 38.7 s measured.
+ * Expected share of reads that a cut-off replica answers, per run and on average. It answers for about 4 s of the 38.7
+ * s measured, until its data is 5 s stale.
  */
 const FEW = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 
@@ -150,7 +150,7 @@ export const CLAIMS = [
   // A half-speed clock stretches the 5 s staleness bound to 10 s, so the replica serves reads that violate the bound.
   slow('stalest', [7000, 10_000]),
   slow('cut-too-old', [12, 20]),
-  // In the `race` variant, two payments 20 ms apart both succeed (Rs 700), as replication takes 41 ms.
+  // Under AP, payments 20 ms apart both succeed (Rs 700 in total), because replication takes 41 ms.
   on('race', 'everywhere', ms(4000))('paid', 700),
   on('no-race', 'everywhere', ms(4000))('paid', 400),
   on('race', 'home', ms(4000))('paid', 400),

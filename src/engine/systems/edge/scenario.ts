@@ -37,7 +37,7 @@ const link = (a: string, b: string, millis: number) =>
 
 const dynamo = { heartbeat: ms(500), suspectAfter: ms(1500) };
 
-/** A Raft service with three voters in data centre `centre`. Other hosts are learners, updated every second. */
+/** A Raft service with three voters in one data centre. The other hosts are learners, updated every second. */
 const logIn = (centre: string, initial: ServiceSettings['initial'], reads: object) =>
   ({
     mode: 'cp',

@@ -24,8 +24,8 @@ export const READINGS = {
     unit: 'count',
   },
   left: { ...LEFT, unit: 'count' },
-  // `price` is the assumed loss per item, in rupees. An oversold item costs a cancelled order, and a missed sale costs
-  // the 5% margin.
+  // `price` is the assumed loss per item, in rupees: the cost of cancelling the order if oversold, or the 5% profit
+  // margin if a sale is missed.
   oversold: {
     op: 'max',
     of: [0, { op: 'minus', of: [0, LEFT, HELD] }],
@@ -72,7 +72,7 @@ export const VARIANTS: Record<string, Variant> = {
   sale: { only },
   calm: { only, timeline: [] },
   plenty: { only, settings: [PLENTY] },
-  // The Chennai host crashes while client Asha's stock reservation is in flight, or just after.
+  // The Chennai host crashes 20 ms after the client Asha starts to buy, around the time stock is reserved.
   crash: {
     only,
     timeline: [

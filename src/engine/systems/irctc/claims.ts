@@ -63,7 +63,7 @@ function outcome(
       }),
     );
   return [
-    // Without a partition, all 240 clients get a reply, so no client is left unaware of its booking.
+    // Without a partition, all 240 clients get a reply, so no berth is booked without the client knowing.
     ...claims('whole', { ...whole, answered: 240, 'taken-untold': 0 }),
     ...claims('cut', cut),
   ];
@@ -98,7 +98,7 @@ export const CLAIMS = [
     { confirmed: 57, 'sold-twice': 0, 'retried-share': [0.08, 0.25], 'last-answer': [2500, 9000] },
     { 'mumbai-answered': 72, 'sold-twice': 0 },
   ),
-  // Some clients must retry: Delhi's replica is overloaded, as it also processes every other centre's bookings.
+  // Some clients must retry, because Delhi's replica is overloaded by the other data centres' bookings.
   ...outcome(
     'later',
     {

@@ -111,13 +111,13 @@ export const CLAIMS = [
   votes('votes-no-fork', 'forked-blocks', 0),
   on('votes', 'one-rack')('votes-one-rack', 'others-answered', 1, AFTER_PAYMENTS),
 
-  // In 96% of runs, the cut-off side (Delhi) mines the 6 blocks needed to confirm its payments. The majority side
-  // confirms its own too, so every wallet is spent twice.
+  // In 96% of runs, both sides of the partition mine the 6 blocks needed to confirm their payments, so every wallet is
+  // spent twice.
   chain('chain-twice', 'all-paid-twice', [0, 1], { mean: [0.85, 1] }),
   chain('chain-undone', 'undone-less-twice', 0),
   chain('chain-converges', 'diverged', 0),
-  // The heal discards the shorter fork, about 12 blocks on average. The two forks' lengths are Poisson distributed,
-  // with means 12.9 and 17.1.
+  // When the partition heals, the shorter fork is discarded. The forks' lengths are Poisson distributed with means 12.9
+  // and 17.1 blocks, so the shorter one averages about 12.
   chain('chain-discarded', 'forked-blocks', [3, 23], { mean: [11, 13.4] }),
   chain('chain-delhi-wins', 'delhi-wins', [0, 1], { mean: [0.09, 0.34] }),
   on('chain', 'joined')('chain-natural-forks', 'forked-share', [0, 1], { mean: [0.002, 0.02] }),

@@ -25,7 +25,7 @@ const client = (id: string, host: string) => ({
   access: CITY_ACCESS,
 });
 
-/** A client that makes one payment, between 11 and 20 s, of over half the shared `wallet`'s balance. */
+/** A client that makes one payment, 11 to 20 s into the run. It spends over half of `wallet`'s balance. */
 const member = (id: string, host: string, wallet: string): ClientSettings => ({
   ...client(id, host),
   deadline: ms(55_000),

@@ -41,8 +41,8 @@ export const CLAIMS = [
   // During the partition, each city misses about 3,000 likes (standard deviation 8): 40 fans in other cities each add a
   // like every 0.4 s for 30 s.
   merged('likes-apart', 'likes-missing', [2950, 3050], { at: CUT.to - 1 }),
-  // The replicas converge 30 to 2,500 ms after the partition heals: hinted handoff starts at the first heartbeat
-  // received, and anti-entropy takes at most 2 s more.
+  // Convergence takes 30 to 2,500 ms once the partition heals. The first heartbeat to arrive triggers hinted handoff,
+  // and anti-entropy needs at most 2 s more.
   merged('likes-agree', 'convergence', [30, 2500]),
   merged('likes-lost', 'likes-missing', 0),
   // Last-write-wins loses about 5,100 likes: the 1,500 that each of two cities made during the partition, plus about

@@ -48,7 +48,7 @@ const typed = (
     ),
   );
 
-/** The time, after the partition heals, at which client Lata reads the list. She adds an item 1 s later. */
+/** The time of a scripted read of the list, after the partition has healed. An item is added 1 s later. */
 export const LATER = ms(45_000);
 
 const ALIKE: readonly Intervention[] = [

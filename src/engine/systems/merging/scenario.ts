@@ -1,6 +1,6 @@
 /**
- * CRDTs in three cities: each accepts every write during a partition, and the replicas merge afterwards. A CRDT counter
- * of seats therefore sells each seat three times.
+ * A CRDT case study: three cities accept all writes during a partition and merge afterwards. A counter of available
+ * seats therefore sells each seat three times.
  */
 import { cable, ms } from '../../scenario/common.ts';
 import type {

@@ -27,7 +27,7 @@ export const STORY_READINGS: Readings = {
   'likes-lowest': { ...lowest, unit: 'count' },
   'likes-highest': { ...highest, unit: 'count' },
   'likes-spread': { op: 'minus', of: [highest, lowest], unit: 'count' },
-  // Likes acknowledged minus likes stored. Clamped at 0, as a like is stored before it is acknowledged.
+  // Acknowledged likes minus stored ones, but at least 0, since a like is stored before it is acknowledged.
   'likes-lost': excess(likes, { measure: 'stored', key: 'likes' }),
   'seats-oversold': excess({ measure: 'ok', key: 'seats' }, SEATS),
   'lists-with-candles': citiesWith('list', ITEM),
@@ -53,7 +53,7 @@ const ALONE = 6000;
 const EARLY = CUT.from - ms(1500);
 /** A demo start time just before the seat sale begins; later in the run no seats are left. */
 const BEFORE_SALE = ms(11_500);
-/** Demos that show the final count of likes start here, 5 s before the clients stop sending likes. */
+/** The start time of demos that show the final count of "likes": 5 s before clients stop sending them. */
 const BEFORE_NIGHT = LIKED_UNTIL - ms(5000);
 
 const LIKES = {

@@ -41,7 +41,7 @@ const off = (callee: string, from: number, to: number): Variant => ({
     { kind: 'heal', at: to * SECOND, fibres: lineOf(callee) },
   ],
 });
-/** Adds a delay to each message between the ordering service's site (`desk`) and `callee`, both ways. */
+/** Slows the link between the ordering service and `callee` by `millis` in each direction. */
 export const slow = (callee: string, millis: number) =>
   ({ kind: 'set', path: `fibres.${callee}-line.extra`, value: ms(millis) }) as const;
 
@@ -92,8 +92,8 @@ export const CLAIMS: Claim[] = [
   ...about('kitchen-off', 'dual-write', ['no-lunch', [40, 60]]),
   // The kitchen gets the queued orders within 1.3 s of the heal (0.2 s to reroute, 1 s for the outbox to retry).
   ...about('kitchen-off', null, ...NO_VICTIM, ['caught-up', [0, 1300]]),
-  // About 50 orders get no reply. Four in five of them are cooked but never recorded (`no-order`); the rest are
-  // refunded because the dish is sold out.
+  // About 50 orders get no reply. Of these, 80% are cooked but never recorded (`no-order`), and 20% are sold out and
+  // refunded.
   ...about('orders-off', 'charge-first', ['unanswered', [40, 60]], ['no-order', [32, 48]]),
   ...about('orders-off', null, ['unanswered', [40, 60]], ...NO_VICTIM),
   // About 10 customers pay but get neither lunch nor a refund. Of the 50 orders charged in the 5 s before the
@@ -101,8 +101,8 @@ export const CLAIMS: Claim[] = [
   ...about('pay-off', 'refund-once', ['no-lunch', [6, 12], [9.25, 10.75]]),
   ...about('pay-off', null, ...NO_VICTIM, ['caught-up', [0, 8500]]),
   ...about('pay-off', 'forgets-undos', ['no-lunch', 0]),
-  // With this bug, a refund that overtakes its delayed charge is forgotten. That affects about 20 lunch orders (those
-  // placed from 40 to 42 s), whose customers pay but get no lunch.
+  // With `forgets-undos`, a refund that arrives before its delayed charge is ignored. So the customers of about 20
+  // orders (placed from 40 to 42 s) pay but get no lunch.
   ...about('pay-congested', 'forgets-undos', ['no-lunch', [13, 31], [20.5, 23]]),
   ...about('pay-congested', null, ...NO_VICTIM),
   // Every reward is applied twice: the first retry is sent after 1 s, but the reply takes 1.2 s.

@@ -1,6 +1,6 @@
 /**
- * A lunch order handled by five microservices, one host each. Each settings preset in `strategies` injects one bug into
- * the calls between the services.
+ * Scenario in which five microservices, each on its own host, handle a lunch order. Each preset in `strategies` injects
+ * one bug into the calls between them.
  */
 import type { FlowTable } from '../../datatypes/flow/table.ts';
 import { SECOND } from '../../model.ts';
@@ -58,7 +58,7 @@ const ORDER: FlowTable = {
     cancelling: { call: ['cancel'], onOk: 'cancelled' },
     served: { reply: 'ok' },
     cancelled: { reply: 'returned' },
-    // The stages below are reached only when a bug is injected (see `strategies`).
+    // Only the deliberately buggy presets in `strategies` reach the stages below.
     unconfirmed: { reply: 'ok' },
     'charging-first': { ...charging, onOk: 'saving-last' },
     'saving-last': {

@@ -84,8 +84,8 @@ const UNNOTICED: Row[] = [
 ];
 
 export const CLAIMS: Claim[] = [
-  // About 700 requests go unanswered: 60 a second for the first 11.7 s of the 12 s copy. Requests sent later wait for
-  // the copy to finish and then succeed.
+  // The database is stopped for a 12 s copy, so about 700 requests (60 a second for 11.7 s) go unanswered. Those sent
+  // in the last 0.3 s can wait it out.
   ...about('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),
   // Rolling back loses the writes that the old database never got: 30 payments/s x 20 s.
   ...about('calm', 'stop-and-copy', 'reopened', ['lost', [535, 665]]),

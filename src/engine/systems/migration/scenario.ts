@@ -4,7 +4,7 @@ import { SECOND } from '../../model.ts';
 import { CITY_ACCESS, DEFAULT_INVARIANTS, cable, ms } from '../../scenario/common.ts';
 import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts';
 
-/** The service being migrated. Migration by dual writes uses the services `app`, `old` and `new` instead. */
+/** The service being migrated. The dual-writes variant does not use it, having `app`, `old` and `new`. */
 export const SERVICE = 'wallets';
 const OLD = ['mumbai'];
 const NEW = ['hyderabad', 'chennai', 'bengaluru'];
@@ -73,8 +73,7 @@ const TO_NEW = { host: 'hyderabad', hosts: NEW };
 /** The timeline for each way to migrate: first the migration, then its rollback. */
 const PLANS = {
   'stop-and-copy': [
-    // The old host (Mumbai) is unavailable while the data is copied. This downtime is modelled as a forced failover
-    // that takes `COPY` to complete.
+    // Model the old host's downtime during the data copy as a forced failover that lasts `COPY`.
     { id: 'close-old', kind: 'takeover', at: MOVE, service, host: 'mumbai', delay: COPY },
     { id: 'open-new', kind: 'transfer', at: OPEN + ms(100), service, ...TO_NEW },
     { id: 'reopen-old', kind: 'takeover', at: OPEN + TRIAL, service, host: 'mumbai' },

@@ -46,7 +46,7 @@ function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Rang
 }
 
 export const CLAIMS = [
-  // In this interval only one link is cut and traffic detours through Vashi, so no request goes unanswered.
+  // With only one link cut, traffic detours through Vashi, so no request in this interval goes unanswered.
   under('story')('detour', 'unanswered-on-detour', 0),
   under('story')('before-ap', 'violations', 0, { at: hour(5) - 1 }),
   // The cut-off site refuses requests for 25 s of 178 s: about 86% availability. After the switch to AP it accepts
@@ -59,8 +59,8 @@ export const CLAIMS = [
   // The `stay` preset stays in AP mode longer, so the cut-off site is unavailable for only 10 s of 178 s.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   under('stay')('stay-violations', 'violations', [210, 340]),
-  // The `forward` preset has no violation count: it resolves conflicts by keeping the greatest value, and such keys are
-  // not checked for linearizability.
+  // The `forward` preset keeps the greatest value on a conflict. Such keys are not checked for linearizability, so
+  // there is no violation count to expect.
   ...outcome('forward', [0.98, 1], 0.98, 0),
   under('forward')('forward-regressions', 'regressions', 0),
 ];

@@ -92,28 +92,28 @@ export const CLAIMS = [
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Overdrafts are rare: only 20 wallets are used on both sides of the partition, and each spends Rs 360 of its Rs 380
-  // on average.
+  // Only the 20 wallets used on both sides of the partition can be overdrawn. Not all are, since each spends an average
+  // of Rs 360 out of Rs 380.
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
-  // No overdraft exceeds Rs 300. A wallet is used in only two cities, and during the partition each city may spend at
-  // most Rs 300 and at most the balance.
+  // No overdraft exceeds Rs 300: only two cities use each wallet, and during the partition neither may spend more than
+  // the balance or more than Rs 300.
   merged('merge-beyond-limit', 'overdrafts-beyond-limit', 0),
   merged('merge-forgotten', 'lost-payments', 0),
   // Last-write-wins discards one side's payments from the partition: about 20 wallets × 3 payments × Rs 60 = Rs 3,600.
   lastWriteWins('lww-rupees', 'crowd-lost-rupees', [2500, 4800]),
   lastWriteWins('lww-forgotten', 'crowd-lost-payments', [45, 75]),
   escrow('share-below-zero', 'overdrafts', 0),
-  // Escrow refuses many payments during the partition: each city may spend only its fifth of a Rs 380 wallet (Rs 76),
-  // and a payment is about Rs 60.
+  // Escrow refuses many payments in the partition: a city may spend only Rs 76 (a fifth of the wallet), and a payment
+  // is about Rs 60.
   escrow('share-approved', 'approved-in-cut', [0.25, 0.55]),
-  // With escrow, most payments that are refused exceed the city's share but not the wallet's balance.
+  // Under escrow, most refused payments fit the wallet's balance but exceed their city's share of it.
   escrow('share-answered', 'wallet-availability', [0.5, 0.65]),
   merged('merge-approved', 'approved-in-cut', [0.88, 1]),
   // Expect about 15 offline sales: 10 card terminals make 3 sales each, and half are small enough to approve offline.
   merged('cards-offline', 'offline-sales', [5, 25]),
   merged('cards-above-floor', 'offline-above-floor', 0),
   merged('cards-need-line', 'sales-refused-at-limit', 1),
-  // The terminal approves the Rs 300 sale offline (it is under the limit), although the balance is Rs 100.
+  // A card terminal approves a Rs 300 sale from a Rs 100 balance, as the sale is under its offline limit.
   merged('cards-family-paid', 'family-card-paid', 2),
   merged('cards-merchant-lacks', 'family-card-declined-rupees', 300),
   merged('neft-accepted', 'orders-accepted', 1),

@@ -6,8 +6,8 @@ import { ACCOUNT, CARD, WALLET } from './scenario.ts';
 const inRupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 
 /**
- * Builds metrics that compare approved payments with actual debits. Clients send payments to the service `asked`; the
- * accounts are held by `service`.
+ * Builds metrics that compare the payments approved by the service `asked` with the debits made by `service`, which
+ * holds the accounts.
  */
 function reconciliationOf(service: string, asked: string): Readings {
   const payments = { service: asked, operation: 'write' } as const;

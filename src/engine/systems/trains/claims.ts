@@ -15,7 +15,7 @@ const fromDadar = { ...inCut, site: ['dadar', ...NORTH] };
  * or an election.
  */
 const noticed = { ...north, from: CUT.from + ms(500) };
-/** Reads at Dadar and the northern stations during the partition, after 1 s allowed for an election. */
+/** Selects reads at and north of Dadar during the partition, skipping the first 1 s for an election. */
 const led = { ...fromDadar, from: CUT.from + ms(1000) };
 const platform = { operation: 'write', key: 'platform' } as const;
 const announcements = { operation: 'write', key: 'expected', from: 'partition' } as const;
@@ -66,8 +66,7 @@ export const CLAIMS = [
   // If the leader was in the north, the south elects a new one within a second.
   cutCp('cut-cp-south-answered', 'south-availability', [0.88, 1]),
   cutAp('cut-ap-north-answered', 'north-availability', 1),
-  // The count varies widely: reads in the north turn stale at the first missed train announcement, which comes 0 to 6 s
-  // into the partition.
+  // The range is wide because stale reads begin at the first missed announcement, 0 to 6 s after the cut.
   cutAp('cut-ap-north-behind', 'north-stale-reads', [38, 70]),
   cutAp('cut-ap-north-oldest', 'north-staleness', [0, 20_000]),
   // Replicas refuse reads once their data may be 10 s old, so they answer for half of the 20 s partition.

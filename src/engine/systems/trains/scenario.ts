@@ -1,6 +1,6 @@
 /**
- * Five railway display boards in Mumbai, each with one replica. They form a chain, so any cut is a partition. Each link
- * takes 8 ms, in line with the assumed 15 to 40 ms across the city.
+ * Five railway display boards in Mumbai, each with one replica, linked in a chain so that any cut is a partition. Each
+ * link takes 8 ms, to fit an assumed cross-city latency of 15 to 40 ms.
  */
 import type { ClientSettings, NamedCut, Scenario, Site, Workload } from '../../scenario/types.ts';
 import { cable, ms } from '../../scenario/common.ts';
@@ -27,7 +27,7 @@ const at = (station: string, id: string, more: Partial<ClientSettings>): ClientS
   ...more,
 });
 
-/** The client that sends the user's own train announcements. Another client sends the automatic ones. */
+/** The client through which the user makes train announcements. */
 export const announcer = at('mumbai-central', 'announcer', { key: 'expected' });
 
 const PASSENGERS = 4;
@@ -48,7 +48,7 @@ const passengers = HOSTS.flatMap((station) =>
   ),
 );
 
-/** A workload of announcements. Each is a blind write of the minutes until the next fast train. */
+/** A workload that blindly writes the number of minutes until the next fast train. */
 const announces: Workload = {
   kind: 'open-loop',
   keys: ['expected'],

@@ -27,9 +27,9 @@ const kabirReads = {
 } as const;
 const cut = (fibre: string) => step(0, { kind: 'cut', fibres: [fibre] });
 
-/** Delay in ms after the cut, long enough for the other side of the partition to update a train's arrival time. */
+/** A wait after the cut (ms), long enough for the far side of the partition to update an arrival time. */
 const LATER = 7000;
-/** Delay in ms after the cut, long enough for the two northern replicas to have detected the partition. */
+/** Time (ms) to wait after the cut, so that the two northern replicas have detected the partition. */
 const NOTICED = 300;
 
 const BOARDS = {

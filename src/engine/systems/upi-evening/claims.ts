@@ -8,7 +8,7 @@ const payments = { operation: 'write' } as const;
 const timedOut = { ...payments, outcome: 'unknown' } as const;
 
 export const OTHER_BANKS = [addressOf('*', 'mumbai'), addressOf('*', 'delhi')];
-/** Selects payments between the two unaffected banks, from the first timeout until 10 s after the partition heals. */
+/** Payments between banks that stay connected, from the run's first timeout until 10 s after the heal. */
 const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: ms(85_000), to: ms(110_000) };
 
 export const READINGS = {
@@ -50,10 +50,10 @@ export const CLAIMS = [
   // About 152 payments time out: 8 per second in the first 19 s of the 30 s partition. Later payments succeed on a
   // retry.
   cut('cut-pending', 'timed-out', [115, 190]),
-  // A timed-out payment still completes if the cut-off bank is the payee's, as in about half of the cases.
+  // About half of the timed-out payments complete later: those where the unreachable bank is the payee's.
   cut('cut-paid-late', 'paid-late', [45, 105]),
   cut('cut-open', 'unresolved', 0),
-  // The last payment resolves about 20 s after the heal: its retry fails just before, then backs off 20 s.
+  // The last payment fails a retry just before the heal, backs off for 20 s and only then resolves.
   cut('cut-known', 'last-resolved', [17_000, 23_000]),
   // No money is created, even during the partition: an amount debited but not yet credited counts as in transit.
   cut('cut-money', 'money-created', 0, IN_THE_CUT),
@@ -73,11 +73,11 @@ export const CLAIMS = [
   cutUnder('breaker')('breaker-pending', 'timed-out', [35, 85], ALL_FINISHED),
   // Under two-phase commit no client times out: the coordinator aborts if a bank has not voted yes within 6 s.
   cutUnder('two-phase')('two-phase-pending', 'timed-out-since-cut', 0, { at: CUT.to }),
-  // About one payment is in doubt at the cut: 8 start per second, and each awaits its decision for 140 ms.
+  // Expect about one payment in doubt when the partition starts: 8 payments/s x 140 ms to reach a decision.
   cutUnder('two-phase')('two-phase-doubt', 'in-doubt', [0, 5], { ...IN_THE_CUT, mean: [0.8, 1.5] }),
   cutUnder('two-phase')('two-phase-money', 'money-created', 0, ALL_FINISHED),
-  // With the `hasty` preset, a lost reply to a credit creates money: the payee is paid and the payer is refunded.
-  // Expected: 4 payments/s x 30 s x Rs 255, or about Rs 30,000.
+  // The `hasty` preset refunds the payer on a timeout, even if the payee was paid. That creates about Rs 30,000: 4
+  // payments/s x 30 s x Rs 255.
   lostUnder('hasty')('hasty-money', 'money-created', [20_000, 42_000], ALL_FINISHED),
   on({ variant: 'answers-lost' })('lost-money', 'money-created', 0, ALL_FINISHED),
   lostUnder('saga')('lost-saga-money', 'money-created', 0, ALL_FINISHED),

@@ -17,6 +17,6 @@ export const CLAIMS = [
   // three elections of 0.4 to 0.8 s each.
   twoPhase('failover')('successor-frees', 'since-crash', [0, 3000], RELEASED),
   twoPhase('alone')('alone-holds', 'since-crash', [20_000, 60_000], RELEASED),
-  // Proves that the `pending` metric works: one payment stays pending if the only coordinator never restarts.
+  // Shows that `pending` can be nonzero: a payment stays pending if the only coordinator never restarts.
   onOne({ variant: 'alone-gone' })('alone-pending', 'pending', 1),
 ];

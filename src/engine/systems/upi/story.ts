@@ -60,7 +60,7 @@ const under = (name: string) => step(0, { kind: 'strategy', name });
 const cut = step(0, { kind: 'cut', fibres: BANK_LINE });
 const repair = { kind: 'repair' } as const;
 const TAP = 500;
-/** Pauses the demo once the client has timed out and its first status check has been answered. */
+/** A demo step that pauses playback after the payment has timed out and the client has asked for its status. */
 const PENDING = pause(TAP + 17_000);
 
 export const MEERA = { service: 'switch', key: accountOf('meera') };

@@ -44,7 +44,7 @@ const about = (time: number): Range => [
 const OUTSIDE_PARTITION: Range = [0.65, 0.67];
 /** Expected requests from Delhi during the partition: 33 to 35% of the 2,950 that Delhi sends in the whole run. */
 const THOUSAND: Range = [970, 1035];
-/** The upper bound is effectively infinite, since no run has 12,000 requests. */
+/** No run reaches 12,000 requests, so in effect this range has no upper bound. */
 const AT_LEAST_800: Range = [800, 12_000];
 const BEFORE_HEAL = { at: ms(30_000) - 1 };
 
@@ -60,18 +60,18 @@ export const CLAIMS = [
   wholeCp('nothing')('nothing-cp-p50', 'payment-p50', about(0.016)),
   wholeAp('nothing')('nothing-ap-p50', 'payment-p50', about(0.004)),
 
-  // These rows give how many ms slower CP's median payment is than AP's. The gap comes from the distance between
-  // cities, so straight fibre shrinks it but faster mobile radio does not.
+  // How many ms slower the median payment is under CP than under AP. The gap comes from the distance between cities, so
+  // straight-line fibre shrinks it but faster mobile links do not.
   wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
   wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
   wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),
-  // A write takes two round trips, and a more distant leader lengthens each: by 5 ms in the fast-mobile variant
-  // (`radio`), and by 3 ms with straight-line fibre (`straight`).
+  // Moving the leader further away lengthens each of a write's two round trips, by 5 ms with fast mobile links
+  // (`radio`) and by 3 ms with straight-line fibre (`straight`).
   wholeCp('radio', 'bengaluru')('radio-far-leader', 'p50-above-ap', [90, 100]),
   wholeCp('straight', 'delhi')('straight-far-leader', 'p50-above-ap', [23, 33]),
 
-  // A read is stale only if it arrives within the 26 ms that replication takes. Fast mobile links (`radio`) allow that.
-  // On today's network, the write's reply and the next read take 36 ms to travel.
+  // A read is stale only if it arrives during the 26 ms that replication takes, which needs fast mobile links
+  // (`radio`). On today's network, the write's reply and the next read take 36 ms to travel.
   wholeAp('today')('today-stale', 'stale-reads', 0),
   wholeAp('radio')('radio-stale', 'stale-reads', [110, 210]),
   wholeAp('nothing')('nothing-stale', 'stale-reads', 0),

@@ -27,8 +27,7 @@ export const CONTROLS: Controls = {
     },
     {
       id: 'extra',
-      // Copy the preset's settings instead of selecting the preset: a run can select only one, and the `network` slider
-      // already does.
+      // A run can select only one preset, and the `network` slider already does, so copy these presets' settings.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatif.strategies![id] ?? [],

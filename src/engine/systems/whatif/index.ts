@@ -20,7 +20,7 @@ export const WHATIF: SystemRecord = {
   variants: {
     cp: {},
     ap: { settings: [AP] },
-    // Fix the leader's city in each variant, because CP latency depends on it and it is otherwise random.
+    // CP latency depends on where the leader is, so pin it to a city instead of leaving it to chance.
     'whole-mumbai': { settings: [...WHOLE, leader('mumbai-1')] },
     'whole-delhi': { settings: [...WHOLE, leader('delhi-1')] },
     'whole-bengaluru': { settings: [...WHOLE, leader('bengaluru-1')] },

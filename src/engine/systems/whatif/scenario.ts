@@ -13,8 +13,8 @@ const DELHI_OFF = INDIA_CUTS[0]!;
 export const DELHI_SATELLITES = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
 
 /**
- * Backup satellite links, used only when the faster fibres are cut. At a 550 km orbit, light takes 7.5 ms from Mumbai
- * to Delhi; the rest of the latency is assumed ground-station delay.
+ * Backup satellite links, used only when the fibres are cut. Light needs 7.5 ms from Mumbai to Delhi via a 550 km
+ * orbit; the rest of the latency is assumed ground-station delay.
  */
 const SATELLITES = INDIA_FIBRES.slice(0, 3).map(({ id, a, b }) => ({
   ...cable(`${id}-satellite`, a, b, ms(25), ms(35)),
@@ -90,8 +90,8 @@ export const whatif: Scenario = {
       ...SATELLITES_STAY_UP,
       ...SATELLITES.flatMap(({ id }) => delay(id, ms(240), ms(250))),
     ],
-    // Quantum entanglement carries no messages, but could give the cities a shared coin toss to pick the sole Raft
-    // voter.
+    // Quantum entanglement cannot carry messages, but can give the cities a shared coin toss. Here the toss picks which
+    // host is the only Raft voter.
     heads: onlyVoter('delhi-1'),
     tails: onlyVoter('mumbai-1'),
   },

@@ -20,7 +20,7 @@ const cutOf = ({ fibres }: NamedCut, ...settings: NonNullable<Variant['settings'
 
 export const VARIANTS: Readonly<Record<string, Variant>> = {
   calm: {},
-  /** Posts are read after half a replication interval plus network delay, so half of the reads are stale. */
+  /** Readers wait half a replication interval plus the network delay, so half of their reads are stale. */
   'half-batch': {
     settings: [
       ...Object.entries({ near: 160, middle: 1520, far: 10_030 }).map(([who, after]) => ({
@@ -118,8 +118,8 @@ export const CLAIMS = [
   session('missing', 0),
   session('went-back', 0),
   session('unanswered', 0),
-  // With session guarantees, the slowest read is a round trip from Guwahati to the data's home region: 2 x 33 ms to
-  // Delhi (`middle-slowest`) or 2 x 45 ms to Mumbai (`far-slowest`).
+  // With session guarantees, the slowest read is a round trip from Guwahati to the data's home region: 66 ms if that is
+  // Delhi, or 90 ms if it is Mumbai.
   session('middle-slowest', [66, 74]),
   session('far-slowest', [90, 98]),
   mumbaiOff('cut-home', [0.99, 1]),
@@ -132,7 +132,6 @@ export const CLAIMS = [
   routesStay('cut-home', [0.99, 1]),
   routesStay('cut-news', 0),
   routesStay('lost', 0),
-  // Replicas converge just over 10 s after the heal at 90 s, because the next batch for distant regions is sent at 100
-  // s.
+  // Distant regions get their next batch at 100 s, so the replicas converge just over 10 s after the heal.
   routesStay('agreed', [10_000, 10_200]),
 ];

@@ -68,7 +68,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const { sum, one, many } = it;
   const adds = name === 'likes' || name === 'count';
   const { sign, button, which, let: lets, read = 'Look up' } = { ...BRIEF[name], ...terms };
-  // A button's accessible name must contain its visible text, which abbreviates minutes and platforms.
+  // A button's accessible name must contain its visible text, where minutes and platforms are abbreviated.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {
@@ -144,7 +144,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   };
 }
 
-/** Text overrides for AP with bounded staleness, where the usual name "Always answer" would be false. */
+/** Replacement text for AP mode with a staleness bound, whose usual name, "Always answer", would be false. */
 export const darkening: Partly<Messages> = {
   rules: { ap: { name: 'Bounded staleness' } },
   free: {

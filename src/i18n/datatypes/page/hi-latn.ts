@@ -11,7 +11,7 @@ interface Brief {
   readonly sign: (n: number) => string;
   readonly button: (n: number) => string;
   readonly which: string;
-  /** A complete clause that finishes the hint "Ek cable kaatiye, ya" ("Cut a cable, or"). */
+  /** The clause that completes the hint "Ek cable kaatiye, ya" ("Cut a cable, or"). */
   readonly let: string;
 }
 
@@ -71,7 +71,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one, many } = it;
   const { sign, button, which, let: lets, read = 'Dekhiye' } = { ...BRIEF[name], ...terms };
-  // A button's accessible name must contain its visible text, which abbreviates minutes and platforms.
+  // The button abbreviates minutes and platforms, and its accessible name must contain that same text.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {

@@ -143,7 +143,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   };
 }
 
-/** Texts for AP with bounded staleness, where replicas may refuse, so its name "Always answer" would be false. */
+/** Text overrides for AP with bounded staleness, which may refuse and so cannot be named "Always answer". */
 export const darkening: Partly<Messages> = {
   rules: { ap: { name: 'Bounded staleness' } },
   free: {

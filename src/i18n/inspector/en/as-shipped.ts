@@ -13,10 +13,10 @@ export const asShipped = {
   what: 'What',
   ours: 'Ours',
   shipped: 'As shipped',
-  /** The heading of the table column whose defaults the run is currently using. */
+  /** Marks a column heading in the table of defaults, to show that the run uses that column's values. */
   now: (p: { name: string }) => `${p.name}, now`,
   whose: { etcd: 'etcd', cassandra: 'Cassandra', dynamo: 'Dynamo' },
-  /** Marks a behaviour of the real system that no setting can reproduce. */
+  /** The label for a behaviour of the real system that the simulator describes but cannot reproduce. */
   toldOnly: 'not run here',
   flatters: {
     this: 'Ours flatter this mode',

@@ -47,8 +47,8 @@ export const en = {
     refusedBy: (p: { place: string }) => `refused by ${p.place}`,
     declined: 'Declined',
     /**
-     * Why a request for `asked` was declined. `left` is the remaining balance or stock, which can exceed `asked` if
-     * each replica may sell only its own share.
+     * Explains why a request for the amount `asked` was declined. The remainder (`left`) can exceed `asked` if each
+     * replica may sell only its own share.
      */
     onlyLeft: (p: { left: number; asked: number }) => `only ${rupees(p.left)} left`,
     undone: 'Undone',

@@ -176,8 +176,8 @@ export const en = {
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'Legend',
     /**
-     * Says that the map shows only one key; `of` is the total. `phones` is true if the user-controlled clients use that
-     * key.
+     * Says that the map shows only one key; `of` is the number of keys. `phones` is true if the user-controlled clients
+     * use the key shown.
      */
     signsShow: (p: { of: number; wallets: boolean; phones: boolean }) =>
       `The map shows ${p.phones ? 'the phones’' : 'one'} ${p.wallets ? 'wallet' : 'key'}. The dashboard judges all ${p.of} ${p.wallets ? 'wallets' : 'keys'}.`,

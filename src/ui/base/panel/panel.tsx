@@ -24,7 +24,7 @@ export function Panel(props: {
   const actions = useActions();
   const dialog = useRef<HTMLDialogElement>(null);
   const panel = useApp((state) => state.panel);
-  // Keep the value from mount: on closing, the store's `panel` is cleared before this component unmounts.
+  // Computed once, on mount, because closing clears the store's `panel` before this component unmounts.
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().room;
@@ -88,7 +88,7 @@ export function Panel(props: {
   );
 }
 
-/** In the side-by-side view, labels the panel with its run's number and name, as runs may share a mode. */
+/** In the side-by-side view, shows which run the panel belongs to, by number and name. */
 function SystemLabel() {
   const isComparing = useApp(
     ({ comparedRuns, panel }) => comparedRuns.length > 0 && isOfOneRun(panel),

@@ -11,7 +11,7 @@ function stepsTo(
   embedded: boolean,
 ): readonly PanelId[] {
   if (panel === 'system') return [panel];
-  // Skip full-page panels, which already have their own browser history entry unless the app is embedded.
+  // Full-page panels already have a browser history entry, so skip them. In an embedded app they have none.
   return [...before, panel].filter((one) => embedded || !isPage(one));
 }
 

@@ -28,7 +28,7 @@ const loadPresenterView: Load<ComponentType> = async () =>
 const loadHops: Load<ComponentType> = async () =>
   (await import('../caption/hop-caption.tsx')).HopCaption;
 
-/** Lazy-loads the guided intro's prediction questions. Presenter view has its own questions and does not use these. */
+/** Lazy-loads the questions that ask the user to predict an outcome in the guided intro. */
 const loadBet: Load<ComponentType> = async () => (await import('./opening-bet.tsx')).OpeningBet;
 
 export function Bar() {
@@ -106,8 +106,7 @@ function OpeningBar() {
   const actions = useActions();
   const [asked, canUndo] = useApp(useShallow((state) => [state.asked, state.canUndo]));
   const label = promptLabel(words, asked);
-  // When the intro asks for a payment or a mode switch, wide screens highlight the control to use. Only phones need a
-  // button in this bar.
+  // These prompts need a button in this bar only on a phone. Wider screens highlight the control itself.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
   const room = useScreen((state) => state.room);
@@ -141,8 +140,8 @@ function OpeningBar() {
           type="button"
           className={`button beat ${asked === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {
-            // Ignore repeated clicks, except on Next. Otherwise a double click on Next could also trigger the button
-            // that replaces it.
+            // Ignore the second click of a double click, except on Next. Otherwise it could trigger the button that
+            // replaces Next.
             if (asked === 'next' || detail < 2) actions.proceed();
           }}
         >

@@ -48,8 +48,8 @@ function Hop({ inside }: { readonly inside: InsideMessages }) {
 }
 
 /**
- * When the guided intro is stepped hop by hop, shows `sentence` as the current hop's caption. Skips ahead if the hop
- * adds no new text.
+ * Shows `sentence` as the caption while the user steps through the guided intro one network hop at a time. A hop with
+ * no new text is skipped automatically.
  */
 function useAutoAdvance(sentence: string | null, setCaption: (text: string | null) => void): void {
   const { proceed } = useActions();
@@ -62,10 +62,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.slice.time === state.playhead,
     ]),
   );
-  /**
-   * The latest text, and the playback time at which it appeared. Auto-advance pauses there so that the user can read
-   * it.
-   */
+  /** The latest text and the playback time at which it appeared. Auto-advance stops at that time to let the user read. */
   const last = useRef({ sentence, caption: '', playhead: -1, captionAt: -1 });
   useEffect(() => {
     if (!isShown) {
@@ -73,7 +70,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       return undefined;
     }
     const { current } = last;
-    // Record new text even if the simulation still lags the playhead, since the user may press Next first.
+    // Record new text at once: the user may press Next before the simulation has reached the playhead.
     const isNew = sentence !== null && sentence !== current.sentence;
     const isNewCaption = caption !== current.caption;
     if (isNew || isNewCaption) {

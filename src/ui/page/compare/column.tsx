@@ -46,7 +46,7 @@ export function ComparisonColumn(place: ColumnProps) {
         {index === 0 && <Trouble />}
         <div className="lane-said">
           {!blank && <Replaying />}
-          {/* Shows which past moment the user is viewing. The first column shows it in the toast area instead. */}
+          {/* Says which past moment is on screen. For the first column, the toast area says it instead. */}
           {index > 0 && shown && <shown.MomentPlate {...shown} />}
           {broke && <p className="lane-broke">{text.broke}</p>}
         </div>

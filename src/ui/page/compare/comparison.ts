@@ -30,7 +30,7 @@ const hasRun = ({ replaying, trouble }: ComparedSystem): boolean =>
 const largest = (systems: readonly ComparedSystem[], of: (metrics: Metrics) => number[]): number =>
   Math.max(1, ...systems.filter(hasRun).flatMap(({ slice }) => of(metricsOf(slice))));
 
-/** The number of anomalies that a full-length bar stands for: the largest count in any compared run. */
+/** The scale of the anomaly bars: the largest anomaly count in any of the compared runs. */
 export const countScale = (systems: readonly ComparedSystem[]): number =>
   largest(systems, ({ violations, staleReads, lostWrites }) => [
     violations,
@@ -43,16 +43,16 @@ export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
 
 /** The best runs by each criterion, as indices into the list of compared runs. */
 export interface Winners {
-  /** The number of sides of the latest partition. 0 if there was none, or if a side has had no request yet. */
+  /** How many sides the latest partition has. 0 if there was none, or until each side has had a request. */
   readonly sides: number;
   readonly available: readonly number[];
   /** The lowest availability among the runs that count as `available` (about 95% or more). */
   readonly worstAvailable: Availability | null;
-  /** Each run's availability. If there was a partition, this is the figure for the least available side. */
+  /** Each run's availability: that of its least available side if there was a partition. */
   readonly lowest: readonly Availability[];
   /**
-   * Indices of the register runs that are linearizable, or null if no run uses registers. `converged` is the same for
-   * CRDT runs.
+   * Indices of the register runs that are linearizable, and of the CRDT runs that have converged. Each is null if there
+   * is no run of its kind.
    */
   readonly linearizable: readonly number[] | null;
   readonly converged: readonly number[] | null;
@@ -101,8 +101,8 @@ export function winnersOf(
     return among.length === 0 ? null : among.filter(isGood);
   };
   return {
-    // The number of partition sides. It is 0 until every side has had a request, so that the UI does not claim
-    // availability "on both sides" too early.
+    // The number of partition sides, or 0 until each has had a request, so that the UI does not claim availability "on
+    // both sides" too early.
     sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
     available,
     worstAvailable: worstOf(available.map((index) => lowest[index]!)) ?? null,

@@ -140,7 +140,7 @@ function ConsistencyRows({ says: messages, metrics, scale }: Part & { readonly s
   // Choose the anomalies to report. CRDT data is not meant to be linearizable, so only its lost writes count.
   const { merges, isRegister } = focusOf(scenario);
   const checked: readonly string[] = isRegister ? ANOMALIES : merges ? ['lostWrites'] : [];
-  // The compared runs are columns of one table, so show a row in all of them if any needs it.
+  // The compared runs share one table, so a row that any run needs is shown for all of them.
   const hasRegisters = useEverySystem((apps) =>
     apps.some(({ store }) => focusOf(store.getState().scenario).isRegister),
   );

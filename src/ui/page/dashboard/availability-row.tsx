@@ -39,8 +39,8 @@ const NAMES_THAT_FIT = 12;
 const ALL_COLOUR = 'var(--led-side-2)';
 
 /**
- * The partition side that an operation counts towards: that of the replica asked or, if the client is cut off from all
- * hosts, the client's own.
+ * The partition side of the replica that an operation was sent to. If the client is cut off from all hosts, returns the
+ * client's side.
  */
 function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: OperationRecord) {
   const place = scenario.sites[operation.place]?.id ?? '';
@@ -51,7 +51,10 @@ function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: Operation
   );
 }
 
-/** The label for the clients on one side of a partition: the side’s name, or "All clients" if all are there. */
+/**
+ * The label for the clients on one side of a partition: the side's name, or "All clients" if every client is on that
+ * side.
+ */
 function clientsName(words: Messages, { says, scenario, metrics }: DashboardView, side: ShownSide) {
   const asked = metrics.periods.at(-1)!.sides.filter((one) => hasClients(scenario, one));
   return asked.length === 1 && asked[0]!.name === side.name
@@ -115,7 +118,7 @@ function otherText(words: Messages, { says: messages, scenario, other }: Dashboa
 function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
   const { metrics, other } = view;
   const isInForce = (period: number): boolean => period === metrics.periods.length - 1;
-  // Draw the largest side's line (pattern 2) last, so that the other sides' wider lines do not hide it.
+  // The largest side of a partition has pattern 2. Draw its thin line last, so wider lines do not hide it.
   const rank = (side: ShownSide | null): number => Number(!side || side.pattern === 2);
   const own = availabilityLines(metrics)
     .toSorted((a, b) => rank(a.side) - rank(b.side))
@@ -138,7 +141,7 @@ function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
 function glossOf({ periods }: Metrics) {
   const partition = latestPartition(periods);
   if (partition) return partition.until === null ? 'glossInPartition' : 'glossSinceRepair';
-  // The availability count restarts at any link cut, even without a partition, so label it "since the cut".
+  // Any link cut restarts the availability count, even if it causes no partition.
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }
 
@@ -153,15 +156,12 @@ function statusOf({ says: { availability: messages }, metrics }: DashboardView, 
     };
   const word = messages.grades[grade];
   if (grade !== availabilityGrade(share)) return { grade, word: messages.now({ grade: word }) };
-  // The figure is the share answered: write "24 % answered, so unavailable", not "24 % unavailable".
+  // Write "24 % answered, so unavailable", because "24 % unavailable" would read as the share that failed.
   const isSomePercent = share.closed >= COUNTS_BELOW && 100 * share.answered >= share.closed;
   return grade === 'bad' && isSomePercent ? { grade, ...messages.fewAnswered } : { grade, word };
 }
 
-/**
- * The name of the service whose requests the dashboard counts. Undefined if the service is obvious, e.g. it is the only
- * one or a selector shows it.
- */
+/** The name of the service whose requests the dashboard counts, or undefined if the page already makes that clear. */
 function useCountedService(scenario: Scenario): string | undefined {
   const shell = useShell();
   const { service, isFlow, hasFrontServices } = focusOf(scenario);

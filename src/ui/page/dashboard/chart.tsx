@@ -12,7 +12,7 @@ import type { DashboardView } from './view.ts';
 export interface DashboardCurve {
   readonly points: readonly ChartPoint[];
   readonly colour: string;
-  /** `other`: dashed, for the run in another mode. `wide`: thicker, to stay visible under another line. */
+  /** `other` is dashed and plots the run in another mode. `wide` is thicker, so it shows under another line. */
   readonly style?: 'other' | 'wide';
   /** Draws the curve as a step function, filled underneath unless `style` is 'other'. */
   readonly steps?: boolean;
@@ -92,7 +92,7 @@ function Path(props: {
   );
 }
 
-/** Renders the lines' names at the current time, stacked in the half of the chart where each line ends. */
+/** Labels each line at its end (`now`). Labels stack in the chart's top or bottom half, whichever is nearer. */
 function endLabels(
   curves: readonly DashboardCurve[],
   y: (value: number) => number,

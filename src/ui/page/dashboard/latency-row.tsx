@@ -23,7 +23,7 @@ export function LatencyRow({ view }: { readonly view: DashboardView }) {
   const { metrics, other } = view;
   const { latency: text } = view.says;
   const { p50, p99 } = metrics.writeLatency;
-  // The latency quantiles cover the whole run, so they would not show that writes have stopped succeeding.
+  // Detect separately that writes have stopped succeeding, since whole-run quantiles would hide it.
   const recent = recentSeconds(metrics);
   const isBusy = sumAvailability(recent.flatMap(({ requests }) => requests)).closed >= COUNTS_BELOW;
   const isPast = p50 !== null && isBusy && recent.every(({ writeP50 }) => writeP50 === null);

@@ -49,7 +49,7 @@ export function PresenterView() {
           </button>
         </>
       )}
-      {/* Show Next only in free play; the guided intro has its own Next button. */}
+      {/* Hide this button during the guided intro, which has its own Next button. */}
       {free && text && (
         <button type="button" className="button room-next" onClick={() => goOn(shell)}>
           {words.buttons.next}
@@ -68,14 +68,14 @@ function StepCaption(props: { readonly says: PresenterMessages; readonly catalog
   const guideCaption = useGuideCaption(text);
   const caption = guideCaption ?? stepped;
   useEffect(() => {
-    // An empty caption means that the next event is not known yet, so keep the normal caption.
+    // `caption` is empty until the next event is known. Do not override the normal caption meanwhile.
     screen.setState({ captionOverride: caption === '' ? null : caption });
     return () => screen.setState({ captionOverride: null });
   }, [screen, caption]);
   return null;
 }
 
-/** Shows CP and AP payment latency without a partition. Hidden from screen readers, as the caption has the same text. */
+/** Compares CP and AP latency on a healthy network. `aria-hidden`, because the caption says the same. */
 function Price({ says: text }: { readonly says: PresenterMessages }) {
   const shown = useStore(presenterStore);
   const price = useApp(useShallow((state) => (shown.offered ? null : priceOf(state, shown))));

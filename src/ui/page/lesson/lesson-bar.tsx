@@ -61,7 +61,7 @@ export function LessonBar() {
   const part = scenes[progress.step]?.part;
   const tasks = lesson?.steps.filter(({ exercise }) => exercise) ?? [];
   const task = tasks.indexOf(stepOf(progress)!) + 1;
-  // A classroom presentation mixes steps from several lessons, so count progress over its own steps.
+  // In a classroom presentation, count progress over the presentation's steps, which span several lessons.
   const stops = stopsOf(progress.talk);
   const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
   // Split the title at the colon; narrow screens show only the first part.

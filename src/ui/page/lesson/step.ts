@@ -11,8 +11,8 @@ export interface StepProps extends LessonTextProps {
 }
 
 /**
- * Returns a ref that focuses a container on mount. Tab then reaches its controls, while Enter still triggers the
- * lesson's main button.
+ * Returns a ref that focuses a container on mount. Focus does not go to a control inside, so that Enter still triggers
+ * the lesson's main button.
  */
 export function useEntry<Part extends HTMLElement>(): RefObject<Part | null> {
   const entry = useRef<Part>(null);

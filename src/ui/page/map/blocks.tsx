@@ -49,8 +49,8 @@ const TALLY_COLUMNS = 4;
 const endOf = ({ height, tally }: Lane): number => height + (tally ? TALLY_COLUMNS : 0);
 
 /**
- * Names a blockchain fork after its hosts' cities. A live fork held by just one of a city's several hosts is named
- * after that host.
+ * Names a blockchain fork after the cities that hold it. A live fork on a single host takes the host's name if its city
+ * has other hosts.
  */
 function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lane): string {
   const cityOf = cityIn(scenario);
@@ -70,7 +70,7 @@ function titleOf(
 ): readonly [string, string] {
   if (!lane.isDiscarded)
     return [name, lane.tally ? says.votes(lane.tally) : says.height(lane.height)];
-  // Estimate this fork's lost writes, since `lostWrites` does not say which fork each came from.
+  // The writes undone on this fork. It is an estimate, as `lostWrites` does not record the fork.
   const undone = Math.min(
     lostWrites.length,
     lane.blocks.reduce((sum, { writes }) => sum + writes, 0),

@@ -73,7 +73,7 @@ function linkTags(
   });
 }
 
-/** True if multi-step payments or shared replica labels leave a small map no room to draw request queues. */
+/** True if a small map has no room for request queues: it shows multi-step payments or shared labels. */
 export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
   focusOf(scenario).isFlow || signs.some(({ copies }) => copies);
 
@@ -95,7 +95,7 @@ export const queueAt = (sign: SignModel, { hosts }: Scenario, queues: readonly n
     ...hostsBehind(sign).map(({ host }) => queues[hosts.findIndex(({ id }) => id === host)] ?? 0),
   );
 
-/** The hosts sharing this map label that run the displayed service. If none does, all that share it. */
+/** The hosts that a map label stands for, narrowed to those running the displayed service if any do. */
 function hostsBehind(sign: SignModel): readonly SignModel[] {
   const all = sign.copies ?? [sign];
   const own = all.filter(({ isOtherService }) => !isOtherService);
@@ -137,8 +137,8 @@ function moneyTags(
   }
   for (const [host, { service, key, kept, value }] of Object.entries(serviceSigns)) {
     if (kept === 'unfinished' || value === null || tags.has(service)) continue;
-    // Each badge shows a service's change in value since the start. A small map shows only changes in money, and none
-    // while a link has a fault.
+    // A badge shows how much a service's value has changed since the start. Small maps show badges only for money, and
+    // only while no link has a fault.
     if (isSmall && (kept !== 'rupees' || Object.keys(faults.fibres).length > 0)) continue;
     const change = value - (scenario.services[service]?.initial[key] ?? 0);
     if (change !== 0)
@@ -156,7 +156,7 @@ function sumTags(
   const isMoney = kept === 'rupees';
   const { belowZero = {}, contributions = {}, lacking = {} } = slice;
   return [
-    // Show each host's sum of accepted writes. Omit it on a small map that also shows request queues.
+    // Show the sum of each host's acknowledged writes, unless the map is small and also shows request queues.
     ...Object.entries(isSmall && settings.serviceMicros && !isBehindFlows ? {} : contributions).map(
       ([host, amount]) =>
         tag(
@@ -169,7 +169,7 @@ function sumTags(
     ),
     ...Object.entries(belowZero).flatMap(([host, keys], i, all) => {
       const isShownKey = keys.length === 1 && keys[0] === key;
-      // True if the badge would be a duplicate: an earlier replica has negative values for exactly the same keys.
+      // True if an earlier replica already reports exactly the same keys as below zero.
       const isSaid = all.slice(0, i).some(([, theirs]) => theirs.join() === keys.join());
       if (keys.length === 0 || (isSaid && (isSmall || !isShownKey))) return [];
       const [full, short] = isShownKey
@@ -177,8 +177,8 @@ function sumTags(
         : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
       return [tag(`below ${host}`, host, 'bad', full, short)];
     }),
-    // Badge each replica that is missing writes, unless the service is called only by other services (`isBehindFlows`):
-    // then every replica would get the same badge.
+    // Add a badge to each replica that is missing writes. Skip this for a back-end service (`isBehindFlows`), whose
+    // replicas would all get the same badge.
     ...Object.entries(isBehindFlows ? {} : lacking).map(([host, amount]) =>
       tag(
         `lacks ${host}`,

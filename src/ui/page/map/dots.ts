@@ -60,7 +60,7 @@ export function dotsOf({
       const fan = `${flight.serves}/${own ?? flight.messageClass}`;
       if (!labelled.has(fan)) {
         labelled.add(fan);
-        // When message types are shown (`named`), requests between replicas get no operation label.
+        // If `named` is set, label a request between replicas with its message type instead of its operation.
         const isOwn = !named || !REPLICA_REQUESTS.has(flight.kind);
         label = own ?? (isOwn ? labelOf(flight, operations.get(flight.serves), words) : null);
       }

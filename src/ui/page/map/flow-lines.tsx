@@ -1,4 +1,4 @@
-/** Draws map lines for the last second's client requests and for unanswered calls between services. */
+/** Draws lines on the map for client requests made in the last second and for unanswered service calls. */
 import type { Point } from '../../../render/geometry.ts';
 import type { MapLayout } from '../../../render/layout.ts';
 import { focusOf } from '../../../store/run/focus.ts';

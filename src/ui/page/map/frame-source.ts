@@ -42,8 +42,8 @@ export function createFrameSource(
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
     const { factor } = speed;
-    // Show message types when paused, or in slow motion if the map shows no transactions or per-host totals. Never show
-    // them in the guided intro.
+    // Label messages with their type when paused, or in slow motion if the map has no other details to show. The guided
+    // intro has no such labels.
     const named =
       openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return {

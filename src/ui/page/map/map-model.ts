@@ -41,8 +41,8 @@ export type MapState = Pick<
 const MAX_PINS = 8;
 
 /**
- * Builds what the map shows. `replicas` covers all services, and is empty before the first frame. `short` selects the
- * compact form, with fewer and shorter labels.
+ * Builds the data that the map displays. `replicas` lists the replicas of all services, and is empty until the first
+ * frame. If `short` is true, labels are fewer and shorter.
  */
 export function mapModel(
   words: Messages,
@@ -209,7 +209,7 @@ function signContentOf(
   const whole = shown?.[slot];
   const amount = whole ? signText(words, whole, sees) : words.map.answer({ amount: sees });
   const look = looks[slot];
-  // True if the label should read "Wait": the replica is up but would refuse a read.
+  // True if the replica is up but would refuse a read. Its label then says "Wait" instead of a value.
   const isDark = look === null && !isDown;
   const isAged = looks.some((each) => each?.age !== undefined);
   const age = look?.age === undefined ? '' : words.phone.agoShort({ age: look.age });

@@ -41,10 +41,7 @@ export function LegendButton() {
   );
 }
 
-/**
- * The number of keys checked for consistency, for the note "Map shows 1 of N keys". Returns 1, which hides the note,
- * for multi-step payments and summed values.
- */
+/** The N in the note "Map shows 1 of N keys": how many keys are checked for consistency. A result of 1 hides the note. */
 function keysJudged(scenario: Scenario): number {
   const focus = focusOf(scenario);
   if (focus.isFlow || focus.addsUp) return 1;

@@ -36,8 +36,8 @@ const loadWaitingRoom = () => import('./waiting-room.tsx');
 const loadServiceSigns = () => import('./service-signs.ts');
 
 /**
- * True if the adaptive policy needs a chart of which rule is active. Rules that force a takeover or change the voters
- * need none, because the map already shows their effect.
+ * Whether to chart which rule of a service's policy is active. Rules that force a failover or change the voters need no
+ * chart, because the map shows their effect.
  */
 const hasPolicyChart = ({ slice, scenario }: State): boolean =>
   slice.policyChanges !== undefined &&
@@ -202,7 +202,7 @@ function withFaults(
   };
 }
 
-/** Tooltip shown while drawing a cut: the resulting sides ("South 2 | North 3"), or a link left to cut. */
+/** The tooltip while drawing a cut. Names the sides it creates or, if none yet, a link still to cut. */
 function bubbleText(
   words: Messages,
   { fibres, groups }: StrokePreview,

@@ -43,10 +43,7 @@ function briefOf(words: Words, now: ReplicationRole): string {
   return now.lag ? words.lagBrief({ seconds: secondsOf(now.lag) }) : words.noPrimaryBrief;
 }
 
-/**
- * A city's replicas share one map label, which describes the replica with the highest rank. The primary ranks highest,
- * then the follower that lags most. A replica that is down ranks lowest.
- */
+/** A city's replicas share one map label, which describes the replica that this function ranks highest. */
 function rankOf(now: ReplicationRole): number {
   if (now.role === 'down') return -1;
   return now.role === 'primary' ? Infinity : (now.lag?.time ?? Number.MAX_VALUE);
@@ -74,7 +71,7 @@ export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel
         }),
       }));
 
-/** A small map cannot fit both the replication lag and the value's age in a label, so this drops the lag. */
+/** Removes the replication lag from a replica's label, for maps too small to show both lag and data age. */
 export function withOneAge(sign: SignModel): SignModel {
   const { status, age, leader } = sign;
   if (!status || age === undefined || leader) return sign;

@@ -63,7 +63,7 @@ function clientsByNode(
 /** Minimum queue length to draw. A single item is being processed, not waiting. */
 const QUEUE_FROM = 2;
 
-/** Queue lengths to show, by host. To avoid flicker, a queue stays shown when it empties, unless its host crashes. */
+/** Queue lengths to show, by host. To avoid flicker, an emptied queue stays visible unless its host crashes. */
 function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   const scenario = useApp((state) => state.scenario);
   const { hosts } = scenario;
@@ -79,7 +79,7 @@ function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   return new Map(now.filter(([host]) => !down.has(host)));
 }
 
-/** Shows the sum of the acknowledged writes, for comparison with the replicas' value labels. */
+/** Shows the sum of all acknowledged writes, so that the user can compare it with each replica's value. */
 export function SumNote() {
   const speech = useFlowWords();
   const { kept, key } = focusOf(useApp((state) => state.scenario));
@@ -102,8 +102,8 @@ export function SumNote() {
 }
 
 /**
- * Finds free spots on the map for text badges, host queues and background clients. `first` is the number of badges that
- * get their spots before the queues do.
+ * Finds free spots on the map for text badges, host queues and background clients. `first` says how many badges to
+ * place before the queues.
  */
 function usePlaces(
   { layout, taken }: TrafficProps,
@@ -127,8 +127,8 @@ function usePlaces(
     );
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
-      // Look for a free spot. If there is none, allow overlap with nodes, then with the edges of client pins, then
-      // search further away.
+      // Try a free spot first. Then allow overlap with nodes, then also with client pins' edges. Last, look further
+      // away.
       const overNodes = { ...layout, nodes: {} };
       const overPinEdges = { ...overNodes, unit: 0.55 * layout.unit };
       const tries = [
@@ -171,7 +171,7 @@ export function MapTraffic(props: TrafficProps) {
   const isSmall = layout.kind === 'phone';
   const queues = useQueues(signs);
   const blocks = useBlocks();
-  // A small, crowded map has no room to draw request queues, so `dataTags` reports long ones as text instead.
+  // Draw no request queues on a small, crowded map. `dataTags` shows the long queues as text instead.
   const queued = isSmall && isCrowded(scenario, signs) ? [] : [...queues.keys()];
   const levels = policyTags(words, { scenario, slice, mode }, system?.text, signs, isSmall);
   const texts = [

@@ -27,21 +27,21 @@ const isTouchable = ({ playing, slice }: Pick<State, 'slice' | 'playing'>): bool
   !playing && slice.phones.some(({ last }) => last?.outcome === null);
 
 /**
- * Lazy-loads the map layers that show and inject faults. Returns the layers as `hands` (null until loaded), and a
- * `want` function that starts or retries the load.
+ * Lazy-loads the map layers that show and inject faults. In the result, `hands` holds the layers (null until loaded),
+ * and `want` starts or retries the load.
  */
 export function useFaultLayers(
   state: Pick<State, 'scenario' | 'slice' | 'panel' | 'openingStep'>,
   replicas: readonly ReplicaFrame[],
   onHold: (held: boolean) => void,
-  /** True if several maps are shown side by side; faults specific to this run are then labelled on its map. */
+  /** True if several runs are shown side by side. Each map then labels the faults that only its run has. */
   isOneOfSeveral: boolean,
 ): { readonly hands: LoadedFaultLayers | null; readonly want: () => void } {
   const { app, words, screen } = useShell();
   const [reached, setReached] = useState(0);
   const storm = useScreen((all) => all.storm);
   const free = state.openingStep === null;
-  // Read from the store, because the `state` argument is not refreshed on every reply.
+  // Subscribe to the store for this value, because the `state` argument can be out of date.
   const touchable = useApp(isTouchable);
   const wanted = reached > 0 || storm !== null || touchable || anyFault(state.slice.faults);
   const onMissing = useCallback(
@@ -50,7 +50,7 @@ export function useFaultLayers(
   );
   const kit = useFaultKit(free && wanted, reached, onMissing);
   useEffect(() => {
-    // Stop placing a storm (an area of message loss) when a panel opens or the guided intro restarts.
+    // Cancel the tool for placing a storm on the map when a panel opens or the guided intro restarts.
     if (storm !== null && (!free || state.panel !== null)) screen.setState({ storm: null });
   }, [free, state.panel, storm, screen]);
   const want = () => setReached((times) => times + 1);

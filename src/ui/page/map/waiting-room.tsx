@@ -14,7 +14,7 @@ function scaleOf(waiting: number): number {
   return power * [1, 2, 5, 10].find((step) => power * step >= least)!;
 }
 
-/** Returns an SVG path of `places` person icons, which fill a grid column by column from the right. */
+/** Returns an SVG path that draws `places` person icons in a grid, filled by column from the right. */
 const figures = (places: number): string =>
   Array.from({ length: places }, (_, i) => {
     const [x, y] = [10 * (COLUMNS - 1 - Math.floor(i / ROWS)) + 1, 12 * (i % ROWS) + 11];

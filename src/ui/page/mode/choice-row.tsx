@@ -175,8 +175,8 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
             name={group}
             checked={view === shown}
             onChange={() => show(index)}
-            // Clicking the selected radio button fires no `change` event, but should still bring its key back on
-            // screen: a panel may have switched to another key.
+            // A panel may have switched the display to another key. Clicking the already selected button must switch
+            // back, but fires no `change` event.
             onClick={() => view === shown && show(index)}
           />
           {names[index]}

@@ -32,7 +32,7 @@ export function FocusSelector() {
           </option>
         ))}
       </select>
-      {/* With several services each has its own mode, so say which data this mode applies to. */}
+      {/* Each service has its own consistency mode, so list the data that the selected mode applies to. */}
       {Object.keys(scenario.services).length > 1 && <span>{rule(list(ofService, and))}</span>}
     </div>
   );

@@ -89,7 +89,7 @@ function Versions(props: {
         className="button quiet"
         onClick={({ currentTarget }) => {
           focusPopover(currentTarget);
-          // Any write merges the conflicting versions, so re-adding an existing item keeps all their items.
+          // Any write merges the conflicting versions, so re-add an existing item to merge them and add nothing new.
           actions.change(props.client, { kind: 'act', name: 'add', fields: { item: first } });
         }}
       >

@@ -85,7 +85,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // Use `title` if the label may lack the button's visible text, which an `aria-label` must contain.
+      // An `aria-label` must contain the button's visible text. If `label` might not, use `title` instead.
       {...{ [shown || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))
@@ -103,10 +103,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
   );
 }
 
-/**
- * Returns the id of the operation that produced the balance on the client's phone, as a one-item list. The list is
- * empty for the initial balance.
- */
+/** Returns the id of the operation whose reply set the phone's balance, in a list that is empty if none did. */
 function behindBalance(phone: PhoneState, { scenario, slice }: State): readonly number[] {
   const reply = slice.operations.findLast(
     (one) =>

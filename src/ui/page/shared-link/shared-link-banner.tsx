@@ -42,7 +42,7 @@ function SharedLinkBanner() {
               <bdi>{title}</bdi>
             </strong>
           )}
-          {/* When embedded, show a play button instead of the run's introduction, which would hide the playback controls. */}
+          {/* Embeds get a plain play button, as the shared run's intro would cover the playback controls. */}
           {sent && embedded && (
             <button type="button" className="link" onClick={() => app.actions.playSent(true)}>
               {text.play}

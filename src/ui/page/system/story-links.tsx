@@ -45,7 +45,7 @@ export function StoryLinks() {
   );
 }
 
-/** Shows the latest operator decision as text, because the map cannot show some decisions, such as a mode change. */
+/** Describes the latest scripted operator action in words, since some actions do not show on the map. */
 function LatestDecision() {
   const shell = useShell();
   const latest = useApp(({ scenario, playhead }) =>

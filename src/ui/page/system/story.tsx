@@ -22,7 +22,7 @@ export function StoryCard() {
   const isRoom = useScreen(({ room }) => room);
   const name = system ? (system.text['name'] ?? id) : says?.scenarios[id]?.name;
   useSubject(isLesson ? null : (name ?? null));
-  // Keep the same parent and key once the case study loads: a remount would lose the focus or a click.
+  // The key keeps the links mounted when the case study loads. A remount could lose the focus or a click.
   const links = <StoryLinks key="links" />;
   if (!says || !system) return <section>{links}</section>;
   const { tries = [] } = system.record;
@@ -39,7 +39,7 @@ export function StoryCard() {
         <span className="only-phone">{says.tries}</span>
         <ToolIcon kind="down" />
       </button>
-      {/* Presenter view has its own shortcut and caption for demos, so hide these there. */}
+      {/* Hide the demo controls in presenter view, which has its own shortcut and caption for demos. */}
       {!isRoom && tries.length > 0 && (
         <>
           <CurrentTry key={id} says={says} tries={tries} />

@@ -1,6 +1,6 @@
 /**
- * Map overlays: the label of a highlighted violation, and a toast. The toast closes by itself unless it is hovered,
- * focused or has an essential action.
+ * Renders two overlays on the map: the label of a highlighted violation, and the toast. Most toasts close by themselves
+ * unless hovered or focused.
  */
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';

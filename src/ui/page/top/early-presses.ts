@@ -1,6 +1,6 @@
 /**
- * Applies the language choice, or a press of Skip, that the user made on the prerendered page before the script loaded.
- * Native inputs hold these choices, because the content security policy forbids inline scripts.
+ * Applies a language choice or a press of Skip made before the script loaded. Both controls are native inputs, as the
+ * content security policy forbids inline scripts.
  */
 import type { Language } from '../../../engine/internal.ts';
 import type { Actions } from '../../../store/state/state.ts';

@@ -23,7 +23,7 @@ export function SkipButton() {
   );
 }
 
-/** In presenter view, which has no header, shows the language picker and Skip button above the guided intro's caption. */
+/** Presenter view has no header, so this shows the language picker and Skip button during the guided intro. */
 export function Top() {
   const opening = useApp((state) => state.openingStep !== null);
   const room = useScreen((state) => state.room);

@@ -10,8 +10,8 @@ async function load(language: Language) {
 }
 
 /**
- * Lazy-loads the UI for a client that travels along a route. `part` selects what to render: the route's close-up, the
- * clients' screens, or markers on a `MapLayout`.
+ * Lazy-loads the UI for a client that travels along a route. `part` selects what to render; pass a `MapLayout` to
+ * render the map markers.
  */
 export function TrackPlace(props: { readonly part: 'close-up' | 'phones' | MapLayout }) {
   const track = useShell().system?.record.track;

@@ -60,7 +60,7 @@ function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout 
   );
 }
 
-/** The seconds of recent travel shown in the zoomed view of the route. Older positions go at its edge. */
+/** The route's close-up view covers this many seconds of travel. Older positions are clamped to its edge. */
 const SECONDS_SHOWN = 60;
 /** A reported position older than this many µs is marked as stale. */
 const OLD = 10_000_000;

@@ -10,8 +10,8 @@ export interface Journey {
   readonly key: string;
   readonly at: number;
   /**
-   * The tracked client's position as its watcher last read it (`at`), and the furthest ever read. Null before the first
-   * read, or if the last read failed.
+   * The moving client's position as another client last read it (`at`), and the furthest position ever read. Null if
+   * there has been no read, or the last one failed.
    */
   readonly dot: { readonly at: number; readonly age: Micros; readonly furthest: number } | null;
   readonly isRefused: boolean;

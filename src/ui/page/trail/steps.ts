@@ -8,11 +8,11 @@ import type { FlowWords } from '../../text/flow-text.ts';
 
 interface Step {
   readonly id: string;
-  /** The step's column in the diagram, from 1. A call that compensates or commits an earlier step shares its column. */
+  /** The step's column in the diagram, from 1. An undo or commit shares the column of the step it applies to. */
   readonly column: number;
   /**
-   * `undo` compensates an earlier call, and `settle` commits one. That earlier call has the role `followed`. All other
-   * calls are `step`.
+   * `undo` compensates an earlier call and `settle` commits one. `followed` is a call that is later compensated or
+   * committed. Any other call is a `step`.
    */
   readonly role: 'step' | 'followed' | 'undo' | 'settle';
   /** The call's status icon. Absent if the call has not been made yet. */
@@ -54,7 +54,7 @@ export function trailSteps(
     return {
       mark,
       state,
-      // When future steps are drawn too (`plan`), each box is narrow, so show only the attempt count.
+      // Boxes are narrow if future steps (`plan`) are drawn too, so the only detail is the attempt count.
       details: plan ? (isRetried ? [speech.says.trail.attempts(call.attempts)] : []) : details,
       id: name,
       column: columns.indexOf(of ?? name) + 1,

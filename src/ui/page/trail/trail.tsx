@@ -32,7 +32,7 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const isLong = longest !== undefined && planOf(longest).length >= LONG_FLOW;
   const hasCrowd =
     !isLong && isFlow && scenario.clients.some((one) => one.workload && one.service === service);
-  // A narrow screen fits either the payment's calls or the background load. Show the load until a call is made.
+  // A narrow screen cannot show both the payment's calls and the background load. Prefer the calls, if any.
   const showsCalls = !hasCrowd || (trail !== undefined && (overMap || trail.calls.length > 0));
   const plan = isLong ? (trail?.table ?? longest) : undefined;
   return (
@@ -101,7 +101,7 @@ function Steps(props: {
   );
 }
 
-/** The minimum full-scale value of the load bars. The scale grows to fit a larger count. */
+/** The count that fills a load bar. If any count is larger, all the bars are rescaled to fit it. */
 const LEAST_SCALE = 100;
 
 function Load({ speech: { says } }: { readonly speech: FlowWords }) {

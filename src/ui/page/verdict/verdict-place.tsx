@@ -9,7 +9,7 @@ import './verdict.css';
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
-  // Truthy when the verdict box is needed. It changes at each intro step, so that a failed load is retried.
+  // Truthy if the verdict is needed. It holds the intro step, so that a failed load is retried at each step.
   const wanted = useApp(({ openingStep }) => !isPrelude(openingStep) && openingStep);
   const { store } = useShell().app;
   // If loading fails, show a notice but leave any open panel open.

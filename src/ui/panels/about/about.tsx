@@ -108,7 +108,7 @@ function InterventionList({ acts }: { readonly acts: readonly Intervention[] }) 
   );
 }
 
-/** Describes an injected fault, reusing the wording of its undo notice. */
+/** A one-line description of an injected fault. */
 function Fault({ act: intervention }: { readonly act: Intervention }) {
   const words = useMessages();
   const { about } = usePanelWords();

@@ -1,6 +1,5 @@
 /**
- * A panel that lists the items that a metric counts, such as payments. It also shows their total, their cost and
- * related metrics.
+ * A panel that lists the items counted by a metric, such as payments, with their total, their cost and related metrics.
  */
 import { useId, useState } from 'react';
 import type { NamedReading } from '../../../engine/internal.ts';

@@ -90,7 +90,7 @@ export interface FaultStripRow {
 
 export const stripRowY = (row: number): number => 4 + row * ROW_HEIGHT;
 
-/** Lays out one row above the plot per fault kind, with its name in or beside the first bar. */
+/** Lays out the fault bars above a chart, in one labelled row for each kind of fault. */
 export function faultStripRows(
   plot: Plot,
   bands: readonly Band[],

@@ -43,7 +43,7 @@ function Group({
   const [rows, setRows] = useState(Math.max(ROWS, at + 1));
   const left = histories.length - rows;
   return (
-    // The passing histories start collapsed, unless the user has just come back from one of them.
+    // The group of passing histories starts collapsed, unless it holds the history last viewed.
     <details className="judge-group" open={finding !== 'ok' || at >= 0}>
       <summary>
         <FindingMark finding={finding} />

@@ -1,6 +1,6 @@
 /**
- * Lists each consistency model's result, strongest first, grouped by the availability that the model allows during a
- * partition.
+ * Lists the result for each consistency model, strongest first. Models are grouped by how much availability they allow
+ * during a partition.
  */
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
 import { CONSISTENCY_MODELS, UNDER_CUT } from '../../../engine/index.ts';

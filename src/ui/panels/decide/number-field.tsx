@@ -18,7 +18,7 @@ function numberIn(typed: string): number {
 export function DecisionField(props: {
   readonly text: DecideMessages;
   readonly label: string;
-  /** Text shown beside the label. If omitted, the label is for screen readers only. */
+  /** A note beside the label. Without this prop, the label itself is hidden except from screen readers. */
   readonly hint?: string;
   readonly value: number | null;
   readonly range: readonly [least: number, most: number];

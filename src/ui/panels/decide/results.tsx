@@ -33,7 +33,7 @@ export function DecisionGrid(props: {
   const [opened, setOpened] = useState<{ level: string; failure: string } | null>(null);
   const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
   const failures = plan.columns.map((column) => columnName(text, plan.decision, column));
-  // The grid has one column per failure if that fits the screen, and otherwise one per consistency level.
+  // Failures are the columns and consistency levels the rows. If that is too wide, the grid is transposed.
   const isAcross = isWide && failures.length <= COLUMNS_MAX;
   const turned = <T,>(a: T, b: T): [T, T] => (isAcross ? [a, b] : [b, a]);
   const cellAt = (a: number, b: number) => {

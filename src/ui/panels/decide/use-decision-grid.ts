@@ -12,7 +12,7 @@ import { draft, gridRuns } from './jobs.ts';
 /** Debounce in ms between the last keystroke and restarting the simulations. */
 const TYPING_PAUSE = 400;
 
-/** Loads the form's inputs from the URL's query parameter, unless they are already loaded. */
+/** Fills the decision form from the URL's query string, unless the form already has those values. */
 export function openAddressed(): void {
   const value = new URLSearchParams(location.search).get(PAGES.decide);
   if (value && value !== encodeDecision(draft.store.getState().file)) draft.readLink(value);

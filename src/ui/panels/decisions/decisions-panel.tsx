@@ -75,7 +75,7 @@ export function DecisionsPanel() {
   );
 }
 
-/** Returns a function that describes the metrics that the operator saw just before a scripted decision. */
+/** Returns a function that describes what the operator could see just before making a given decision. */
 function useSeen(decisions: readonly Decision[]): (decision: Decision) => string | undefined {
   const { system } = useShell();
   const run = useApp((state) => state.run);
@@ -112,7 +112,7 @@ function Row(props: {
   const isPast = useApp(({ playhead }) => playhead >= at);
   const slider = useRef<HTMLInputElement>(null);
   const [dragged, setDragged] = useState<Micros | null>(null);
-  // Replay only on release: React's onChange fires on every move, but the native `change` event does not.
+  // Commit only when the slider is released. React's onChange fires on every move, so use the native event.
   useEffect(() => {
     const input = slider.current!;
     const commit = (): void => {

@@ -51,7 +51,7 @@ function useFieldValidation(path: string, within = false) {
       text === null
         ? {}
         : ({ ...(isWrong && { 'aria-invalid': true }), 'aria-describedby': id } as const),
-    // Like `aria`, but for a `<fieldset>`, which does not support `aria-invalid`.
+    // The ARIA attributes for a `<fieldset>`, which does not support `aria-invalid`.
     described: text === null ? {} : { 'aria-describedby': id },
     note: text !== null && (
       <span className="edit-wrong" data-odd={isWrong ? undefined : ''} id={id}>

@@ -38,8 +38,8 @@ function leftCut({ timeline }: Scenario): string[] {
 }
 
 /**
- * The hosts that run `service` in every settings preset, so that an intervention on them is always valid. Falls back to
- * all of the service's hosts.
+ * The hosts that run `service` under every settings preset, so that an intervention on them is always valid. If there
+ * are none, returns all of its hosts.
  */
 function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
   const { hosts } = draft.services[service]!;
@@ -139,7 +139,7 @@ function defaultClientIntervention(
   }
   if (kind === 'answer') return { kind, at, client: phone.id };
   if (kind === 'message') {
-    // By default, drop the reply to the client's first request (operation 0), no matter when that request is sent.
+    // By default, drop the reply to the client's first request, whenever that request is sent.
     const answer = { class: 'answer' as const, serves: { client: phone.id, operation: 0 } };
     return { kind, at, deed: 'drop', message: answer };
   }

@@ -102,7 +102,7 @@ function Client({ index, client }: { readonly index: number; readonly client: Cl
   );
 }
 
-/** The default workload. Its rate is close to a background client's, and it starts after the first election. */
+/** Sends at about the same rate as a background client, starting after the first leader election. */
 const defaultWorkload = (keys: string[]): Workload => ({
   kind: 'open-loop',
   gapMin: 1_200_000,

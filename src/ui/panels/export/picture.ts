@@ -59,7 +59,7 @@ const said = (broken: string | null): readonly TextBlock[] =>
 export const headingOf = (words: Messages, state: State, index: number): string =>
   `${index + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`;
 
-/** The exported image's caption: the read-only variant, which never asks the reader to click anything. */
+/** The exported image's caption. It is worded as for a read-only run, so it never asks for a click. */
 const captionOf = (words: Messages, state: State): string =>
   captionText(words, { ...state, lock: 'play' }).main;
 
@@ -107,7 +107,7 @@ const nextFrame = (): Promise<void> =>
 async function messagesOn(canvas: HTMLCanvasElement): Promise<string> {
   const context = new SvgContext();
   Object.defineProperty(canvas, 'getContext', { configurable: true, value: () => context });
-  // Wait two frames, because the first may have been painted before `getContext` was replaced.
+  // Wait two frames, as the first one may still have been drawn on the real canvas context.
   await nextFrame();
   await nextFrame();
   Reflect.deleteProperty(canvas, 'getContext');

@@ -35,8 +35,8 @@ const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): s
 };
 
 /**
- * The intervention that toggles a fault (`press`) on `pairs`: it lifts the fault if every pair has it, and otherwise
- * applies it. `on` lists the pairs that have it now.
+ * Builds the intervention that toggles the fault `press`: it is lifted if all `pairs` have it, and applied otherwise.
+ * `on` lists the pairs that have it now.
  */
 function togglePairs(
   pairs: readonly DirectedHostPair[],

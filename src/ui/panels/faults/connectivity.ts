@@ -6,8 +6,8 @@ import { isPair } from '../../text/host-pairs.ts';
 type Network = Pick<RunSummary, 'faults' | 'groups'>;
 
 /**
- * Says whether messages from host `from` reach host `to`, and if not, why. Blocked or held messages are reported first,
- * since those faults remain after a link is healed or a host restarts.
+ * Whether messages from host `from` reach host `to` and, if not, why. A block or hold takes priority over other
+ * reasons, because it outlasts a healed link or a restart.
  */
 export function linkStateBetween(
   { faults, groups }: Network,
@@ -32,8 +32,8 @@ export type HostIsolation =
   | { readonly kind: 'some-deaf'; readonly count: number; readonly of: number };
 
 /**
- * Classifies a host by which of its messages are blocked. `dumb`: it cannot send. `deaf`: it cannot receive. `alone`:
- * it can do neither. `some-deaf`: only some hosts cannot receive its messages.
+ * Describes which of a host's messages are blocked: it cannot send (`dumb`), cannot receive (`deaf`), can do neither
+ * (`alone`), or cannot send to some hosts (`some-deaf`).
  */
 export function hostIsolation(
   { faults }: Network,

@@ -3,7 +3,7 @@ import { interventionNoticeText as noticeOfDeed } from '../../text/intervention-
 import { messageText } from '../../text/message-intervention-text.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 
-/** The notice for an intervention on a message that is never sent, as can happen in a replay under another mode. */
+/** The notice shown when an intervention targets a message that is never sent, e.g. after a change of mode. */
 export const noSuchMessageNotice = (intervention: NonNullable<Notice['intervention']>): Notice => ({
   key: 'handNothing',
   parameters: { inVain: 1 },

@@ -12,7 +12,7 @@ import { LinkButton, ToggleButton } from '../../base/buttons.tsx';
 import type { FaultPanelContext } from './use-fault-panel-context.ts';
 
 const MILLI = 1000;
-/** Preset loss rates, from a perfect link to a barely usable one. 1% is the worst case for a decent link. */
+/** Loss rates that the user can pick. A decent link loses at most 1%; at 50% a link is barely usable. */
 const LOSSES = [0, 0.01, 0.05, 0.2, 0.5] as const;
 const DELAYS = [0, 20 * MILLI, 100 * MILLI, 500 * MILLI] as const;
 const WHOLE = 100;

@@ -107,7 +107,7 @@ function BlockedDirections(props: MarksProps) {
     if (!found) return null;
     const { way: path, direct, towards } = found;
     const [from, to] = pair;
-    // An isolated host already has a label saying so; dotted lines to every other host would clutter the map.
+    // Do not draw dotted lines from an isolated host to all the others: its label already says it is cut off.
     if (!direct && kind === 'block' && (muted(from) || muted(to))) return null;
     const oneWay = kind === 'block' && !blocked.some(isPair(to, from));
     const back = towards === 'b' ? 'a' : 'b';
@@ -196,8 +196,8 @@ export function linkFaultTexts(
 }
 
 /**
- * Describes a replica's faults, except crash and pause. Map badges (`plates`) omit traffic that is blocked to only some
- * peers, because icons already show it.
+ * Describes a replica's faults other than a crash or pause. For a badge on the map (`plates`), a block that affects
+ * only some peers is left out, since icons already show it.
  */
 export function hostFaultTexts(
   { says: messages, scenario }: FaultTextContext,

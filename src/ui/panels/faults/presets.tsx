@@ -7,7 +7,7 @@ export function Presets(props: {
   readonly means: string;
   readonly presets: readonly Option<number>[];
   readonly now: number;
-  /** The label of the custom value input. `onSet` receives the typed value times `scale`. */
+  /** The label of the input field for a custom value. */
   readonly by: string;
   readonly scale: number;
   readonly min: number;

@@ -11,7 +11,7 @@ import { Presets } from './presets.tsx';
 import type { FaultPanelContext, HostNow } from './use-fault-panel-context.ts';
 
 const MILLI = 1000;
-/** Preset clock offsets: none, typical drift without NTP, one bad NTP reply (either sign), and a minute off. */
+/** Preset clock offsets: none, typical drift without NTP, a bad NTP reply (ahead or behind), one minute. */
 const OFFSETS = [0, 250 * MILLI, 2 * SECOND, -2 * SECOND, 60 * SECOND] as const;
 /** Extra fsync latency presets: a healthy, a slow, a stalling and a failing disk. */
 const SYNCS = [0, 20 * MILLI, 200 * MILLI, SECOND] as const;

@@ -11,8 +11,8 @@ import '../charts/charts.css';
 const HEIGHT = 130;
 const SIZE = { width: 340, height: 180 };
 /**
- * Scales milliseconds so that the axis labels show them unchanged. The shared chart code divides times by a million (µs
- * to s).
+ * The chart code divides times by a million (µs to s). Multiplying by this first makes the axis show milliseconds
+ * instead.
  */
 const ONE = 1_000_000;
 

@@ -43,8 +43,8 @@ export function subjectText(
 const digitsOf = (value: number): number => (String(value).split('.')[1] ?? '').length;
 
 /**
- * Decimals to show for a measurement: as many as the published value has, plus one for a percentage. `printed` is the
- * published value (a fraction, for a percentage).
+ * Decimals to show, so that a measurement is as precise as the published value (`printed`). A percentage gets one more
+ * decimal.
  */
 function digits({ unit }: Shown, printed: number | null): number {
   if (unit === 'versions') return 0;

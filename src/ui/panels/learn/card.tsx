@@ -18,7 +18,7 @@ export function CardPanel() {
   );
 }
 
-/** The first slide of a classroom talk. It omits the CAP trade-off, which the class is asked to predict. */
+/** The first slide of a classroom talk. It leaves out the CAP trade-off, so the class can predict it. */
 export function IntroPanel() {
   const context = useLessonTextContext();
   return (

@@ -13,7 +13,7 @@ import type { LessonTextProps } from './kit.ts';
 
 type QuestionId = keyof LearnMessages['interview']['questions'];
 
-/** For each interview question, a demo of its answer: a lesson step (lesson id, caption key) or a case study. */
+/** For each interview question, the case study or the lesson step that demonstrates its answer. */
 export const INTERVIEW_DEMOS: Readonly<
   Record<QuestionId, readonly [lesson: string, say: string] | { readonly system: string }>
 > = {

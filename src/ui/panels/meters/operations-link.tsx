@@ -10,7 +10,7 @@ export function OperationsLink({
   children,
   otherwise = null,
 }: {
-  /** The number of operations behind this button. `ids` computes their ids, only when it is clicked. */
+  /** The number of operations that this button lists when clicked. */
   readonly n: number;
   readonly ids: () => readonly number[];
   readonly children: ReactNode;

@@ -18,8 +18,8 @@ function hostsOf(scenario: Scenario): readonly string[] {
 }
 
 /**
- * The replica count to display. If the user can choose which service or key to view, counts only the chosen service's
- * replicas; otherwise counts all.
+ * The number of replicas to display: those of the service being viewed, or all replicas if the scenario offers no
+ * choice of service or key.
  */
 export const shownReplicaCount = (scenario: Scenario): number =>
   (focusOptions(scenario).length > 1 ? focusOf(scenario).settings.hosts : hostsOf(scenario)).length;

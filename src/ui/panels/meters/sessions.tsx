@@ -31,7 +31,7 @@ export function sessionStatusOf({ violations, checked, undecided }: Status): Sta
   return undecided > 0 ? 'unknown' : 'held';
 }
 
-/** Scrolls to and focuses this section if the user clicked a violation warning on a client's card. */
+/** Focuses the session guarantees section if the user got here by clicking a client's violation warning. */
 function useFocusIfRequested() {
   const { screen } = useShell();
   const place = useRef<HTMLElement>(null);

@@ -26,8 +26,8 @@ function Mark({ of, text }: { readonly of: keyof typeof MARKS; readonly text: st
 }
 
 /**
- * A button that opens the run of one fault injection test. It opens at the end of the run if the test found a violation
- * or is the restart test. Otherwise it opens just before the fault is repaired.
+ * A button that opens a fault test's run, just before the fault is repaired. A test that found a violation opens at its
+ * end instead, as does the restart test.
  */
 function Open(props: ViewProps & { plan: BatteryPlan; one: BatteryRun; what: string }) {
   const { w, operate, plan, one, what } = props;

@@ -45,7 +45,7 @@ export interface OperationProofRole {
   readonly text: string;
 }
 
-/** How many operations the table shows at first (the latest), and how many each click on "earlier" adds. */
+/** The table starts with this many of the latest operations, and each click on "earlier" adds as many. */
 const ROWS = 50;
 
 export function OperationTable({

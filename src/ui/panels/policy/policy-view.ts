@@ -13,8 +13,8 @@ type Shown = Pick<State, 'scenario' | 'slice' | 'mode'>;
 type Named = Pick<RuleInForce, 'id' | 'read' | 'write'>;
 
 /**
- * Returns a function that labels a policy rule with its consistency levels, or else its name. With no rule, the label
- * is the service's default levels.
+ * Returns a function that labels a policy rule: by its consistency levels if it sets any, else by its name. A null rule
+ * is labelled with the service's default levels.
  */
 export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | null) => string {
   const { service, settings } = focusOf(state.scenario);

@@ -72,7 +72,7 @@ export function remainingDemoSteps(
     return [{ kind: 'pay', client, amount }];
   });
   const broken: readonly DemoStep[] = anyBroken(slice) ? [{ kind: 'repair' }] : [];
-  // Add a step that switches between CP and AP, unless both are already shown side by side.
+  // Add a step that switches between CP and AP, unless runs are being compared side by side.
   const mode = MODES.find(
     (each) => (currentMode(state) === OPENING_SECOND_MODE) !== (each === OPENING_SECOND_MODE),
   );

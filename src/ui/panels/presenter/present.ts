@@ -29,7 +29,7 @@ function stayAwake(): () => void {
   };
 }
 
-/** Runs presenter view until it is left. `sound` is the sound setting to restore afterwards. */
+/** Enters presenter view. `sound` is the sound setting to restore when the user leaves it. */
 export function startPresenterView(
   shell: Pick<ShellContext, 'app' | 'screen'>,
   sound: boolean,

@@ -1,6 +1,6 @@
 /**
- * Handles the Next key in presenter view: steps through the guided intro, the run's events, then the demo. A demo step
- * takes two presses, one to announce it and one to perform it.
+ * Handles the Next key in presenter view. It steps through the guided intro, a run's events or a scripted demo. Each
+ * demo step takes two presses: one announces it, the other performs it.
  */
 import { createStore } from 'zustand/vanilla';
 import { wasCut } from '../../../store/run/fault-status.ts';
@@ -52,7 +52,7 @@ export function priceOf(state: State, { took }: PresenterState): DailyPrice | nu
   const voted = isVoted(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.
   if (isTuned(currentMode(state))) return null;
-  // If the latency still equals the previous mode's (`took`), the new mode has not been measured yet.
+  // The new mode is not measured yet if the latency still equals the one saved in `took` before the switch.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
     ? { right: now, quick: took.micros, wasCut: false }
@@ -70,7 +70,7 @@ function showNext(shell: PresenterShell): void {
   const micros = step.kind === 'rule' ? uncutWriteLatency(state) : null;
   presenterStore.setState(({ shown }) => ({
     offered: false,
-    // A `system` step opens another case study, so clear the list of steps already shown.
+    // Opening another case study (a `system` step) resets the list of demo steps already shown.
     shown: step.kind === 'system' ? [] : [...shown, nameOf(step, state)],
     took: micros === null ? null : { voted: isVoted(currentMode(state)), micros },
   }));
@@ -137,7 +137,7 @@ export function watchRun({ app: { store, actions }, screen }: PresenterShell): (
     if (stepped && stepped !== before.timelineResults?.stepped) {
       const isEnd = stepped.at === null && stepped.direction > 0;
       presenterStore.setState({ offered: isEnd });
-      // Close any open panel, which would cover the announcement of the next demo step.
+      // Close any open panel, so that it does not hide the caption that says what comes next.
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
     if (now.playing && !before.playing) presenterStore.setState({ offered: false });

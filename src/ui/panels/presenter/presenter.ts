@@ -19,7 +19,7 @@ const scrolls = (element: Element): boolean =>
   element.scrollHeight > element.clientHeight &&
   (element === document.documentElement || /auto|scroll/.test(getComputedStyle(element).overflowY));
 
-/** True if `target` or an ancestor can scroll. With nothing focused, starts from `.stage`. */
+/** True if `target` or an ancestor can scroll. If `target` is null or the body, `.stage` is checked instead. */
 function isScrollable(target: EventTarget | null): boolean {
   const from = target instanceof Element && target !== document.body ? target : null;
   for (let at = from ?? document.querySelector('.stage'); at; at = at.parentElement) {

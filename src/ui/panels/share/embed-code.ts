@@ -7,7 +7,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 
 const escaped = (text: string): string => text.replace(/[&<>"]/g, (letter) => ENTITIES[letter]!);
 
-/** A full-width iframe. It is tall because, below 900 px wide, the app stacks the map above the text. */
+/** HTML for a full-width iframe, tall enough for the stacked layout that the app uses below 900 px. */
 export function embedCode(url: string, title: string): string {
   return (
     `<iframe src="${escaped(url)}" title="${escaped(title)}" loading="lazy"` +

@@ -45,7 +45,7 @@ export function ShareForm({ says: text, chosen, onChoose }: Form) {
         options={STARTS}
         names={starts}
         value={chosen.start}
-        // Turn on autoplay if the share link starts before the current time.
+        // A share link that opens at an earlier point in the run plays automatically by default.
         onChange={(start) => change({ start, playing: start !== 'here' })}
       />
       <Radios

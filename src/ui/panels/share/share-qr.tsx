@@ -8,7 +8,7 @@ import { isLocalOnly } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';
 import { ReachNote } from './reach-note.tsx';
 
-/** URL length that any phone can scan from a few metres; denser codes may fail. */
+/** The longest URL whose QR code any phone can scan from a few metres. */
 const EASY_SCAN_LENGTH = 500;
 /** Maximum bytes in a QR code: version 40, lowest error correction (ISO/IEC 18004, table 7). */
 export const QR_MAX_LENGTH = 2953;

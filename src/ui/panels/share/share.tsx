@@ -26,7 +26,7 @@ export function SharePanel() {
 
 function Share({ says: text }: { readonly says: ShareMessages }) {
   const actions = useActions();
-  // Subscribe to `slice` (the run summary) only to re-render when the trace hash arrives, just after playback stops.
+  // `slice` is selected only to force a re-render when the run's hash arrives, just after playback stops.
   const {
     title: known,
     lock,

@@ -7,7 +7,7 @@ import { cutBetween } from './marks.ts';
 import type { DiagramLayout } from './marks.ts';
 
 export interface DiagramConflict {
-  /** Two conflicting operations: the second one's reply failed to reflect the first. */
+  /** Two conflicting operations. The second returned a result that ignores the first. */
   readonly pair: readonly [OperationRecord, OperationRecord];
   readonly untold: Undelivered | null;
 }
@@ -19,7 +19,7 @@ interface Undelivered {
   /** `from` and `to` are replica indices (slots). */
   readonly from: number;
   readonly to: number;
-  /** The message's time on the diagram: no later than the write's completion or the stale read's reply. */
+  /** When to draw the message. It is never after the write completed or the stale read returned. */
   readonly at: Micros;
 }
 

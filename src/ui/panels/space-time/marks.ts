@@ -55,7 +55,7 @@ export interface DiagramSize {
   readonly letter: number;
 }
 
-/** Width in em, at the diagram's right edge, for each line that joins two conflicting replies. */
+/** Width in em reserved at the diagram's right edge for each line that joins two conflicting replies. */
 export const CONFLICT_GUTTER = 0.6;
 
 /** Maximum fraction of the width used by the row names. */
@@ -124,8 +124,8 @@ export function layoutDiagram(
 }
 
 /**
- * The y coordinate at which a dropped message first crosses a partition boundary in the diagram, or null if no boundary
- * lies between `from` and `to` at time `at`.
+ * The y coordinate of the first partition boundary between the sender and the receiver at time `at`, or null if there
+ * is none.
  */
 export function cutBetween(
   { lines, partings }: LifelineLayout,

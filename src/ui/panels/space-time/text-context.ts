@@ -33,7 +33,7 @@ export type OperationsById = ReadonlyMap<number, OperationRecord>;
 export const byId = (operations: readonly OperationRecord[]): OperationsById =>
   new Map(operations.map((record) => [record.id, record]));
 
-/** The display name of operation `id`, also used for the version it wrote. Unknown ids get a generic name. */
+/** The display name of an operation, or of the version that it wrote. Unknown ids get a generic name. */
 export function operationNameById(
   context: DiagramTextContext,
   operations: OperationsById,

@@ -6,8 +6,8 @@ import type { State } from '../../../store/state/state.ts';
 type Steps = Try['steps'];
 
 /**
- * Returns the index of the last captioned step in `done` that has taken effect. Never goes back before `shown`, the
- * step whose caption is on screen (-1 for none).
+ * Picks the demo step whose caption to show: the latest captioned one in `done` that has taken effect. The result is
+ * never less than `shown`, the previous pick (-1 for none).
  */
 export function captionStep(done: Steps, shown: number, state: State): number {
   const next = done.findIndex(({ say }, i) => i > shown && say !== undefined);

@@ -89,8 +89,8 @@ interface Board {
 const HIGH = 42;
 
 /**
- * The initial value in a case study's thumbnail. For multi-step payments, it is the number in progress, which starts at
- * 0.
+ * The first value that a case study's thumbnail shows. A service that runs multi-step payments shows how many are in
+ * progress, so it starts at 0.
  */
 function initialValue(scenario: Scenario): number | null {
   const { isFlow, settings, key } = focusOf(scenario);
@@ -149,7 +149,7 @@ function Copy({ board: { at, text, x, width } }: { readonly board: Board }) {
 
 type Sight = 'never' | 'now' | 'earlier';
 
-/** Tracks whether the element is in the viewport `now`, was `earlier`, or `never` has been. */
+/** Tracks whether the element is in the viewport (`now`), has left it (`earlier`) or has `never` been in it. */
 function useSight(place: RefObject<Element | null>): Sight {
   const [sight, setSight] = useState<Sight>('never');
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Plays a scripted demo on a fresh run through the normal user actions. Undo or opening another run ends it. */
+/** Plays a scripted demo on a fresh run, acting as a user would. Undo or opening another run ends the demo. */
 import { isSameRunPart, otherRun } from '../../../engine/internal.ts';
 import type { Action, Try } from '../../../engine/internal.ts';
 import type { App } from '../../../store/state/app.ts';
@@ -150,13 +150,13 @@ function forgetLater({ app, screen }: Led): void {
  */
 function beginAnew({ store, actions }: App, until: number): boolean {
   const { run, lock, frontier } = store.getState();
-  // Also restart if the user has played past the demo's end. Otherwise a "viewing the past" notice would appear.
+  // Also restart a run that has played past the demo's end, to avoid a "viewing the past" notice.
   const isTouched =
     frontier >= until ||
     run.mode !== undefined ||
     run.settings.length + run.interventions.length > 0;
-  // Do not restart a run that is unchanged or read-only. If it is read-only, the user gets a notice when the demo first
-  // tries to change it.
+  // Do not restart an unchanged or read-only run. If it is read-only, the user gets a notice when the demo tries to
+  // change it.
   if (!isTouched || lock !== 'none') return false;
   actions.openStage(run.scenario);
   return true;
@@ -194,8 +194,8 @@ function closeComparison({ store, actions }: App, steps: Try['steps']): void {
 }
 
 /**
- * Compares the current run side by side with the same run under the settings preset `strategy`. Waits for queued
- * actions, so that both runs include them.
+ * Opens a side-by-side comparison of the current run with a copy that uses the settings preset `strategy`. Pending user
+ * actions are applied first, so both runs have them.
  */
 function compareWith({ store, actions }: App, strategy: string): void {
   actions.afterActions(() => {

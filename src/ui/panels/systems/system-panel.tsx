@@ -22,8 +22,8 @@ interface Props {
 }
 
 /**
- * The name of the design option that a case study starts with, or else of its mode. The mode alone could mislead:
- * asynchronous replication, for example, runs on top of Raft.
+ * Names the design that a case study starts with, falling back to its mode. The mode alone could mislead: the
+ * asynchronous replication design, for example, runs in a Raft mode.
  */
 function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const { scenario } = record;

@@ -15,7 +15,7 @@ import { openSystem } from './open-system.ts';
 import { Picture } from './picture.tsx';
 import './systems.css';
 
-/** Loads the gallery's texts, and preloads its map thumbnails so that no card first renders without one. */
+/** Loads the gallery's texts and map data together, so that no thumbnail first renders without its map. */
 const loadWithMaps: Load<GalleryMessages & { readonly texts: Texts }> = async (language) => {
   const maps = BUILT_IN_SYSTEMS.map(({ scenario }) => fetchAtlas(scenario));
   const [says, texts] = await Promise.all([

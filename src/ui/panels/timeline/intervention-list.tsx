@@ -15,8 +15,8 @@ const BY: Micros = 200_000;
 const MOST = 8;
 
 /**
- * Returns the interventions that the user abandoned by rewinding and forking the run. They come from the newest branch
- * that has any that `run` lacks.
+ * Returns the interventions that the user abandoned by rewinding: those in another timeline branch but not in `run`.
+ * Only the newest such branch is used.
  */
 function missing(run: Run, branches: State['branches']): readonly Intervention[] {
   for (const { run: left } of branches.toReversed()) {

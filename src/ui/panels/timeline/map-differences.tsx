@@ -20,7 +20,7 @@ export async function differencesIn(language: Language): Promise<HighlightLayers
   };
 }
 
-/** While paused, hide a comparison of branches unless it was computed within this time of the playhead. */
+/** While paused, differences from another branch are shown only if computed this close to the playhead. */
 const NEAR: Micros = 500_000;
 
 function OtherNumbers({

@@ -131,7 +131,7 @@ function WhileCut({ agreement }: { readonly agreement: QuorumAnalysis }) {
   );
 }
 
-/** The remaining settings, collapsed so that R, W and their consequences come first. */
+/** Less common settings, collapsed so that the read and write quorums and their effects come first. */
 function AdvancedSettings({ tuner }: { readonly tuner: Tuner }) {
   const text = useTunableWords();
   const { origin, patience, copiesByHand } = tuner.tunable;

@@ -84,7 +84,7 @@ function stepText(evidence: EvidenceContext, operation: OperationRecord): string
   return `${name}: ${operation.op.f === 'update' ? operations.add({ amount }) : operations.write({ amount })}`;
 }
 
-/** Describes the balance reported in a successful update's reply. Null for any other operation. */
+/** For a successful update, describes the balance that is left. Null for any other operation. */
 function leftText({ outcome }: Messages, operation: OperationRecord): string | null {
   if (operation.op.f !== 'update' || operation.outcome !== 'ok') return null;
   const left = balanceInReply(operation);

@@ -165,7 +165,7 @@ const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
   operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
 
 /**
- * Labels the operations in a violation's proof. The first two are the conflicting pair; the rest wrote the values that
+ * Labels each operation in a violation's proof: the first two conflict with each other, and the rest wrote values that
  * were read.
  */
 function rolesOf(

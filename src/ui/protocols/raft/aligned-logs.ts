@@ -5,7 +5,7 @@ export type CellState = 'committed' | 'uncommitted' | 'conflicting' | 'missing';
 
 export interface LogCell {
   readonly index: number;
-  /** The log entry at this index. Null if there is none, or if it is older than those shown. */
+  /** The entry at this index. Null if the log has none, or if it is too old to be displayed. */
   readonly entry: InspectedEntry | null;
   readonly state: CellState;
 }
@@ -15,8 +15,8 @@ export function lastColumn(logs: readonly (RaftInspection | null)[]): number {
 }
 
 /**
- * The first index to show for side-by-side Raft logs. Logs may omit old entries, so this is the highest of their
- * starting indices.
+ * The first log index to show when Raft logs are displayed side by side. A log may omit its old entries, so this is the
+ * highest index at which a log starts.
  */
 export function firstColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.entries[0]?.index ?? 0));

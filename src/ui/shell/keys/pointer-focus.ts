@@ -1,7 +1,4 @@
-/**
- * Controls whose clicks are tracked, so that Space does not activate a control that has the focus only because it was
- * clicked (which could repeat a payment).
- */
+/** Matches any control. Space must not activate one that was focused by a click, since that could repeat a payment. */
 const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]';
 /** Keys that move focus. After one of them, the focused control counts as focused by keyboard. */
 const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);

@@ -13,7 +13,7 @@ export function decidedReply(
   return results.find((result) => result.id === id)?.reply ?? null;
 }
 
-/** True if the result of operation `id` has been replaced by that of a newer write by the same client. */
+/** True if the client of operation `id` has moved on: `results` holds a later operation of that client. */
 export const isAbandoned = (results: readonly ClientResult[], id: OperationId): boolean =>
   results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);
 

@@ -13,7 +13,7 @@ export interface Proposal {
   readonly ballot: Ballot;
   /** The key's next version. Null in a no-op proposal, which leaves the key unchanged. */
   readonly version: DynamoVersion | null;
-  /** The result of each client's latest attempt to write this key, including the operation being proposed. */
+  /** The result of each client's latest write to this key, including the write now being proposed. */
   readonly results: readonly ClientResult[];
 }
 
@@ -114,7 +114,7 @@ export interface Delivery {
 
 export interface PaxosState {
   readonly acceptors: Map<Key, Acceptor>;
-  /** For each key, the highest ballot used here or seen in a rejection. Only those used here are persisted. */
+  /** The highest ballot per key that this replica has used or seen in a rejection. Only used ones persist. */
   readonly highest: Map<Key, Ballot>;
   readonly proposers: Map<OperationId, Proposer>;
   readonly deliveries: Map<VersionId, Delivery>;
