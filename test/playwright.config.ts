@@ -29,7 +29,7 @@ export default defineConfig({
     // The touch project is listed first because it has the longest tests, which would otherwise finish last.
     {
       name: 'touch',
-      // To save time, tests that support both mouse and touch run with touch only under `npm run prove`.
+      // To save time, tests that also run with a mouse are repeated here only under `npm run prove`.
       grep: process.env['PROVE'] ? /@touch/ : /@touch-only/,
       ...(process.env['PROVE'] ? {} : { grepInvert: /@prove/ }),
       use: {

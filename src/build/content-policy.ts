@@ -7,8 +7,8 @@ import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 
 /**
- * The CSP header for workers, which do not inherit the page's. A `blob:` worker would, but in Firefox it could not load
- * its other scripts offline.
+ * Workers need their own CSP header, because they do not inherit the page's policy. `blob:` workers do inherit it, but
+ * Firefox cannot load their imports offline.
  */
 export const WORKER_POLICY = "default-src 'none'; script-src 'self'";
 

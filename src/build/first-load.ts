@@ -2,8 +2,8 @@
 import type { Rolldown } from 'vite';
 
 /**
- * The startup chunk: the static imports of `main.tsx`, except the service worker (a separate entry). The engine and d3
- * are also left out, so that only the parts in use are loaded.
+ * The startup chunk holds the static imports of `main.tsx`, except the service worker (a separate entry). The engine
+ * and d3 are also left out, so that the page loads only the parts it needs.
  */
 export const FIRST_LOAD: Rolldown.CodeSplittingGroup = {
   name: 'first',

@@ -5,8 +5,8 @@ import type { Plugin } from 'vite';
 const OLDEST = 'Chrome 111, Edge 111, Firefox 121, Safari 16.4';
 
 /**
- * A script that removes the "old browser" notice if the browser is new enough. It tests ES2023 and the required CSS
- * features that came last to Chrome (`color-mix()`), Firefox (`:has()`), Safari (`lh`).
+ * Removes the "old browser" notice if the browser is new enough. It tests for ES2023 and for each browser's newest
+ * required CSS feature: `color-mix()` in Chrome, `:has()` in Firefox, `lh` in Safari.
  */
 const SCRIPT = `(function () {
   var notice = document.getElementById('old-browser');

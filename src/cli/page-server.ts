@@ -28,7 +28,7 @@ interface Representation {
   readonly headers: OutgoingHttpHeaders & { readonly ETag: string };
 }
 
-/** Returns a file's response body and headers. Uses gzip, as browsers do not accept Brotli over plain HTTP. */
+/** Returns a file's body and headers, gzipped if asked. (Browsers do not accept Brotli over plain HTTP.) */
 type Served = (gzip: boolean) => Representation;
 
 function served(path: string, body: Buffer): Served {
@@ -69,8 +69,8 @@ function filesOf(folder: string): Map<string, Served> {
 }
 
 /**
- * Creates the server without starting it. Files are served from memory (a few MB), which rules out path traversal.
- * `network` returns the page's URLs for other devices.
+ * Creates the server without starting it. It serves the files (a few MB) from memory, which rules out path traversal.
+ * `network` returns the URLs at which other devices can open the page.
  */
 export function pageServer(folder: string, network: () => readonly string[]): Server {
   const files = filesOf(folder);

@@ -13,8 +13,8 @@ interface Share<Input> {
 }
 
 /**
- * Returns a function that runs `work` on worker threads and returns the results in order. Call this last in your
- * module, because a worker thread runs `work` during this call.
+ * Returns a function that runs `work` on worker threads and collects the results in order. Call `onThreads` at the end
+ * of your module, because in a worker thread it runs `work` at once.
  */
 export function onThreads<Input, Result>(
   role: string,

@@ -239,7 +239,7 @@ export type Input<T extends ProtocolTypes> =
       readonly order?: number;
       /** The highest epoch on any replica. The takeover starts a new epoch above it. */
       readonly after?: number;
-      /** Set if the leader is only changing the voters. A concurrent takeover by a non-leader then wins. */
+      /** Set if the leader forces a takeover only to change the voters. A non-leader's concurrent takeover wins. */
       readonly yields?: true;
     }
   | {
@@ -348,7 +348,7 @@ export interface ReplicaStorage<T extends ProtocolTypes> {
 
 /** Inspects a log that can fork and roll back, as after a forced failover or in a blockchain. */
 export interface Branches<T extends ProtocolTypes> {
-  /** The rank of this replica's branch of the log; the highest-ranked branch wins. 0 if no fork is possible yet. */
+  /** Ranks this replica's branch of the log: the highest rank wins. Returns 0 if the log cannot fork yet. */
   rank(replica: ReplicaStorage<T>): number;
   /** The client operation ids in this replica's log from index `from` on, in order, including those in a snapshot. */
   operations(replica: ReplicaStorage<T>, from: number): readonly OperationId[];
@@ -381,8 +381,8 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   /** The client operation this message serves, or 0 (heartbeats, votes, background repair). */
   serves(message: T['Message']): OperationId;
   /**
-   * Optional fast path for trace hashing: a message's top-level numeric fields in order, with `true` as 1. Null makes
-   * the hasher scan the fields itself.
+   * Speeds up trace hashing by listing a message's top-level numeric fields in order, with `true` as 1. If it returns
+   * null, the hasher scans the message itself.
    */
   numbers?(message: T['Message']): readonly number[] | null;
   facts(state: T['State']): ReplicaFacts;
@@ -398,7 +398,7 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   versions(state: T['State']): readonly HeldVersion[];
   /** Optional fast lookup of one key's entry in `versions`. */
   versionOf?(state: T['State'], key: Key): HeldVersion | undefined;
-  /** The hints that this replica holds for others. Raft has them only while migrating data after a mode switch. */
+  /** Hinted handoff: versions held for other replicas. Raft has them only while migrating after a mode switch. */
   hintsFor(
     state: T['State'],
   ): readonly { readonly owner: ReplicaId; readonly version: HeldVersion }[];

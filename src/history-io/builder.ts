@@ -74,7 +74,7 @@ export class HistoryBuilder {
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
-  /** Set while the history is assumed to list only completed transactions. Thrown if that proves wrong. */
+  /** Set if the history seems to have no `invoke` events. This error is thrown if that guess proves wrong. */
   private uninvoked: RecordError | null = null;
 
   get length(): number {
@@ -190,14 +190,14 @@ export class HistoryBuilder {
   }
 
   /**
-   * Returns the keys that an operation reported as "not found". Warns if such a key was known to exist, because the
-   * checker skips failed operations and would miss this.
+   * Returns the keys that some operation reported as "not found". Also warns if such a key was known to exist: the
+   * checker ignores failed operations, so it cannot catch that contradiction.
    */
   private absentKeys(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
     if (this.absences.size === 0) return absent;
-    // `existing` says whether a write or a read proved that a key exists. `before` saves that proof, per process, as of
-    // its latest invocation.
+    // `existing` records whether a write or a read proved that each key exists. `before` holds, for each process, the
+    // entry for its key when its latest operation began.
     const existing = new Map<string | null, 'write' | 'read'>();
     const before = new Map<number | string, 'write' | 'read' | undefined>();
     this.events.forEach(({ process, type, f, key, value }, at) => {
@@ -311,7 +311,7 @@ function isIndependent(events: readonly RecordedEvent[]): boolean {
 const subject = ({ f, key }: RecordedEvent): string =>
   inputExcerpt(key === null ? f : `${f} ${key}`);
 
-/** Validates a raw event. Fills in a transaction's `f` and `process`, which Elle's test histories may omit. */
+/** Validates a raw event. Supplies a transaction's missing `f` and `process`, for Elle's test histories. */
 function checked(
   raw: RawEvent,
   line: number,

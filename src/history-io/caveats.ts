@@ -24,7 +24,7 @@ const READS: readonly unknown[] = ['read', 'r', 'get', 'dequeue', 'drain'];
 const isRead = ({ f, value }: RecordedEvent): boolean =>
   READS.includes(f) || (isTransaction(value) && value.some(([step]) => READS.includes(step)));
 
-/** Warns if the verdict depends on whether a value that was read but never written is the initial value. */
+/** Warns if the verdict depends on a doubtful initial value, such as one that may have leaked from another key. */
 export function initialWarnings(
   beginnings: readonly InitialCandidates[],
   init: unknown,

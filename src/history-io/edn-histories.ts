@@ -115,8 +115,8 @@ export class EdnHistories implements Notation {
     try {
       current.builder.add(rawEvent(event, line), line);
     } catch (error) {
-      // Fail only this history, so that later ones are still read. A file without brackets is a single history, so
-      // rethrow.
+      // Mark only this history as failed, so that later ones are still read. If it has no opening bracket, it is the
+      // file's only history, so rethrow.
       if (current.opener === null) throw error;
       current.failed = broken(error, this.id(current.said));
     }

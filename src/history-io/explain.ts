@@ -86,7 +86,7 @@ function wouldHaveMade({ type, f, asked }: RecordedOperation, value: unknown): b
   return type === 'fail' && f !== 'read' && JSON.stringify(made) === JSON.stringify(value);
 }
 
-/** The explanation when no proof of the violation was found: just the operation that ends at `firstBad`. */
+/** Explains a violation that has no proof, by naming only the operation that ends at event `firstBad`. */
 export function explainUnproven(
   firstBad: number,
   operations: readonly RecordedOperation[],

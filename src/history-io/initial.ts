@@ -51,8 +51,8 @@ export function initialCandidates(
     if (!origins.wasGiven(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
-      // In Jepsen's register model a nil read means "unknown". But if the model was only guessed, a nil first read is
-      // taken to mean that the register started empty.
+      // Jepsen's register model treats a nil read as "unknown". But if the model was inferred rather than specified,
+      // assume that a nil first read means the register started empty.
       if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
         const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
         const doubts = unwritten.map((value) => ({ key, value, isRejected: true }));
@@ -79,7 +79,7 @@ type KeysByValue = Map<string, Set<string | null>>;
 class Origins {
   private readonly given: KeysByValue = new Map();
   private readonly unwritten: KeysByValue = new Map();
-  /** Values that were read before being written to any key, such as an initial 0 common to all keys. */
+  /** Values that a read returned before any write of them to any key, such as a shared initial value of 0. */
   private readonly early = new Set<string>();
 
   written(key: string | null, value: unknown): void {
@@ -114,8 +114,8 @@ class Origins {
   }
 
   /**
-   * Reports `value` as a doubtful initial value of `key` if it was first read only after being written to another key,
-   * from which it may have leaked.
+   * Flags `value` as a doubtful initial value of `key` if it may have leaked from another key. That is the case if it
+   * was written to another key before any read returned it.
    */
   doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
     if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;
@@ -180,7 +180,7 @@ function firstValues(events: readonly RecordedEvent[]): readonly unknown[] {
   return [...all.values()];
 }
 
-/** Returns, as JSON, the values that clients tried to write but that no write can have stored. */
+/** Returns, as JSON, the values of failed writes that no other operation could have stored. */
 function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
   const isChange = ({ f }: RecordedEvent): boolean => f === 'write' || f === 'cas';
   const open = new Map<number | string, string>();
@@ -192,7 +192,7 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
     if (type === 'invoke' || value === undefined) continue;
     open.delete(process);
     if (type !== 'fail') others.add(value);
-    // A failed write rules out its value as the initial value. A failed compare-and-set does not.
+    // Collect values from failed writes only: a failed compare-and-set's value may still be the initial value.
     else if (f === 'write') failed.add(value);
   }
   for (const value of [...others, ...open.values()]) failed.delete(value);
@@ -221,8 +221,8 @@ function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
 }
 
 /**
- * Initial balances are inferred by trying each subset of the transfers that overlap the first read. With more such
- * transfers than this, none are inferred.
+ * Initial balances are inferred only if at most this many transfers overlap the first read, because every subset of
+ * them must be tried.
  */
 const DOUBTFUL = 3;
 

@@ -36,7 +36,7 @@ export class JsonLines implements Notation {
   /** True if the lines are items of one JSON array. */
   private isList = false;
   private readonly operations = new PorcupineHistory(this.loose);
-  /** The file's first parse error. In a file with one event per line it is fatal, as an event may be missing. */
+  /** The first parse error. It fails a file with one event per line, since an event may then be missing. */
   private unread: ReadRecord | null = null;
 
   constructor(options: ReadOptions) {
@@ -153,8 +153,8 @@ export class JsonLines implements Notation {
     const builder = new HistoryBuilder();
     const { model: asked, init: begun = init } = this.options;
     const isDeclared = model !== undefined;
-    // A record with no `id` or model may come from Jepsen, whose values can be [key, value] pairs. Leave `independent`
-    // unset so that the builder detects them.
+    // A record with no `id` or model may come from Jepsen, where values can be [key, value] pairs. An undefined
+    // `independent` tells the builder to detect such pairs itself.
     const independent = 'id' in fields || isDeclared ? false : undefined;
     const said = { id, model: asked ?? model, init: begun, independent, isDeclared };
     try {

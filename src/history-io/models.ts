@@ -111,8 +111,8 @@ export const isTransaction = (value: unknown): value is readonly Step[] =>
   value.every((step) => isStep(step, [...STEPS, ...APPENDS]));
 
 /**
- * Checks an event against the data model and returns null if it fits. If not, `expected` in the result is the shape
- * that the value should have, or null for an unknown operation.
+ * Returns null if an event fits the data model. Otherwise returns the `expected` shape of the event's value, which is
+ * null if the model has no such operation.
  */
 export function misfit(
   model: RecordedModel,

@@ -136,8 +136,8 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Stated
   const isErrorField = name === 'err' || name === 'error';
   const isFlag = typeof value === 'boolean';
   const understood = (): Status | null => {
-    // Two cases give no status. On a read, `ok: false` could mean "not found" or "no reply". On a write, a `found`
-    // field does not say whether it succeeded.
+    // The status is unclear for `ok: false` on a read ("not found" or "no reply"?), and for any `found` field on a
+    // write.
     if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
     if (isFlag) return flag[value ? 0 : 1];
     if (isErrorField && value === 0) return 'ok';

@@ -41,8 +41,8 @@ export interface RecordProblem {
   /** The 0-based index of the faulty event, if the whole history is on one line. Otherwise null. */
   readonly event: number | null;
   /**
-   * Values to insert into the error message. If there is a `since`, it is an earlier line number, or an event number
-   * when the whole history is on one line.
+   * Values to insert into the error message. The key `since` refers to an earlier line, or to an earlier event if the
+   * whole history is on one line.
    */
   readonly parameters: Readonly<Record<string, string | number>>;
 }

@@ -13,8 +13,8 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
       /** Source line of each event, or null if the history is on a single line. */
       readonly lines: readonly number[] | null;
       /**
-       * Set if the file has unrecognized statuses that may be replies or timeouts. It is the same history with those
-       * statuses read as replies.
+       * An alternative version of this history, in which unrecognized statuses count as replies rather than timeouts.
+       * Set only if the file has such statuses.
        */
       readonly ifAnswered?: ReadRecord;
     })

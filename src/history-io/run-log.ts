@@ -27,7 +27,7 @@ type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 export const reached = ({ flight: { fate, death } }: Passage): boolean =>
   fate === 'delivered' || death?.why === 'down' || death?.why === 'overload';
 
-/** Logs a run's messages and events. A simulation's clones share its log, so do not advance them. */
+/** Logs a run's messages and events. Do not run a clone of a logged simulation: it writes to the same log. */
 export class RunLog implements Observer {
   private readonly passagesById = new Map<number, Mutable<Passage>>();
   /** For each replica state transition (by id), the id of the message that triggered it. */
@@ -68,7 +68,7 @@ export class RunLog implements Observer {
 
   delivered(flight: Flight): void {
     const passage = this.end(flight, flight.dueAt);
-    // Remember the message, so that `stepped` can correct its end time if the replica processes it later.
+    // Remember the message: if the replica processes it only later, `stepped` corrects its logged end time.
     this.taken = flight.to >= 0 ? passage : null;
   }
 

@@ -9,7 +9,7 @@ export interface Piece {
   readonly isWord: boolean;
 }
 
-/** The font size of words, and the width of one digit's cell, as fractions of the digits' font size. */
+/** Both are fractions of the digits' font size: `WORD` is the font size of words, `CELL` a digit's width. */
 const WORD = 0.6;
 const CELL = 0.6;
 

@@ -108,7 +108,7 @@ export interface MapLayout extends ViewportSize {
 }
 
 const PHONE_UNIT = 13.8;
-/** The minimum drawing unit, in px, when presenter view shows several maps. Keeps values legible across a room. */
+/** The minimum layout unit in px when presenter view shows several maps, so that text is legible from afar. */
 const PART_UNIT = 17;
 
 /**
@@ -123,7 +123,7 @@ export const plateType = (
   usual: number,
   least = 12,
 ): number => Math.max(least, (presenter ? 1.42 : usual) * unit);
-/** The map is scaled relative to these sizes (in px), which it has on a 1280x720 page. */
+/** The map's sizes in px on a 1280x720 page. Other page sizes scale from these. */
 const REFERENCE = { width: 704, height: 660, unit: 16 };
 
 /** A viewport narrower or shorter than this gets the phone layout. */
@@ -304,7 +304,7 @@ function arrange(
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  // Count labels whose centre is over another host: assistive tools click the centre and could hit that host.
+  // Count labels centred over another host. Assistive tools click a label's centre and could hit that host.
   const obstructed = signs.filter((sign) =>
     Object.entries(nodes).some(
       ([host, node]) =>

@@ -23,7 +23,7 @@ export interface SignModel {
   readonly room?: string;
   /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
   readonly age?: string;
-  /** A short caption, such as the owner's name. It replaces the text that says how stale the value is. */
+  /** A short caption, such as the owner's name, shown instead of `age`. */
   readonly note?: string;
   /** The replica's role and lag, shown at the bottom of its label. */
   readonly status?: StatusLines & {
@@ -111,8 +111,8 @@ export interface DotModel {
 export interface MapModel {
   readonly signs: readonly SignModel[];
   /**
-   * Replication lag by map node, scaled from 0 to 1. Separate from the value labels (`signs`), because a small map
-   * omits some of those.
+   * Replication lag of each map node, from 0 to 1. Kept apart from the value labels (`signs`), because a small map
+   * omits some labels.
    */
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];

@@ -2,7 +2,7 @@ import { distance, distanceToRect, holds } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { MapLayout, PersonSpot } from './layout.ts';
 
-/** A moved client's distance from its new node, and the free space that it needs, in drawing units. */
+/** In drawing units: a moved client is drawn `FAR` from its new node, with `CLEAR` of free space around it. */
 const FAR = 2.1;
 const CLEAR = 1.1;
 const DIRECTIONS = 16;

@@ -54,8 +54,8 @@ export const chipMetrics = (layout: MapLayout): ChipMetrics => ({
 });
 
 /**
- * One way to lay out the label for one side of a partition. `copies` places the replica count, and `states` picks the
- * full or brief status text. Null omits that part.
+ * A layout for the label on one side of a partition. `copies` says where the replica count goes, and `states` whether
+ * the status text is full or brief. A part set to null is omitted.
  */
 interface ChipForm {
   readonly copies: 'below' | 'beside' | 'behind' | null;
@@ -140,7 +140,7 @@ const placeOf = (layout: MapLayout, { hosts }: ChipModel): Point =>
 /** On phones, the maximum distance from one side of a partition to its label, in `layout.unit`s. */
 const CHIP_REACH = 4;
 
-/** A partition side's label is moved outwards by this fraction of the distance from the other sides. */
+/** A partition side's label is shifted away from the other sides by this fraction of the distance to them. */
 const LEAN = 0.2;
 
 /** Places a partition side's label near that side, shrinking it if needed. Falls back to any free spot. */
@@ -174,7 +174,7 @@ const placeChip = (
   const nearby = unnamed.find((placed) => !placed.astray);
   if (nearby) return [nearby];
   const astray = !found;
-  // Round the label's distance from its hosts, so that among near ties the most detailed label wins.
+  // Round the distances, so that near ties go to the most detailed form of the label.
   const coarseDistance = ({ rect }: FoundForm): number =>
     Math.round(distance(near, centreOf(rect)) / (4 * layout.unit));
   found ??= forms
@@ -255,7 +255,7 @@ export const placePlates = (
     chips.filter(({ chip }) => chip.short === '').length;
   const away = ({ chips }: Plates): number =>
     chips.reduce((sum, { chip, rect }) => sum + distance(placeOf(layout, chip), centreOf(rect)), 0);
-  /** Places a label for each side of the partition. Labels can block each other, so it tries both orders. */
+  /** Labels each side of the partition. Tries the sides in reverse too, as one label can block the next. */
   const placeInBestOrder = (counterFirst: boolean): Plates => {
     const isClear = (plates: Plates): boolean =>
       misplacedCount(plates) + unnamed(plates) === 0 && plates.chips.length === model.chips.length;
@@ -279,7 +279,7 @@ export const placePlates = (
   const usual = placeInBestOrder(false);
   if (isNear(usual.counter)) return usual;
   const other = placeInBestOrder(true);
-  // `other` places the quorum counter first. Reject it if it drops, shortens or misplaces partition labels.
+  // True if placing the quorum counter first (`other`) drops, shortens or misplaces partition labels.
   const costs =
     other.chips.length < usual.chips.length ||
     statementCount(other) < statementCount(usual) ||

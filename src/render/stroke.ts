@@ -91,7 +91,10 @@ const snapped = (
   return null;
 };
 
-/** Returns where the user's `line` cuts each intact cable (`whole`), by crossing it or ending near it. */
+/**
+ * Returns the points where the user's `line` cuts the intact cables (`whole`). A line that ends near a cable also cuts
+ * it.
+ */
 export const strokeCuts = (
   line: readonly Point[],
   whole: readonly CableCurve[],

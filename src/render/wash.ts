@@ -1,4 +1,4 @@
-/** Computes the map area shaded for each partition side. Land goes to the side that has the nearest cable. */
+/** Shades the map by partition side. Each point on land belongs to the side that has the nearest cable. */
 import { contours } from 'd3';
 import type { CableCurve } from './cable-curve.ts';
 import { pointOnCable } from './cable-curve.ts';

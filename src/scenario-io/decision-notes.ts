@@ -32,7 +32,7 @@ export interface DecisionNote {
   readonly parameters: Problem['parameters'];
 }
 
-/** A result or an error. A wrong type or range gives a `Problem`; any other error gives a `DecisionNote`. */
+/** The result of parsing input. The error is a `Problem` for a wrong type or range, else a `DecisionNote`. */
 export type Noted<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: DecisionNote | Problem };

@@ -64,8 +64,8 @@ const COMMENT = String.raw`//.*|/\*[^]*?(?:\*/|$)`;
 const MARK = new RegExp(String.raw`${STRING}|${COMMENT}|([{[])|([}\]])|(${IGNORED})`, 'g');
 
 /**
- * Blanks out `#` comments and non-standard whitespace, preserving offsets. If the text nests too deeply for the parser,
- * returns that offset as `deepAt`.
+ * Replaces `#` comments and non-standard whitespace with blanks, preserving offsets. `deepAt` is the offset at which
+ * the text nests too deeply for the parser, or null.
  */
 function plain(text: string): { readonly text: string; readonly deepAt: number | null } {
   const parts: string[] = [];

@@ -182,8 +182,8 @@ const filled = ({ cells }: Row): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 
 /**
- * Realigns a triangular table whose header row lacks the empty top-left cell. Returns the top-left texts that it took
- * to be captions rather than site names.
+ * Adds the empty top-left cell to a triangular table's header row if it is missing. Returns any top-left cells that
+ * hold a caption rather than a site name.
  */
 function restoreCorners(rows: Row[]): Noted<string[]> {
   const corners: string[] = [];

@@ -150,10 +150,7 @@ function without(name: string, value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).filter(([field]) => field !== name));
 }
 
-/**
- * Returns a saved run's playhead in microseconds, or null if it is missing or invalid. Validation rejects an invalid
- * one later.
- */
+/** Returns a saved run's playhead in microseconds, or null if it is missing or invalid. */
 function playheadOf(value: unknown): Micros | null {
   if (typeof value !== 'object' || value === null || !('scenario' in value)) return null;
   const { playhead } = value as { readonly playhead?: unknown };

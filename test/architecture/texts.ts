@@ -47,7 +47,7 @@ export function textsOf(code: string, file: string): [Language, string][] {
     const type = node.type ?? '';
     if (/^(Import|Export(Named|All))Declaration$/.test(type) && node['source']) return;
     if (type === 'BinaryExpression' || type.startsWith('TS')) {
-      // Skip strings in binary expressions and types, but do visit the `x` in `x satisfies T` or `x as T`.
+      // Ignore strings in binary expressions and in types. In `x satisfies T` or `x as T`, still visit `x`.
       if (node['expression']) visit(node['expression'], language);
       return;
     }

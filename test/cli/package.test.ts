@@ -56,7 +56,7 @@ const INSTALL_SOURCES = [
 
 const commands = new Map<unknown, Promise<string>>();
 
-/** Caches each installation source (tarball or git), so that the local and global install tests share it. */
+/** Returns the install command for a tarball or git source, preparing each source only once. */
 function installCommand(prepare: (source: string) => Promise<string>): Promise<string> {
   if (!commands.has(prepare))
     commands.set(prepare, prepare(join(scratch, 'sources', prepare.name)));

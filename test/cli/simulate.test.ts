@@ -91,7 +91,7 @@ describe('the `simulate` command with a single run', () => {
     expect(report.link).toMatch(/^1\.[A-Za-z0-9_-]+$/);
   });
 
-  test('gives the same report in a new process, with the same seed or from the run’s share link @prove', async () => {
+  test('gives the same report when rerun with the same seed or from the run’s share link @prove', async () => {
     const first = await commandJson<RunReport>(...CUT, '--mode', 'ap', '--seed', '11');
     const second = await commandJson<RunReport>(...CUT, '--mode', 'ap', '--seed', '11');
     expect(timeless(second)).toEqual(timeless(first));

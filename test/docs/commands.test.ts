@@ -42,7 +42,7 @@ function shortened(command: string, code: number): string {
   const fewer = command.replace(/--runs \d+/, runs).replace(/^PROVE=1 /, '');
   if (/ mutation /.test(fewer)) return `${fewer} --only no-such-mutant test/trace/raft.test.ts`;
   if (/--table/.test(fewer) && !/--runs/.test(fewer)) return `${fewer} --runs 2`;
-  // Stop `simulate` commands after 2 s, except for `--list` and when a later command may read the output.
+  // Stop `simulate` after 2 s, unless it has `--list` or a later command may read its output.
   if (!/ simulate -- /.test(fewer) || /--(list|history)|[>|]/.test(fewer)) return fewer;
   return `${fewer.replace(/ --until \S+/, '')} --until 2s`;
 }

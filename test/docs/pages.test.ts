@@ -41,7 +41,7 @@ const SOURCES = ['src', 'test'].flatMap((folder) =>
   ),
 );
 
-/** The file paths in a page's inline code that do not exist. Paths with capitals are taken as placeholders. */
+/** Returns the source paths that a page mentions but that do not exist. Skips uppercase placeholders. */
 function missingSources({ text }: Page): string[] {
   return codeSpansOf(text)
     .filter((code) => /^[a-z][a-z\d./-]*(\/|\.(tsx?|mjs|css))$/.test(code))

@@ -56,7 +56,7 @@ test('after a mode switch, reading a pre-switch version is a violation once a ne
   ).toBe(7);
 });
 
-test('the checker accepts a version with no recorded write only once, and only if it predates the mode switch', () => {
+test('a version with no recorded write is accepted only if it predates the mode switch, and only the first time it is seen', () => {
   const inheritance = new PreSwitchVersions();
   const appears = (...ordinals: readonly number[]) =>
     ordinals.map((ordinal) => inheritance.appears(operationId(0, ordinal)));

@@ -135,7 +135,7 @@ describe('parsing a table of round-trip times between sites', () => {
     ]);
   });
 
-  test('the top-left cell is treated as a label, not a site, if that gives plausible latencies on the diagonal', () => {
+  test('the top-left cell is read as a label, not a site name, if that makes the same-site latencies plausible', () => {
     const table = valueOf(readRoundTripTable('A,B,C\nB,1\nC,25,2'));
     expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
   });

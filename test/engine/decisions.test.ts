@@ -71,7 +71,7 @@ describe('giving an id to a scripted event in a scenario’s timeline', () => {
     expect(await hash(runWith(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('a preset that disables an event no longer guarantees its invariant once that event is re-enabled', () => {
+  test('an invariant guaranteed by a settings preset is no longer guaranteed once the preset is overridden', () => {
     const isPromised = (more = {}) =>
       played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
@@ -87,7 +87,7 @@ describe('giving an id to a scripted event in a scenario’s timeline', () => {
       'timeline.0.service',
     ],
   ])(
-    'overriding the event with the invalid settings %j gives an error with the problem’s kind and path',
+    'the invalid override %j is rejected with an error that says what is wrong and where',
     (settings, kind, path) => {
       expect(problemOf(scripted, settings)).toMatchObject({ kind, path });
     },

@@ -84,7 +84,7 @@ test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))
   },
 );
 
-test('a settings preset that matches keys by prefix still applies to a key that is renamed without that prefix', () => {
+test('a renamed key keeps a preset’s settings even if its new name no longer matches the preset’s key prefix', () => {
   const shop: Scenario = {
     ...merging,
     services: {

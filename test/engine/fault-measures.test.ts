@@ -52,7 +52,7 @@ test('when blocking messages between two hosts makes a read stale, the reported 
   expect(died.every(({ from, to }) => from === NARIMAN && to === ANDHERI)).toBe(true);
 });
 
-test('a stale read is blamed on the fault that blocks the host’s messages, even if the missed write was never sent there', () => {
+test('a stale read on an isolated host is blamed on the isolation, even if the missed write was never sent to that host', () => {
   const simulation = play(3500, [
     pairs('block', 1000, ...allOf('andheri')),
     pay(2500, 'asha'),
@@ -111,7 +111,7 @@ test('with clock skew, last-writer-wins discards a payment in favour of an earli
   ]);
 });
 
-test('a request does not count toward formal availability if its replica stays paused until the request times out', () => {
+test('a request that times out at a paused replica is left out of the total, sticky and majority availability metrics', () => {
   const paused = play(4000, [
     { kind: 'pause', at: 1500 * MS, host: 'nariman-point' },
     pay(2000, 'asha'),
@@ -125,7 +125,8 @@ test('a request does not count toward formal availability if its replica stays p
     { kind: 'resume', at: 2400 * MS, host: 'nariman-point' },
   ]);
   const one = { answered: 1, closed: 1 };
-  // The request counts once answered, but not toward `sticky`: its replica was paused when it was sent.
+  // Once answered, the request counts. Sticky availability still excludes it, because the replica was paused when it
+  // was sent.
   expect(resumed.measures().formal).toEqual({ total: one, sticky: none, majority: one });
 });
 

@@ -47,7 +47,7 @@ test('when the network loses a saga’s call, the call eventually takes effect o
   expect([count(retried, unfed), count(retried, { applied: ['cook'] })]).toEqual([0, 1]);
 });
 
-test('a compensated saga call counts as not applied, while a call to a crashed service stays undetermined', () => {
+test('a saga call counts as not applied once compensated, and as undetermined if its service has crashed', () => {
   const either = (run: Simulation) =>
     [{ applied: ['charge'] }, { notApplied: ['charge'] }].map((filter) => count(run, filter));
   expect(either(simulated(order('kabir', null)))).toEqual([0, 1]);

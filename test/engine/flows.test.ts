@@ -118,7 +118,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(played(shop(own(dualWrite), PAYMENTS)).breaches).toBe(0);
   });
 
-  test('a payment is refunded if it would put too much acknowledged but undelivered money at risk', () => {
+  test('a payment is refunded if it would push the acknowledged but undelivered money over a limit', () => {
     const limited = (limit: object): FlowTable => ({
       ...outbox({ atRisk: true }),
       limit: { ...limit, onExceeded: 'refunding' },
@@ -130,7 +130,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(answers({ each: 100 })).toEqual(['ok', 'returned', 'returned']);
   });
 
-  test('a call repeated by a payment’s next stage gets a fresh timeout', () => {
+  test('a call that times out gets a fresh timeout when the payment’s next stage retries it', () => {
     const again = { call: ['credit'], timeout: ms(800), onOk: 'paid', onDeclined: 'refunding' };
     const twice = outbox(
       { ...again, onTimeout: 'again' },
@@ -267,7 +267,7 @@ describe('an invalid transaction definition (`FlowTable`) is rejected with the p
     expect(problemOf(path, value)).toMatchObject({ kind, path: `${FLOW}.${at}` });
   });
 
-  test('a key must have a transaction definition exactly if its data type is `flow`', () => {
+  test('a key of type `flow` needs a transaction definition, and a key of another type must not have one', () => {
     for (const keys of [{ kind: 'flow' }, { kind: 'saga', flow: outbox() }] as const)
       expect(parseScenario(shop(keys))).toMatchObject({ problem: { path: FLOW } });
   });

@@ -52,7 +52,7 @@ test('a stale read is attributed to lag when the replication message was still i
   harness.wait(5_000);
   harness.check(1);
   harness.deliver(copy);
-  // The lag is 1 µs short of 25 ms because it counts from when the read is served, not invoked.
+  // The lag is 1 µs short of 25 ms because it is measured from the read's reply, and the read takes 1 µs.
   expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'lag', lag: 24_999, missed: paid });
 });
 
@@ -129,7 +129,7 @@ test('a stale read is attributed to a lost hint only if the hint was meant for t
   expect(onlyCause(noted(2))).toMatchObject({ kind: 'lag' });
 });
 
-test('when several replicas serve a stale read, the cause names the one that the write should have reached first', () => {
+test('a stale read served by several replicas is blamed on the replica that the missed write should have reached first', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1, 90_000), 'loss', 0);

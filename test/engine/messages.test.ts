@@ -200,7 +200,7 @@ describe('an intervention that drops one message, when replayed in the other con
     expect(cautious.faults.messages).toBeUndefined();
   });
 
-  test('the drop is recorded as having no effect if the message has already arrived in that mode', () => {
+  test('the drop is recorded as having no effect if the other mode delivers the message before the drop is due', () => {
     const quick = again('cp', 'reply');
     expect(firstOperation(quick).outcome).toBe('ok');
     const acts = quick.run.interventions.filter(({ kind }) => kind === 'message');

@@ -307,7 +307,7 @@ describe('switching the consistency mode mid-run', () => {
     });
   });
 
-  /** Runs for 9 s and counts paid and pending payments. `left` is the set of totals that replicas debited. */
+  /** Runs for 9 s and counts paid and pending payments. `left` lists the replicas' distinct debit totals. */
   function paidOff(
     run: Run,
     parts: FullEngineParts,

@@ -10,10 +10,7 @@ import type {
 import { check, ms, SECOND, simulationOf } from './runs.ts';
 import { clientAt, constant, scenarioFrom } from './scenarios.ts';
 
-/**
- * `PHONE` is the round-trip time between a client and its replica. `INSIDE` is the latency tolerance for hops within a
- * city.
- */
+/** `PHONE` is a client's round-trip time to its replica. `INSIDE` is the error allowed for in-city hops. */
 const PHONE = ms(2);
 const INSIDE = ms(0.3);
 

@@ -119,7 +119,7 @@ describe.each([
   },
   {
     name: 'microservices',
-    // Keep diners 5 and 10, whose dishes are sold out. Cooking takes only 1 s, so faults hit every saga stage.
+    // Keep diners 5 and 10 to test sold-out dishes. Shorten cooking to 1 s so that faults hit every saga stage.
     scenario: shortened(microservices, /^diner-([1-5]|10)$/),
     settings: [{ path: 'services.desk.keys.pay:.flow.stages.cooking.delay', value: SECOND }],
     disagreements: lunchDisagreements,

@@ -356,7 +356,7 @@ describe('session consistency for reads that Raft replicas serve locally', () =>
   });
 });
 
-test('a scripted move of a client to a host is skipped if a preset gives the client a service that is not on that host', () => {
+test('a scripted move of a client is skipped if, under the chosen preset, the target host does not run the client’s service', () => {
   const scenario = sites({}, [{ kind: 'move', at: S, client: 'client-0', host: 'b' }]);
   const run = runOf({
     ...scenario,
@@ -373,7 +373,7 @@ test('a scripted move of a client to a host is skipped if a preset gives the cli
   expect(timelineUnder('other')).toEqual([]);
 });
 
-test('a client that reads back another client’s writes from a Raft learner can miss them, unless session guarantees are on', () => {
+test('a client reading another client’s writes from a Raft learner can get stale values unless session guarantees are on', () => {
   const { clients } = sites({}, []);
   const { workload: _, ...traveller } = {
     ...clients[1],

@@ -172,12 +172,9 @@ describe('the message shown at the end of a case study’s run', () => {
     [null, ['none']],
     [1, ['some']],
     [2, ['many', 'some']],
-  ])(
-    'is chosen by matching the messages’ conditions against a metric’s value, here %s',
-    (n, keys) => {
-      expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
-    },
-  );
+  ])('depends on which conditions the run’s metric meets (metric value: %s)', (n, keys) => {
+    expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
+  });
 
   test('a demo’s own closing message replaces the case study’s default one, but only if its condition holds', () => {
     expect(endingOf({ endings }, tried, { n: 1 })).toEqual(['own']);

@@ -84,7 +84,7 @@ test.each([
   ['trains', 'cut-ap'],
   ['upi', 'two-phase'],
 ])(
-  'the deprecated `SYSTEMS` export measures the same values as the case study %s, in its run %s',
+  'the deprecated `SYSTEMS` export gives the same metrics as `BUILT_IN_SYSTEMS` (case study %s, run %s)',
   (name, run) => {
     const position = SYSTEMS.findIndex(({ scenario }) => scenario.name === name);
     const [{ runs, claims, unmeasured }, system] = [

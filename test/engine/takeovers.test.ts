@@ -59,7 +59,7 @@ describe.each([
       },
     );
 
-    test('an automatic takeover overrides an earlier takeover that the replica knows about', () => {
+    test('an automatic takeover overrides an earlier manual one that it knows about', () => {
       const crash = { kind: 'crash', at: 2 * S, host: 'a' };
       expect(leaders(under([failover('b', S)], [takeover(S, 'c'), crash]))).toEqual(['b']);
     });

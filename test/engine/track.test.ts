@@ -24,7 +24,7 @@ describe('metrics of the values that clients read over time', () => {
     ['largestRise', 1],
     ['largestDrop', -1],
   ] as const)(
-    'the metric %s finds the largest such change between a client’s consecutive reads, and names the read that saw it',
+    'the metric %s reports the largest jump between a client’s consecutive reads, and the read that saw it',
     (measure, sign) => {
       const value = Math.max(...steps.map((step) => sign * step));
       expect(value).toBeGreaterThan(10_000);
@@ -58,7 +58,7 @@ describe('metrics of the values that clients read over time', () => {
     },
   );
 
-  test('`largestDrop` is measured per client, and `valueAge` is null for a client that never reads', () => {
+  test('`largestDrop` compares only reads by the same client, and `valueAge` is null for a client that never reads', () => {
     expect(evaluate({ measure: 'largestDrop', to: 30 * SECOND }, run).value).toBe(0);
     expect(
       evaluate({ measure: 'valueAge', percentile: 50, client: track.client }, run).value,

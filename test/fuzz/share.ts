@@ -1,6 +1,6 @@
 /**
- * One fuzzing process. `node share.mjs READER FROM TO MEASURED` gives the parser READER one input for each seed from
- * FROM to TO, and prints JSON. Only the first MEASURED inputs have their cost measured.
+ * Fuzzes one parser and prints the results as JSON. Usage: `node share.mjs READER FROM TO MEASURED`. READER names the
+ * parser, FROM and TO bound the seeds, and the first MEASURED inputs are profiled.
  */
 import { Session } from 'node:inspector/promises';
 import { Dice } from '../../src/engine/swarm/dice.ts';

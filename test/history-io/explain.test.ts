@@ -38,17 +38,14 @@ describe('the explanation of a violation', () => {
     ]);
   });
 
-  it.each(all)(
-    'in the language %s, names the conflicting operations and uses the right alphabet',
-    (language, own) => {
-      const [first, , reason, fine] = explanationSentences(own, explainHistory(PROOF, STALE));
-      expect(first).toContain('read → 0');
-      expect(reason).toMatch(/A.*B.*B.*A.*A.*B.*/);
-      expect(fine).toContain('1');
-      const script = language === 'hi' ? /[ऀ-ॿ]/ : /^[^ऀ-ॿ]*$/;
-      expect(reason).toMatch(script);
-    },
-  );
+  it.each(all)('in the language %s, names the conflicting operations', (language, own) => {
+    const [first, , reason, fine] = explanationSentences(own, explainHistory(PROOF, STALE));
+    expect(first).toContain('read → 0');
+    expect(reason).toMatch(/A.*B.*B.*A.*A.*B.*/);
+    expect(fine).toContain('1');
+    const script = language === 'hi' ? /[ऀ-ॿ]/ : /^[^ऀ-ॿ]*$/;
+    expect(reason).toMatch(script);
+  });
 
   it('includes the intermediate operations of a longer cycle', () => {
     const four = operations(

@@ -110,7 +110,7 @@ test('when UPI payments are made one after another, checking their exported hist
   expect(checked(simulation)).toEqual(inAllForms('ok', 3));
 });
 
-test('a read of a version that the service itself wrote, not a client, is not reported as a thin-air read @prove', () => {
+test('a read is not reported as returning a never-written value if the service, not a client, wrote that value @prove', () => {
   const simulation = createSimulation({ ...PLAIN, scenario: 'paytm' });
   simulation.runUntil(40 * SECOND);
   const { history, scenario } = simulation;

@@ -148,7 +148,7 @@ describe.each([
     }
   });
 
-  test('a non-linearizable history’s report suggests checking against this model only if the history converges', () => {
+  test('if a history is not linearizable but converges, its report suggests checking it against this model', () => {
     const converging = judged(edn(...cases[0]![1].flat()));
     expect(converging.judgement.verdict).toBe('violated');
     expect(checkedText([converging], en, says.rules)).toContain(`--model ${model}`);

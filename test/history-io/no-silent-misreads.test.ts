@@ -137,7 +137,7 @@ test.each(FORMATS)(
         found.add(right);
       }
     });
-    // The importer does not expect a status in Porcupine's `Input`, so one placed there always gives a warning.
+    // The importer reads no status from Porcupine's `Input` field, so a status there always causes a warning.
     expect([...found]).toEqual(
       expect.arrayContaining(name.endsWith('Input') ? ['warned'] : ['warned', 'ok', 'violated']),
     );

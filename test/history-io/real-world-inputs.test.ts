@@ -19,7 +19,7 @@ test('each key of an imported history can have a different inferred initial valu
 
 describe('a history that reads a value whose only write failed', () => {
   const text = edn('0 invoke write 3', '0 fail write 3', '1 invoke read nil', '1 ok read 3');
-  test('is a violation, assuming an initial value of null', () => {
+  test('is a violation if no initial value is declared, since null is then assumed', () => {
     const { judgement, assumed } = judged(text);
     expect([judgement.verdict, assumed]).toEqual(['violated', { value: null }]);
   });

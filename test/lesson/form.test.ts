@@ -186,7 +186,7 @@ describe('the metrics that a lesson reads from its run', () => {
       [0, 400, 0, 0],
     ],
   ])(
-    'report each client’s acknowledged and debited totals when a payment that got no reply %s',
+    'each client’s acknowledged and debited totals are reported when an unanswered payment %s',
     (_, interventions, books) => {
       expect(read(BOOKS, { mode: 'cp', interventions })).toEqual(books);
     },

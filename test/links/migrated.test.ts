@@ -20,8 +20,8 @@ import { openAppHarness } from '../worker/app-harness.ts';
 vi.setConfig({ testTimeout: 120_000 });
 
 /**
- * A share link from engine revision 4, with a setting that is no longer valid: `last-writer` conflict resolution for
- * the seats in the `merging` scenario.
+ * A share link from engine revision 4. It sets `last-writer` conflict resolution for the seats in the `merging`
+ * scenario, which is no longer allowed.
  */
 const RELEASED = '1.iwYpjgaWTyXAkic1HeRjYEIpSk3RBVVCKCVXMbC-LNYDhTCUmQXM5eCMDSwEwEVekVJsLNhmSBkFdI2OkbmxpYGRqamRUSwA';
 

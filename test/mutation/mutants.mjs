@@ -69,8 +69,8 @@ function ofExpression(code, node) {
 }
 
 /**
- * Returns a condition's mutants: its negation (redundant for binary, logical and unary expressions, so skipped there),
- * and `false` if it guards an early exit.
+ * Returns mutants of a condition: its negation, and `false` if it guards an early exit. Binary, logical and unary
+ * expressions are not negated, as that would be redundant.
  */
 function ofCondition(code, node) {
   const { test, type, consequent, alternate } = node;

@@ -220,7 +220,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
   },
 );
 
-test('the incident report gives the same detection time for links that are cut a microsecond apart', () => {
+test('links that are cut a microsecond apart all get the same detection time in the incident report', () => {
   const cuts = [...ISLAND, 'airoli'].map((fibre, i) => ({ ...cut([fibre]), at: at + i }));
   const { events } = incidentOf(planted('cp', cuts, {}), at + 2 * SECOND);
   const { noticedAt } = events[ISLAND.length - 1]!;

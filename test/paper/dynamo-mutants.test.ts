@@ -80,7 +80,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, given);
     nodes.invoke(0, pay(100));
     nodes.now += MS;
-    // 400 is written before the pending payment of 100 reads the balance, so the balance must end at 300.
+    // This write lands before the pending payment reads the balance, so the result must be 400 - 100 = 300.
     nodes.perform(1, write(400));
     return nodes.held().every((data) => data === 300);
   },
@@ -205,7 +205,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 
 const ONE = { read: 'ONE', write: 'ONE', initial: { wallet: 0 } } as const;
 
-/** True if two replicas each end up with three changes: one made earlier, and two made concurrently. */
+/** Makes one change, then two concurrent ones. Returns true if both replicas end up with all three. */
 function writtenTogether(given: Given, kind: Kind, changing: (name: string) => Change): boolean {
   const nodes = new Cluster(2, { ...given, ...ONE, kindOf: () => kind });
   const change = (replica: number, name: string): void => {

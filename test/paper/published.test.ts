@@ -14,10 +14,7 @@ vi.setConfig({ testTimeout: 900_000 });
 
 interface SmokeCheck {
   readonly runs: number;
-  /**
-   * Ids of the published results that this short check must confirm. For the others, an inconclusive result also
-   * passes.
-   */
+  /** Ids of the published results that this short check must confirm. Other results may be inconclusive. */
   readonly settles: readonly string[];
   /** A deliberate mistake in one scenario. The experiment must detect it within `runs` runs. */
   readonly mistake: readonly [scenario: string, change: (right: Scenario) => Scenario];

@@ -235,7 +235,7 @@ test('Raft dissertation 6.2 (CheckQuorum): a leader steps down after an election
   expect(cluster.seats[0]!.timers.has('heartbeat')).toBe(false);
 });
 
-test('Raft dissertation 6.2 (CheckQuorum): the step-down timer runs from the send time of the last majority-acked heartbeat', () => {
+test('Raft dissertation 6.2 (CheckQuorum): the step-down timeout counts from when a heartbeat was sent, not acknowledged', () => {
   const cluster = elected({ size: 5 });
   cluster.now = 1_000_000;
   cluster.timeout(0, 'heartbeat');

@@ -96,7 +96,7 @@ describe('Raft single-server membership changes (dissertation 4.1)', () => {
   });
 });
 
-test('a new leader keeps a membership change even if only the old leader was asked to make it', () => {
+test('a committed membership change stays in force under a new leader that was never asked to make it', () => {
   const cluster = three();
   cluster.configure([0, 1], [1, 2]);
   cluster.configure(ALL, [0]);
@@ -108,7 +108,7 @@ test('a new leader keeps a membership change even if only the old leader was ask
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('a stale leader remembers a membership request that seemed to change nothing, and applies it when re-elected', () => {
+test('a membership change that looks like a no-op to a stale leader is still applied when that leader is re-elected', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;

@@ -25,8 +25,8 @@ const staleIn = (cluster: Cluster, id: number, newest: number): string[] =>
 const old = Array.from({ length: 65 }, () => 2);
 
 const SCHEDULES: Record<RaftBug, Schedule> = {
-  // Figure 8 of the Raft paper needs old-term entries to reach followers without the new leader's no-op. So use 65
-  // entries, one more than fits in a message.
+  // To reproduce Figure 8 of the Raft paper, old-term entries must reach followers without the new leader's no-op.
+  // `old` has one more entry than fits in a message, which delays the no-op.
   'commit-old-term-by-counting': {
     breaks: 'Leader Completeness',
     options: {

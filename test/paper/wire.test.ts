@@ -48,7 +48,7 @@ test('a Raft message grows with each log entry or snapshot item that it carries'
 
 const HEARTBEAT: DynamoMessage = { kind: 'heartbeat', sentAt: 1000, echo: null, held: 0 };
 
-test('Dynamo: heartbeats take no processing time, and an overloaded host sends a refusal only for forwarded requests', () => {
+test('Dynamo: each kind of message declares how a busy host treats it, such as its processing time and overload reply', () => {
   const on: DynamoMessage = { kind: 'pass-on', request };
   const back: DynamoMessage = { kind: 'pass-back', id: 5, reply };
   const ack: DynamoMessage = { kind: 'copy-ack', operation: 5 };

@@ -98,7 +98,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
 const hosts = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
 const fibres = ['mahim-causeway', 'dadar-sion-rail', 'harbour', 'airoli'];
 
-test('a chart shades a fault’s band as ongoing exactly while a fault of that kind is active @prove', () => {
+test('a chart shows a kind of fault as ongoing exactly while a fault of that kind is active @prove', () => {
   const moment = fc.integer({ min: 1, max: 9 * SECOND });
   const host = fc.constantFrom(...hosts);
   const act: fc.Arbitrary<Intervention> = fc.oneof(

@@ -18,7 +18,7 @@ test.each([
   { processes: 2, operations: 28, lies: 2 },
   { processes: 6, operations: 24, lies: 1 },
 ])(
-  'checker and oracle agree on the first violating event in random histories with %o (lies = percent of random replies) @prove',
+  'the checker and the oracle agree on the first violating event in random histories (%o) @prove',
   (shape) => {
     forAll(600, fc.array(fc.nat(1_000_000), { minLength: 100, maxLength: 280 }), (ns) => {
       const events = historyFrom(ns, shape);
@@ -33,7 +33,7 @@ test.each([
   { operations: 3, lies: 20 },
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
 ])(
-  'the operations that prove a violation are non-linearizable by themselves (%o, lies = percent of random replies)',
+  'the operations reported as proof of a violation are non-linearizable by themselves (%o)',
   (shape) => {
     let found = 0;
     forAll(3000, numbers, (ns) => {
@@ -145,7 +145,7 @@ test('after a violation, checking resumes with an unknown initial value', () => 
   expect(told.run(9, 'read', 99)).toBe('thin-air');
 });
 
-test('after two updates conflict, operations that began before the conflict do not settle which version is current', () => {
+test('when two updates conflict, the checker does not let operations already in progress decide which one won', () => {
   const told = new CheckerDriver();
   told.invoke(10, 'read');
   told.invoke(11, 'update');
@@ -153,7 +153,7 @@ test('after two updates conflict, operations that began before the conflict do n
   expect(told.run(2, 'update', 0)).toBe('fork');
   expect(told.ok(10, 'read', 1)).toBeUndefined();
   expect(told.run(3, 'read', 2)).toBeUndefined();
-  // Update 11 began before updates 1 and 2 conflicted, so the checker does not let it pick the winner.
+  // Update 11 began before updates 1 and 2 conflicted, so it does not decide which of them won.
   expect(told.ok(11, 'update', 1)).toBeUndefined();
   expect(told.run(4, 'read', 11)).toBeUndefined();
   expect(told.run(5, 'read', 2)).toBe('stale');
@@ -164,7 +164,7 @@ test('the checker rejects a read of a version so old that it no longer tracks it
   // Overwrite the key 3,000 times, with consecutive ids as in a real run, so the checker discards early versions.
   for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
   expect(told.run(5000, 'read', 7)).toBe('stale');
-  // A violation makes the current value unknown, so the checker accepts 8. After that, 9 is a violation.
+  // After a violation, the checker takes the next read (8) as the current value, so reading 9 is a violation.
   expect(told.run(5001, 'read', 8)).toBeUndefined();
   expect(told.run(5002, 'read', 9)).toBe('order');
   expect(told.run(5003, 'read', 4999)).toBe('thin-air');
@@ -203,7 +203,7 @@ test.each([
     if (read) told.run(2, 'read', 1);
     told.run(4, 'update', 1);
     told.invoke(3, 'update');
-    // This read makes the checker discard version 0. The pending update then reports that it read version 0.
+    // This read makes the checker discard version 0, just before update 3 reports having replaced it.
     told.run(5, 'read', 4);
     expect(told.ok(3, 'update', 0)).toBe('fork');
     expect(told.last!.operations).toEqual(proof);

@@ -48,7 +48,7 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     );
     const { first, worst } = judgeBank(init, operations);
     expect([first?.at, worst?.at, first?.blame]).toEqual([0, 1, []]);
-    // Of equally wrong totals, the earliest is the worst. `missing` omits an account but has the right total.
+    // Of two equally wrong totals, the earlier one is reported as the worst.
     const missing = didRead(1, { a: 50, b: 50 });
     const less = didRead(1, { a: 49, b: 50, c: 0 });
     expect(judgeBank(init, operationsFrom(...missing, ...less, ...less)).worst?.at).toBe(1);
@@ -104,7 +104,7 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     ).toEqual([3]);
   });
 
-  test('a wrong total is blamed on between 1 and N transfers, where N is the number of half-applied transfers', () => {
+  test('a wrong total is blamed on at least one transfer, but on no more transfers than were half applied', () => {
     const names = ['a', 'b', 'c'] as const;
     const transfer = fc.record({
       from: fc.nat(2),
@@ -187,7 +187,7 @@ describe('the set invariant checker', () => {
     expect(judgeSet(taken)).toMatchObject({ verdict: 'unknown', neverRead: 0 });
   });
 
-  test('an element is not lost if, of two concurrent reads, the one invoked later sees it', () => {
+  test('an element is not reported as lost if one read misses it but a concurrent read that began later sees it', () => {
     const add = done(1, 'add', 1);
     const late: Row = [2, 'ok', 'read', []];
     const slow = operationsFrom(...add, [2, 'invoke', 'read'], ...didRead(3, [1]), late);
@@ -257,8 +257,7 @@ test('the unique-id check detects an id that was generated twice', () => {
     first: { at: 2, blame: [0], of: '"n1-1"', found: 2, expected: 1 },
   });
   expect(judgeUniqueIds(operations.slice(0, 2)).verdict).toBe('ok');
-  // Failed requests return no id, so the verdict is `unknown`. A duplicate id is reported on the request that finishes
-  // last.
+  // Failed requests return no id, so a history that has only those gets the verdict `unknown`.
   const refused: Row[] = [
     [1, 'invoke', 'generate'],
     [1, 'fail', 'generate'],

@@ -65,7 +65,7 @@ test('two lost messages are both retransmitted and delivered in order', () => {
   ]);
 });
 
-test('once a lost message’s retransmission is dropped at a cut link, later messages stop waiting for it and are delivered', () => {
+test('a lost message stops blocking later messages once its retransmission is dropped at a cut link', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), cut(6500, 0), heal(300_000, 0)];
   expect(eventLines({ acts, interventions }).slice(-4)).toEqual([
@@ -101,7 +101,7 @@ test('a crashed sender does not retransmit, even after a restart', () => {
   expect(seen.filter((line) => line.includes('gets'))).toEqual(['6000 1 gets m1000 from 0']);
 });
 
-test('a lost message is still resent after the receiver crashes, but the later messages it had buffered are dropped', () => {
+test('a receiver’s crash drops the messages buffered behind a lost one, but the lost one is still resent', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), crash(6500, 1), restart(6600, 1)];
   const seen = eventLines({ acts, interventions });

@@ -66,7 +66,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'when the checker learns the writes’ timestamps %s a stale read, the read-your-writes verdict is %s',
+  'if write timestamps become known %s a stale read is checked, the read-your-writes verdict is %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
@@ -100,7 +100,7 @@ test('`operationAt` returns an operation’s state as it was at an earlier point
   expect(then).toEqual([undefined, open, history.operation(id)]);
 });
 
-test('the deduplication table keeps the first version written by each of a client’s 16 latest operations', () => {
+test('the deduplication table remembers each client’s 16 latest writes, and a retry does not replace the original', () => {
   const kind = fc.oneof({ arbitrary: fc.constant('put'), weight: 30 }, KIND);
   const command = fc.record({ kind, on: fc.nat(1), id: idOf(1, 40) });
   forAll(50, fc.array(command, { maxLength: 200, size: 'max' }), (commands) => {

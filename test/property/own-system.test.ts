@@ -139,7 +139,7 @@ test.each(BUILT_IN_SYSTEMS)(
   },
 );
 
-test('a share link to a variant of a case study still allows the base scenario to be recovered', () => {
+test('the base scenario can be recovered from a share link to a case study’s variant', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
   const cell = gridRun(record, RUN, 'wait', 'whole');
   const opened = openText(runFileText(cell));

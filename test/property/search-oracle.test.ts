@@ -25,7 +25,7 @@ const shapes = fc.record({
   losses: fc.integer({ min: 0, max: 3 }),
 });
 
-/** Generator input for a past failure: a history whose first violation takes a chain of inferences to find. */
+/** A regression input. It generates a history whose first violation takes a chain of inferences to find. */
 const DATED_LATE: [number[], { processes: number; lies: number; losses: number }] = [
   [
     164889, 0, 0, 0, 307068, 999943, 0, 56259, 0, 0, 19, 861671, 10, 13, 7, 0, 0, 13, 0, 0, 0, 0, 0,
@@ -81,8 +81,8 @@ test('the random histories that were compared with the brute-force oracle includ
 });
 
 /**
- * Builds a history that contains only `operations`. A mutex becomes a compare-and-set register, because `operations`
- * may include blind writes.
+ * Builds a history of only `operations`. They may include blind writes, which a mutex does not support, so a mutex is
+ * modelled as a compare-and-set register.
  */
 function alone(
   { model, init }: RecordedHistory,

@@ -50,7 +50,7 @@ test('while a user’s operation is in flight, playback drops to 1/25 speed at o
   expect(pace.speed.because).toBe('hand');
 });
 
-test('a user’s request amid background traffic plays in slow motion, except in scenarios with slow requests', () => {
+test('amid background traffic, playback slows for a user’s request, unless the scenario’s requests take seconds', () => {
   const waiting = { outlook: { ...QUIET, userOperationOpen: true }, busy: true };
   expect(play(STANDING, 1000, () => waiting).pace.factor).toBe(1 / 25);
   expect(play(STANDING, 1000, () => ({ ...waiting, patient: true })).pace.factor).toBe(1);

@@ -20,7 +20,7 @@ const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({
 }));
 const HOSTS = TEXTS.map(({ host }) => host);
 
-/** The map's size on 1280x720, 1440x900 and 1920x1080 screens, then on two phones with two layouts each. */
+/** Map sizes on three desktop screens (1280x720, 1440x900, 1920x1080) and two phones (two sizes each). */
 const SIZES: [width: number, height: number][] = [
   [704, 660],
   [792, 840],

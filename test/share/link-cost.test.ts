@@ -75,7 +75,7 @@ function decoded(text: string): LinkContent {
   return link.value;
 }
 
-test('decoding a share link takes no extra validations for runs that use the same scenario @prove', () => {
+test('decoding a share link does not revalidate a scenario for each run that uses it @prove', () => {
   const [alone, many] = [longLink('alone', false), longLink('many', true)];
   const one = countValidations(() => decoded(alone));
   const all = countValidations(() => decoded(many));
@@ -86,7 +86,7 @@ test('decoding a share link takes no extra validations for runs that use the sam
 
 test('encoding a share link or listing its branches does not serialize the same scenario object twice', () => {
   const { run, ...link } = decoded(longLink('again', true));
-  // Clone the runs as `postMessage` would: the main run with its branches, and each compared run alone.
+  // Clone the runs as `postMessage` would: branches together with the main run, compared runs separately.
   const held = structuredClone({ run, branches: link.branches });
   const compare = link.compare.map((other) => structuredClone(other));
   const again = { ...link, ...held, compare };

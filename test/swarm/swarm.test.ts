@@ -115,7 +115,7 @@ test('randomly generated runs are valid, and every correctness property applies 
     expect(drawRun(seed, profile)).toEqual(run);
     for (const { name } of applicableProperties(run.scenario).promises) given.add(name);
   }
-  // Random runs never make Dynamo report staleness (`age`), so add a run that does.
+  // Random runs never enable Dynamo's `age` option (reads report their staleness), so add a run that does.
   const aged = drawRun(1, {
     ...DEFAULT_PROFILE,
     modes: ['ap'],

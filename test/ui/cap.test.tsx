@@ -83,7 +83,7 @@ describe('switching the consistency mode', () => {
 });
 
 describe('the “See why” button that explains a client’s result', () => {
-  it('a payment sent just before the leader’s loss was detected is explained as having an unknown outcome', async () => {
+  it('explains that a payment’s outcome is unknown if it was sent just before the leader was found unreachable', async () => {
     const house = await played('cp', [CUT, pay(ms(1605), 'asha', 400)]);
     expect(house.state().slice.operations.at(-1)).toMatchObject({ outcome: 'unknown' });
     const phone = get.region(/^Asha’s phone/);

@@ -28,7 +28,7 @@ test('dragging a client onto a city picks a replica there, preferring the client
   expect(hostAt({ scenario: mumbai }, 'asha', 'nowhere')).toBeNull();
 });
 
-test('the status message for a client moving home names the client’s home site, not its replica’s site', () => {
+test('when a client moves back home, the status message names its home site rather than its replica’s site', () => {
   const lata = india.clients.find(({ site }) => site === 'indore');
   if (!lata) throw new Error('the India scenario has no client in Indore');
   const context = faultTextContext(en, hands, india);

@@ -152,7 +152,7 @@ it('measuring the table of modes and network conditions can be stopped and resum
   await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
-it('the “Compare all” table can check a cell against a threshold that is itself a metric, even one not shown @prove', async () => {
+it('the “Compare all” table can check a result against a threshold taken from a metric that it does not show @prove', async () => {
   const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
   const [shown] = grid!.cell;
   const file = {

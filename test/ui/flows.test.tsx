@@ -196,7 +196,7 @@ it('the payment view shows a user-defined multi-step transaction with its own st
   press('0');
   house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
   await find.button(/₹400, till/);
-  // React must log no errors, such as a duplicate key when the map shades two partition sides alike.
+  // React must log no errors, such as a warning about duplicate keys.
   expect(errors).not.toHaveBeenCalled();
 });
 

@@ -129,7 +129,7 @@ it('in a custom quorum experiment, reads are always fresh when R + W > N and oft
         },
       );
     } catch {
-      // Expected: the fake clock throws to stop the experiment after its first run.
+      // Ignore the error: the fake clock throws on purpose, to stop the experiment after its first run.
     }
     const [first] = output;
     const at = customExperiment(experiment).published.findIndex(({ row }) => row === 'fresh-0');

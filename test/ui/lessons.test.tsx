@@ -174,7 +174,7 @@ describe('a lesson exercise', () => {
     expect(now().phase).toBe('playing');
   });
 
-  it('with no solution counts as complete once the learner has tried every combination of R and W @prove', async () => {
+  it('an unsolvable exercise is complete once the learner has tried every combination of R and W @prove', async () => {
     const { house, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
     expect(lessonMainButton()).toHaveTextContent('Skip');

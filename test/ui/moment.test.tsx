@@ -57,7 +57,7 @@ describe('jumping back to the moment that caused a violation', () => {
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
-  it('sending a request after jumping back ends the display of the violation @prove', async () => {
+  it('the violation is no longer shown once the user sends a request @prove', async () => {
     const { state, until } = await shown();
     const phone = get.region(/^Asha/);
     click(/check the balance/, phone);

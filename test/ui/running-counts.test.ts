@@ -58,8 +58,8 @@ test.each(['cp', 'ap', 'tunable'] as const)(
             operationsWithReplies(own).length,
           ]);
         }
-        // `witnessesOf` caches only its last violation per operation list. To test cache hits, reserve this list for
-        // the first violation and give the others a copy.
+        // `witnessesOf` caches one violation per operation list. So that the first violation gets cache hits, the other
+        // violations use a copy of the list.
         const apart = operations.with(0, { ...operations[0]! });
         for (const violation of [...violations.slice(0, 1), ...violations.slice(-4)]) {
           const all = violation === violations[0] ? operations : apart;

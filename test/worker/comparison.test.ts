@@ -213,7 +213,7 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     expect(interventionsOf(harness)[0]).toHaveLength(1);
   });
 
-  test('still starts a new timeline branch if made after rewinding @prove', () => {
+  test('starts a new timeline branch if the user makes it after rewinding @prove', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -223,7 +223,8 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     playUntil(harness, 5 * SECOND);
     rest(harness);
     const { run, frontier } = harness.state();
-    // Add an AP run without the cut. Cutting again then affects that run but is a no-op in the main run.
+    // Compare with an AP run that lacks the cut. Repeating the cut then takes effect there, but is a no-op in the main
+    // run.
     actions.compare(beside({ ...of(run, 'ap'), interventions: run.interventions.slice(1) }));
     actions.look(3 * SECOND);
     rest(harness);

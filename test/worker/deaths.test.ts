@@ -28,7 +28,7 @@ const INTERVENTIONS: readonly UntimedIntervention[] = [
 ];
 
 const death = fc.record({
-  /** Each round plays `next` frames, may intervene, plays `after` more frames, then kills or hangs the worker. */
+  /** The number of frames to play between the optional intervention and the worker's death or hang. */
   after: fc.integer({ min: 0, max: 12 }),
   next: fc.integer({ min: 0, max: 40 }),
   silent: fc.boolean(),
@@ -112,7 +112,7 @@ function deadly(simulation: Simulation, end: number, kill: () => void): Simulati
 }
 
 describe('a simulation worker that dies', () => {
-  /** Runs `begin`, kills each worker at 12 s of simulated time, and asserts that the app stops retrying. */
+  /** Kills every worker that reaches 12 s of simulated time, and asserts that the app stops retrying. */
   const expectGivenUp = (
     options: AppHarnessOptions,
     begin: (harness: AppHarness) => void,

@@ -68,7 +68,7 @@ test('the consistency report is recomputed only after new operations', async () 
 });
 
 test.each([1, 2])(
-  'the live consistency report retries only once if its worker fails to start (failing starts: %i)',
+  'if the live consistency check’s worker fails to start, it is retried only once (failed starts: %i)',
   async (missing) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());

@@ -152,7 +152,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
       expect(said()).toEqual(['loaded 0', 'fetching 1', 'loaded 1', 'frame 1']);
     });
 
-    test('the full engine is loaded if a restored run has a mode switch that the user could redo', async () => {
+    test('the full engine is loaded if a restored run’s redo stack holds a mode switch', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: withRedo });

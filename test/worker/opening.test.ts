@@ -242,7 +242,7 @@ describe('user input during the guided intro', () => {
     }
   });
 
-  test('the user may cut other links than those suggested, if the client Asha ends up on the minority side', () => {
+  test('the intro also accepts a cut other than the suggested one, if it leaves the intended client on the minority side', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     // The cut separates the Nariman Point and Vashi sites from the other three, which puts client Asha in the minority.

@@ -90,7 +90,7 @@ describe('the chart line that shows the same run under another consistency mode'
     ['when the app is embedded', {}, { embedded: true }],
     ['on a single-core device', {}, { device: { hardwareConcurrency: 1 } }],
     ['at ten frames a second', {}, { frameMs: 100 }],
-  ])('the line appears within a second %s @prove', (_, link, options) => {
+  ])('the line lags playback by less than a second %s @prove', (_, link, options) => {
     const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
     app.actions.setSpeed(1);
     app.actions.play(true);
@@ -309,7 +309,7 @@ describe('replacing the displayed run with another one', () => {
     },
   );
 
-  test('restarting the run and then undoing that restores the playhead and the timeline’s length', () => {
+  test('undoing a restart of the run restores the playhead and the timeline’s length', () => {
     const harness = open();
     harness.app.actions.look(ms(2000));
     harness.frames(40);

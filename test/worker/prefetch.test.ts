@@ -50,7 +50,7 @@ function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
   return { ...harness, begun, rest, choose };
 }
 
-/** The state without the chart data for a second consistency mode, which data-saver mode does not compute. */
+/** Drops the chart data for the other consistency mode, since it is not computed when data saver is on. */
 const ownState = (state: State): State => ({ ...state, otherMode: null });
 
 /** Waits until the other modes are prefetched, cuts the network at an earlier time, then seeks back to `AT`. */
@@ -209,7 +209,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   );
 
   test.each(['before', 'right after'])(
-    'prefetching does not change what is shown if the user selects another key %s switching modes',
+    'selecting another key %s a mode switch shows the same result with or without prefetching',
     (when) => {
       const sight = { service: 'main', key: 'family-1' };
       const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
@@ -243,7 +243,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
       const { app, state, rest, until } = openAtRest({
         createSimulation: (run) => failing(createSimulation(run)),
       });
-      // An open inspector queries the worker when the mode changes, so the failure occurs during the switch.
+      // With the inspector open, the mode switch itself queries the worker and so triggers the failure.
       if (when === 'during the switch') app.actions.openPanel('inspector');
       rest();
       fails = true;
@@ -350,7 +350,7 @@ describe('conditions that limit the prefetching of other modes', () => {
     ['the app is embedded', { embedded: true }],
     ['a single-core device', { device: { hardwareConcurrency: 1 } }],
   ])(
-    'only the mode that the charts plot for comparison is prefetched, given this condition: %s',
+    'with the limitation “%s”, only the mode needed for the comparison charts is prefetched',
     (_, options) => {
       const { rest, begun } = openAtRest(options);
       rest();

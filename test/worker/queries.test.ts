@@ -27,7 +27,7 @@ test('reading a run’s event times incrementally gives the same result as readi
   }
 });
 
-test('the timeline’s `decision` steps include every leader change, and its `event` steps every protocol event', () => {
+test('stepping by `decision` stops at every leader change, and stepping by `event` stops at every protocol event', () => {
   const simulation = createSimulation(runWith('cp', OPENING_INTERVENTIONS), { notes: true });
   simulation.runUntil(6_000_000);
   const { notes } = simulation;
@@ -95,7 +95,7 @@ test('a search for the next event simulates its time range only once, even if it
   expect(total).toBeLessThanOrEqual(60_000_000);
 });
 
-test('the search for the next event does not report a change that happens just after its time range @prove', () => {
+test('the search for the next event ignores an event just after the end of the searched time range @prove', () => {
   const scenario = { ...builtIn('mumbai')!, timeline: [pay(61_000_000, 'asha', 300)] };
   const settings = [{ path: 'services.main.write', value: 5 }];
   const run = { ...runWith('tunable', []), scenario, settings };

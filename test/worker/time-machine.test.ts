@@ -86,8 +86,7 @@ test('an intervention in the past creates a timeline branch, and the original br
   const harness = partitionedRun();
   const { actions } = harness.app;
   const first = harness.state();
-  // The two lists differ: `branches` holds a run with no interventions that the setup saved, while `branchesOf` holds
-  // only the current run.
+  // The setup saved one branch, with no interventions. `branchesOf` omits it and lists only the current run.
   expect(first.branches.length).toBe(1);
   expect(branchesOf(first).length).toBe(1);
   actions.look(first.run.interventions[1]!.at - 1000);
@@ -173,7 +172,7 @@ test('undoing an intervention made after “Start again” does not bring back t
   expect(kinds()).toEqual([]);
 });
 
-test('redo discards the timeline branch that undo created, unless the user has played on in between @prove', () => {
+test('redo discards the timeline branch that undo saved, unless playback advanced between the two @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const before = branchesOf(harness.state()).length;
@@ -265,7 +264,7 @@ test('moving an intervention to an earlier time creates a new branch of the run 
   expect(harness.state().run).toEqual(run);
 });
 
-test('an intervention from the original timeline branch can be reapplied on a new branch that forked before it', () => {
+test('after rewinding and starting a new timeline branch, the user can reapply an intervention from the old branch', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const { run, frontier } = harness.state();

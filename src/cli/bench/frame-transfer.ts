@@ -1,6 +1,6 @@
 /**
- * Benchmark P8: compares two ways to send a frame from the worker to the page, a transferred buffer and a structured
- * clone. Uses three runs, as the comparison view does.
+ * Benchmark P8: compares a transferred buffer with a structured clone for sending frames from the worker to the page.
+ * Sends three frames at a time, as the side-by-side view does.
  */
 import { MODES, createSimulation } from '../../engine/index.ts';
 import type { Mode } from '../../engine/index.ts';

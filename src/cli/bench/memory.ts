@@ -10,8 +10,8 @@ import type { BenchRow } from './rows.ts';
 
 const MINUTE = 60_000_000;
 /**
- * The simulated time at which the heap is measured with two workers. It is shortly before the page stops the second
- * worker, which precomputes another mode, because the history is too long.
+ * The simulated time at which to measure the heap while both workers still run. Soon afterwards the history grows too
+ * long, and the page stops the worker that precomputes another mode.
  */
 const BOTH_UNTIL = 130_000_000;
 

@@ -12,7 +12,7 @@ import { RunHost, STRIDE } from '../../worker/run/run-host.ts';
 import { interleaved, measuredRow, timed } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
-/** The longest run that can be played. In this time, the benchmark's nine replicas produce a million events. */
+/** The maximum playable duration. The benchmark's nine replicas produce a million events in this time. */
 const END: Micros = LIMITS.played;
 const HEARTBEAT: Micros = 18_900;
 const EVENTS = 1_000_000;

@@ -23,7 +23,7 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return edges;
   }
 
-  /** Returns the updates that prove that `version` is in the same chain of versions as `block`. */
+  /** Returns the chain of updates that connects `version` to the versions in `block`, as evidence. */
   links(block: Block, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.fVersion, block.sVersion]);
     const edges: EvidenceEdge[] = [];

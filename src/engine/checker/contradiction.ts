@@ -8,14 +8,14 @@ import { orderingCycleOf } from './search/cycle.ts';
 import type { Violation } from './verdict.ts';
 
 export interface OrderCycle {
-  /** Why operation A must come after operation B: a single edge from B to A. */
+  /** The reason that one operation of the cycle (A) must come after another (B): a single edge from B to A. */
   readonly after: readonly Because[];
   /** Why operation A must also come before operation B: a path of edges from A to B. */
   readonly before: readonly Because[];
 }
 
 export interface Explained {
-  /** The operations in the violation. `contradiction`, if set, shows that the first two fit in neither order. */
+  /** The operations in the violation. If `contradiction` is set, each of the first two must precede the other. */
   readonly operations: readonly OperationId[];
   /** The cycle, as indices into `operations`. Null if the value read was never written or no cycle was found. */
   readonly contradiction: OrderCycle | null;

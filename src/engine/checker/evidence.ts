@@ -44,7 +44,7 @@ export function thinAir(
   return violation(event, 'thin-air', [version], shown);
 }
 
-/** Builds the violation in which two updates both replaced `from`. `shown` proves that both took effect. */
+/** Builds the violation for two updates that both replaced `from`. The `shown` edges prove both took effect. */
 export function fork(
   event: HistoryEvent,
   from: VersionId,
@@ -90,8 +90,8 @@ export function staleInChain(
 }
 
 /**
- * Reports a cycle: the update chains `u` and `v` must each precede the other. The operation at fault began at `call`
- * and returned `version`, which is in `u`. `links` are the edges inside the chains.
+ * Builds the violation in which two chains of updates, `u` and `v`, must each precede the other. The operation at fault
+ * began at `call` and read `version` from `u`. `links` are the chains' own edges.
  */
 export function blockConflict(
   event: HistoryEvent,
@@ -150,8 +150,8 @@ export function readOfRetired(
 }
 
 /**
- * Builds the fallback violation for two versions that cannot be ordered. The edges in `shown` prove that the version
- * `other` was written.
+ * Builds a generic violation for two versions that cannot be ordered, for when no more specific kind fits. `shown` is
+ * the evidence that `other` was written.
  */
 export function disorder(
   event: HistoryEvent,

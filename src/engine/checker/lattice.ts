@@ -28,8 +28,8 @@ const SESSIONS = [
 ] as const satisfies readonly Guarantee[];
 
 /**
- * Maps each model to those that it directly implies. Only eventual models imply eventual models: a store can be
- * linearizable (by majority reads) although its replicas never converge.
+ * Maps each model to those that it directly implies. Linearizability does not imply eventual consistency, because
+ * majority reads can be linearizable even if the replicas never converge.
  */
 export const WEAKER: Readonly<Record<ConsistencyModel, readonly ConsistencyModel[]>> = {
   linearizable: ['sequential', 'bounded-staleness'],

@@ -19,7 +19,7 @@ class Node {
   readonly parent: Node;
   readonly jump: Node;
   readonly root: Node;
-  /** The top of the chain of first children that this node is on. `isAncestorOf` skips such chains in one step. */
+  /** The highest ancestor linked to this node only through first children. It speeds up `isAncestorOf`. */
   readonly line: Node;
   private isCarriedOn = false;
 

@@ -35,8 +35,8 @@ export class RegisterChecker {
   private epoch = 0;
   private resetAt = -1;
   /**
-   * The register's version when checking last started afresh, or null if not yet known. `initialShownBy` is the
-   * operation that revealed this version.
+   * The register's version at the checker's last reset, or null if not yet known. `initialShownBy` is the operation
+   * that revealed this version.
    */
   private initial: VersionId | null = INITIAL;
   private initialShownBy: OperationId = INITIAL;
@@ -179,7 +179,7 @@ export class RegisterChecker {
     return this.clash(event, version, call, block);
   }
 
-  /** Records that an update read version `seen` and wrote the version in `behind`, so the two must be adjacent. */
+  /** Records that an update read `seen` and wrote `behind`'s version, so no write can come between the two. */
   private follow(
     event: HistoryEvent,
     seen: VersionId,

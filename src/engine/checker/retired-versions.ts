@@ -8,10 +8,7 @@ import type { Cluster } from './zones.ts';
 
 export interface RetiredVersion {
   readonly version: VersionId;
-  /**
-   * The checker's epoch when this version was retired. `proof` is valid only in that epoch, and each violation starts a
-   * new one.
-   */
+  /** The checker's epoch when this version was retired. Each violation starts a new epoch, which invalidates `proof`. */
   readonly epoch: number;
   readonly failed: boolean;
   readonly next: VersionId | null;
@@ -30,8 +27,8 @@ export interface RetirementProof {
 }
 
 /**
- * The empty proof, for a version dropped for a reason other than an overwrite: its write failed, or the checker
- * restarted after a violation.
+ * The empty proof, used when a version is dropped without being overwritten: its write failed, or the checker restarted
+ * after a violation.
  */
 export const NO_PROOF: RetirementProof = {
   newer: 0,

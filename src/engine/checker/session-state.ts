@@ -48,7 +48,7 @@ export class GuaranteeState {
     return this.floors[key];
   }
 
-  /** Requires the session's later reads of `key` to see at least `version`. False if already required. */
+  /** Requires the session's later reads of `key` to see at least `version`. Returns false if nothing changed. */
   raise(key: number, version: VersionId, via: VersionId | null, ageOf: CompareVersions): boolean {
     const latest = this.floors[key];
     let staying: Floor[] | undefined;

@@ -41,7 +41,7 @@ export class SessionChecker {
   private own: boolean[] = [];
   private keys = new ByKey<number>();
   private keyCount = 0;
-  /** For each write, the length of its session's `accesses` when it began. Those accesses are its causal dependencies. */
+  /** For each write, how many `accesses` its session had made before it. The write causally depends on those. */
   private origins = new ByOperation<number>();
   private found = new ChunkedList<SessionViolation>();
 
@@ -90,7 +90,7 @@ export class SessionChecker {
     return perGuarantee((guarantee) => session.status(guarantee));
   }
 
-  /** Pass the cloned simulation's `order`. Otherwise the copy shares the original's version order. */
+  /** When cloning a whole simulation, pass the clone's `order`. By default, the copy shares this one's. */
   clone(order: VersionOrder = this.order): SessionChecker {
     const copy = new SessionChecker(order, this.readers);
     copy.lineage = this.lineage.clone();

@@ -42,7 +42,7 @@ export interface Block {
   readonly id: number;
   tail: VersionId;
   f: number;
-  /** This block's earliest operation to complete. `f` is its event index, `fVersion` what it read or wrote. */
+  /** The block's first operation to complete. It completed at event index `f`, and read or wrote `fVersion`. */
   fOp: OperationId;
   fVersion: VersionId;
   fByRead: boolean;

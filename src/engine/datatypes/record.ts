@@ -37,8 +37,8 @@ export interface ActField {
 
 export interface ChangeContext {
   /**
-   * Identifies the change's author, who must have seen all of its own earlier changes. It is a replica id or, under
-   * Raft, an id derived from the term.
+   * Identifies the change's author: a replica id or, under Raft, an id derived from the term. An author must have seen
+   * all of its own earlier changes.
    */
   readonly replica: ReplicaId;
   /** The number of replicas. Absent if the change is applied from a replicated log, such as Raft's. */
@@ -120,7 +120,7 @@ export type ChangeResult =
   | 'partition-limit'
   | 'timed-out';
 
-/** The limit that blocked a change. Such a change has the outcome `failed`, not `declined`. */
+/** Says which limit blocked a change. The operation's outcome is then `failed` rather than `declined`. */
 export type Limited =
   | { readonly why: 'partition-limit' | 'share-limit' }
   | { readonly why: 'size-limit'; readonly limit: number };
@@ -178,8 +178,8 @@ export interface Kind {
   /** Set if this CRDT accepts plain writes. Each write is merged in as an `add` and does not replace the content. */
   readonly mergesWrites?: true;
   /**
-   * Measures the acknowledged data that `content` has provably lost. `asked` is the requested changes, and `first` the
-   * initial content.
+   * Measures how much acknowledged data is provably missing from `content`, given the requested changes (`asked`) and
+   * the initial content (`first`).
    */
   readonly missing?: (
     content: Content,
@@ -195,7 +195,7 @@ export interface Kind {
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
   /** Returns the change to apply instead when `change` is over the rate limit. Null if it is never limited. */
   readonly decline?: (change: Change) => Change | null;
-  /** The other services that this change needs to call. Empty if operation `id` has already started. */
+  /** Lists the other services that `change` will call. Empty if its operation (`id`) has already started. */
   readonly needs?: (
     content: Content,
     key: Key,
@@ -215,7 +215,7 @@ export type ChangeTag = readonly [replica: ReplicaId, count: number];
 export const byTag = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
 export const isTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
 
-/** Counts by replica, sorted by id. Ids can be sparse, because under Raft each term writes under a new id. */
+/** Counts sorted by replica id. Ids can be sparse, since a Raft leader uses a new id in each term. */
 export type Counts = readonly (readonly [replica: ReplicaId, count: number])[];
 
 export const countOf = (counts: Counts, replica: ReplicaId): number =>
@@ -245,8 +245,8 @@ export const actionFieldsOf = (change: Change, name: string): ChangeFields | nul
   change.kind === 'act' && change.name === name ? change.fields : null;
 
 /**
- * Overrides that make a data type resolve concurrent writes differently. They always include `join`, the merge
- * function. A scenario's `join` option selects them.
+ * An alternative way for a data type to resolve concurrent writes: a merge function (`join`) and any other overrides. A
+ * scenario selects one with its `join` option.
  */
 export type Siblings = Partial<Kind> & Required<Pick<Kind, 'join'>>;
 

@@ -39,7 +39,7 @@ export interface YearCost extends OutcomeCosts {
   readonly level: DecisionLevel;
   readonly machines: number;
   readonly total: number;
-  /** The hours per year of data centre isolation at which this consistency level costs the same as the baseline level. */
+  /** How many hours a year a data centre must be cut off for `level` to cost the same as the baseline level. */
   readonly breakEven: Crossing | null;
 }
 

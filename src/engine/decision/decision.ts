@@ -24,8 +24,8 @@ export const DECISION_DATA = ['money', 'stock', 'merges'] as const;
 export type TroubleKind = Exclude<FailureKind, 'none'>;
 
 /**
- * Assumed hours per year of each kind of failure. `off` isolates one data centre; `apart` separates a pair. These two
- * add up to two or three 10-minute partitions a month.
+ * Assumed hours per year of each kind of failure. Partitions (`off`: one data centre is isolated; `apart`: two cannot
+ * reach each other) total 5 hours, or two to three 10-minute outages a month.
  */
 export const DEFAULT_HOURS = { off: 3, apart: 2, slow: 10, storm: 5 };
 export const HOURS_A_YEAR = 8760;
@@ -51,7 +51,7 @@ export type Prices = Readonly<typeof DEFAULT_PRICES>;
 
 export const DECISION_LIMITS = {
   sites: 16,
-  /** Limit on the number of replicas plus data centres, since each takes one of a scenario's 64 sites. */
+  /** Limit on replicas and data centres combined. Each uses one of the 64 sites that a scenario may have. */
   nodes: 64,
   replicas: 9,
   rate: 1_000_000,
@@ -59,7 +59,7 @@ export const DECISION_LIMITS = {
   deadlineMin: 10_000,
   deadline: 5 * SECOND,
   keys: 1000,
-  /** Partitions between all pairs of data centres are simulated by default only up to this many centres. */
+  /** With more data centres than this, partitions between each pair of them are not simulated by default. */
   sitesWithPairs: 4,
 } as const;
 

@@ -18,8 +18,8 @@ const TO = 7 * SECOND;
 /** Interval between samples of the hosts' queues. A prime, so that it does not align with any timer. */
 const LOOK_EVERY: Micros = 1999;
 /**
- * A machine counts as overloaded at this utilization. At a lower one, missed deadlines may only mean that the load test
- * has too few clients.
+ * A machine counts as overloaded from this utilization up. Below it, missed deadlines may be an artefact of a load test
+ * with too few clients.
  */
 const SATURATED = 0.8;
 
@@ -30,7 +30,7 @@ export interface LoadPoint {
   readonly holds: boolean;
   /** The p99 latency of the answered writes, in ms. */
   readonly p99: number | null;
-  /** The busiest machine's data centre. `replica` is its 1-based number there, and `busy` its utilization. */
+  /** These describe the busiest machine: its data centre, its number there (from 1) and its utilization. */
   readonly site: number;
   readonly replica: number;
   readonly busy: number;
@@ -63,7 +63,7 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const answered = sent.filter(isServed);
   const share = answered.length / Math.max(1, sent.length);
   const busy = Math.max(...working) / Math.ceil((TO - FROM) / LOOK_EVERY);
-  // Requests that a client abandoned in order to send its next one. The cause is too few clients, not overload.
+  // Requests that a client abandoned to send its next one. They indicate too few clients, not overload.
   const cutShort = sent.filter(
     (one) => one.outcome === 'unknown' && one.deadline - one.invokedAt < deadline,
   );

@@ -50,12 +50,12 @@ export interface GridTask {
 const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
 
 /**
- * Counts messages and records which version each write read. Cloned simulations run one at a time, so `clone` can reset
- * and reuse this object.
+ * Counts messages and records which version each write read. `clone` resets and returns this same object, which is safe
+ * because cloned simulations run one at a time.
  */
 class Tally implements Observer {
   messages = 0;
-  /** The version that each write read. Needed because the history lacks it for unacknowledged writes. */
+  /** Maps each write to the version it read. The history does not record this for unacknowledged writes. */
   readonly parents = new Map<VersionId, VersionId>();
 
   clone(): Tally {

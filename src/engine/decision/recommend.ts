@@ -6,7 +6,7 @@ import { TROUBLES, breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
 /**
- * To count as more available, a consistency level must cut the downtime in `hourly` by 20% plus one minute a year.
+ * The downtime that a consistency level must beat to count as more available: 80% of `hourly`, minus one minute a year.
  * Smaller gains are ties, because the inputs are only assumptions.
  */
 const toBeat = (hourly: Hourly): Hourly =>
@@ -94,7 +94,7 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   const [rival = null] = left
     .filter((one) => one !== chosen)
     .flatMap(({ level, unanswered, writeP99 }) => {
-      // The faster consistency level wins, so the slower one must beat its downtime by a margin (`toBeat`).
+      // The faster consistency level wins ties, so the slower one needs clearly less downtime (`toBeat`).
       const isQuicker = writeP99 < chosen.writeP99;
       const own = isQuicker ? chosen.unanswered : toBeat(chosen.unanswered);
       const theirs = isQuicker ? toBeat(unanswered) : unanswered;

@@ -20,7 +20,7 @@ const MEAN_RATE_MAX = 10;
 /** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
 const RATE_MIN = 3;
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
-/** Position of a data centre whose city is unknown or already taken: in the sea at the map's edge. */
+/** A fallback position in the sea, for a data centre whose city is unknown or already taken. */
 const edge = (nth: number) => ({ lon: (nth % 2 === 0 ? 88 : 66) + (nth % 4), lat: 7 + nth * 0.8 });
 
 const CLASSES =
@@ -31,7 +31,7 @@ const constant = (ms: number): LatencySpec => ({
   micros: Math.max(1, Math.round(ms * 1000)),
 });
 
-/** Converts the user's data centres to sites. Ids are kept short so that two fit in a network link's id. */
+/** Converts the user's data centres to sites. Site ids are short, because a link's id contains two of them. */
 function hubsOf({ sites }: DecisionInput): Site[] {
   const hubs: Site[] = [];
   let abroad = 0;
@@ -57,8 +57,8 @@ function networkOf(decision: DecisionInput) {
       ? [id]
       : Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // Two replicas in a site are joined via a hub, so a round trip has four hops. Each hop takes a quarter of the site's
-  // shortest round trip. A round trip of 0 within a site counts as 0.1 ms.
+  // Latency from a replica to its site's hub: a quarter of the site's shortest round trip, as a local round trip has
+  // four such hops. A local round trip of 0 counts as 0.1 ms.
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas === 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
@@ -74,8 +74,8 @@ function networkOf(decision: DecisionInput) {
   const links = pairs.map(([i, j]): Fibre => {
     const [a, b, latency] = [hubs[i]!.id, hubs[j]!.id, constant(oneWay(i, j))];
     if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
-    // Give every link the same `latency`, so that routing takes no detours. Messages use the real delays in `classes`
-    // instead.
+    // Routing goes by `latency`, so make it equal on all links to prevent detours. The delays that messages actually
+    // get are set in `classes`.
     const classes = Object.fromEntries(
       CLASSES.split(' ').map((one) => [one as LatencyClass, latency]),
     );
@@ -168,7 +168,7 @@ export interface RunShape {
   readonly end?: Micros;
 }
 
-/** Builds a failure-free run at `level`, with seed 1. Its first sites are the data centres, in order. */
+/** Builds a fault-free run at consistency `level`. Its `sites` list starts with the data centres, in order. */
 export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: RunShape): Run {
   const { data, deadline } = decision;
   const { traffic, readShare, serviceMicros, end } = shape;

@@ -34,8 +34,8 @@ export const yearOf = (hourly: Hourly, hours: DecisionInput['hours']): number =>
   sumBy(TROUBLES, (kind) => hours[kind] * (hourly[kind] - hourly.none));
 
 /**
- * The break-even point at which two consistency levels cost the same: `hours` per year of failure `kind`. `more` is
- * true if the level that was not recommended wins above that point.
+ * Two consistency levels cost the same if failures of this `kind` last `hours` per year. `more` is true if more hours
+ * than that favour the level that was not recommended.
  */
 export interface Crossing {
   readonly kind: TroubleKind;
@@ -43,7 +43,7 @@ export interface Crossing {
   readonly more: boolean;
 }
 
-/** Finds the yearly hours of failure `kind` at which `own` and `rival` break even. Null if they never do. */
+/** Finds how many hours a year of this `kind` of failure make `own` and `rival` cost the same, or null. */
 export function breakEvenOf(
   own: Hourly,
   rival: Hourly,

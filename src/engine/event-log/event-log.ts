@@ -22,7 +22,7 @@ const KINDS = 256;
 const NOWHERE = -1;
 const NOTHING: readonly never[] = [];
 
-/** An event log line that is still open to merging repeated events. Mutable for speed, so never exposed. */
+/** An event log line into which repeated events can still be merged. Mutable for speed, so never exposed. */
 interface Entry {
   /** Identifies the event log that may mutate this entry. Any other log that shares it must copy it first. */
   readonly pen: object;
@@ -32,9 +32,9 @@ interface Entry {
   last: Micros;
   count: number;
   readonly telling: LogPolicy;
-  /** The ids of this entry's operations, with 0 for each background one. Empty if none came from the user or a script. */
+  /** Ids of this entry's operations, with 0 in place of background traffic. Empty if all are background. */
   readonly hands: readonly OperationId[];
-  /** The latest event merged into this entry. `events` is the operation history's length at that time. */
+  /** `happening` is this entry's latest event; `events` is the operation history's length when it occurred. */
   happening: Happening;
   events: number;
   /** The operation's record, for `invoked` and `answered` events. */
@@ -43,7 +43,7 @@ interface Entry {
   line: LogEvent | null;
 }
 
-/** This is a separate function because its closure would make V8 allocate on every call of `manualIdsIn`. */
+/** Split out of `manualIdsIn`, where this closure would make V8 allocate on every call. */
 const manualIdsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
   names.map((id) => (history.isManual(id) ? id : 0));
 

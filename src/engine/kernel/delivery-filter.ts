@@ -40,7 +40,7 @@ export class DeliveryFilter {
       ) ?? Array.from({ length: hosts }, () => []);
   }
 
-  /** True if the message is deliverable now, else drops or queues it. A `from` of -1 skips host-pair faults. */
+  /** Returns false if a fault drops or queues the message. If `from` is -1, host-pair faults are ignored. */
   admits(transit: Transit, from: number, replica: Replica): boolean {
     const { pairs } = this;
     if (from >= 0 && pairs.any) {

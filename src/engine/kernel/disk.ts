@@ -1,6 +1,6 @@
 /**
- * A host's disk with group commit. One sync runs at a time, and for simplicity it covers every earlier append, even one
- * that could have waited for a periodic sync.
+ * A host's disk with group commit. One sync runs at a time. For simplicity it flushes all earlier appends, even those
+ * that could wait for a periodic sync.
  */
 import type { Micros } from '../model.ts';
 import { sampleDelay } from './delay.ts';
@@ -35,7 +35,7 @@ export class Disk {
 
   /** Starts a sync if one is needed. Returns its end time, or Infinity if none was started. */
   begin(now: Micros, replicas: readonly Replica[], draws: KeyedRandom): Micros {
-    // Check this before `takesNoTime`: a running sync takes its full time, even if the slow-disk fault has ended.
+    // A sync in progress takes its full time, even if the slow-disk fault has since ended.
     if (this.endsAt < Infinity) return Infinity;
     if (this.takesNoTime) {
       for (const replica of replicas) replica.sync(replica.appended);

@@ -119,8 +119,8 @@ export class Effects implements Out<ProtocolTypes> {
   }
 
   /**
-   * Records a send to replica `slot`. Returns true if this step already sent to it, or to a replica that shares its bit
-   * in the 16-bit mask.
+   * Records a send to replica `slot`. Returns true if this step may already have sent to it. False positives are
+   * possible, because slots share a 16-bit mask.
    */
   private mark(slot: number): boolean {
     const before = this.written;

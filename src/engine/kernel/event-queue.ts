@@ -1,6 +1,6 @@
 /**
- * Event queue (a 4-ary heap), ordered by time, then insertion order. The heap key packs both into one double and spans
- * only 2.4 h of simulated time, so later events wait in a separate list.
+ * A 4-ary heap of events, ordered by time and then by insertion. Both are packed into one double, which covers only 2.4
+ * h of simulated time, so events further ahead wait in a separate list.
  */
 import type { Micros } from '../model.ts';
 

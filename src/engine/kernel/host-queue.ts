@@ -18,7 +18,7 @@ export interface Rejections {
 
 export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
 
-/** Caps the total queue length, since the queue's `bound` may count only client requests. */
+/** A hard limit on queued inputs. It is needed because `HostQueue.bound` may limit client requests only. */
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {

@@ -109,7 +109,7 @@ export class Interception {
     core.traced(TRACED.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
     if (transit) return this.handle(act, transit);
-    // Ignore an automatic release (`isOwn`) whose message is gone, or it could cancel a later hold.
+    // A timed release (`isOwn`) must not cancel a later hold, so ignore it if its message is gone.
     if (act.isOwn) return;
     if (act.deed === 'release') {
       // A release cancels any hold that is still waiting for the message to be sent.
@@ -161,7 +161,7 @@ export class Interception {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, onItsWay ? deathOn(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // A message that waits behind an earlier one has no delivery event to remove it from `inFlight`, so do it here.
+    // A message waiting behind an earlier one has no delivery event to remove it from `inFlight`, so remove it now.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
@@ -188,7 +188,7 @@ export class Interception {
   }
 
   private release({ at, isOwn }: ResolvedMessageIntervention, transit: Transit): void {
-    // A timed release (`isOwn`) ends only the hold that scheduled it, not a later hold of the same message.
+    // `isOwn` means that a hold has timed out. Ignore the timeout if the message was since held again.
     if (isOwn && this.stopped.get(transit.id) !== at) return;
     this.stopped = new Map([...this.stopped].filter(([id]) => id !== transit.id));
     if (!this.takeOut(transit)) return;

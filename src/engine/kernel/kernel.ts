@@ -132,7 +132,7 @@ export class Kernel implements ClientOut {
     return this.deliveryFilter.pairs.list(fault);
   }
 
-  /** A link's current loss rate, extra delay and storm state. These do not depend on whether it is cut. */
+  /** A link's current loss rate, extra delay and any temporary degradation (storm), even if the link is cut. */
   fibre(index: number): FibreCondition {
     return this.transport.network.condition(this.core.now, index);
   }

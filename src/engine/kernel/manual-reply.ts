@@ -53,8 +53,8 @@ export class ManualReply {
   }
 
   /**
-   * Builds the reply that the user typed in: the value `tells`, or a refusal if null. Checkers compare version ids, so
-   * an existing version with that value is reused.
+   * Builds a reply that the user chose: the value `tells`, or a refusal if `tells` is null. It reuses an existing
+   * version with that value, if any, because checkers compare version ids.
    */
   private replyTo({ id, op }: Request, receiver: Replica, tells: number | null): Reply {
     if (tells === null) return { outcome: 'failed', answeredBy: [] };
@@ -67,8 +67,8 @@ export class ManualReply {
   }
 
   /**
-   * Finds the latest version of `key` whose value is `tells`, in the history of the service that received the operation
-   * with id `asking`.
+   * Searches past operations for the latest version of `key` with the value `tells`. Looks only at the service that
+   * received operation `asking`.
    */
   private known(asking: OperationId, key: Key, tells: number): Value | undefined {
     const records = this.port.clients.history?.records ?? [];

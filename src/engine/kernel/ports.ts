@@ -62,7 +62,7 @@ export interface Flight {
   dueAt: Micros;
   /** `waiting` means that the message has arrived but is held by a fault, or the receiving host is paused. */
   fate: 'flying' | 'waiting' | 'delivered' | 'died';
-  /** When, why and where it was lost. `fibre` is -1 at an endpoint; `where` is in thousandths of the link. */
+  /** How the message was lost. `fibre` is the link (-1 at an endpoint); `where` is 0 to 1000 along it. */
   death: {
     readonly at: Micros;
     readonly why: LossReason;

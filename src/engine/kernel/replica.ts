@@ -46,7 +46,7 @@ export class Replica implements ReplicaView {
   open = new Map<OperationId, Endpoint>();
   /** Outgoing messages and replies that wait for a disk sync, in order. */
   held: Transit[] = [];
-  /** Outgoing messages wait until the journal is on disk up to this position, which counts truncated records too. */
+  /** Outgoing messages wait until this many journal records, including truncated ones, are on disk. */
   gate = 0;
   private announced: readonly Announced[] = [];
   boots = 0;
@@ -141,7 +141,7 @@ export class Replica implements ReplicaView {
     this.announced = [...this.announced, { record, number: this.appended, reason }];
   }
 
-  /** Removes the queued notifications whose records are now on disk, and returns only the newest of them. */
+  /** Of the records that await a `synced` notification, dequeues those now on disk and returns the newest. */
   takeAnnounced(): Announced | undefined {
     if (this.announced.length === 0) return undefined;
     const latest = this.announced.findLast(({ number }) => number <= this.onDisk);

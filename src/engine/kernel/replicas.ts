@@ -238,8 +238,8 @@ export class Replicas implements HostPort {
       replica.paused = true;
       for (const observer of core.subscribers.paused) observer.paused(core.now, replica.slot);
     }
-    // `admits` holds the host's queued messages until it resumes. For simplicity, they are then processed from scratch,
-    // before newer messages.
+    // Move the host's queued messages to the delivery filter, which holds them until the host resumes. For simplicity,
+    // their processing then starts over, ahead of newer messages.
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
       this.deliveryFilter.admits(transit, -1, this.all[transit.to]!);
     }

@@ -163,7 +163,7 @@ export interface ResolvedMessageIntervention {
   readonly serves: OperationId;
   /** Which of the matching in-flight messages to target, as an index in send order. */
   readonly nth: number;
-  /** Set on the release that ends a timed hold. In that case `nth` holds the message's id, not an index. */
+  /** Set on the automatic release at the end of a timed hold. `nth` is then a message id, not an index. */
   readonly isOwn?: true;
   /** How long to hold the message; Infinity means until released. */
   readonly duration: Micros;

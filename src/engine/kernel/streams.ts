@@ -64,7 +64,7 @@ export class Streams {
     return new Streams(core, port, this.gaps);
   }
 
-  /** Handles an arriving or lost message. Returns true if it will be resent or must wait for an earlier one. */
+  /** Returns true if delivery must wait: the message was lost and will be resent, or is out of order. */
   defers(transit: Transit, place: number): boolean {
     if (transit.doom !== null) {
       return transit.doom.why === 'loss' && this.sendAgain(transit, place);
@@ -133,7 +133,7 @@ export class Streams {
     this.gaps.set(connection, { missing: [...missing, place], behind });
   }
 
-  /** True if a message sent before `transit` has not arrived. May trigger a fast retransmit of it. */
+  /** True if a message sent before `transit` is still missing. May also fast-retransmit the missing message. */
   private isBehind(transit: Transit, { missing }: Gaps): boolean {
     const { places } = this.port.inFlight;
     const earlier = missing.filter((place) => places[place]!.id < transit.id);

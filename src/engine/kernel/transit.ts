@@ -12,7 +12,7 @@ export interface Reason {
   /** The client attempt (`attemptCause`) or timer (`timerCause`) that started this chain of messages. */
   readonly cause: number;
   readonly depth: number;
-  /** A hash that tells apart messages with the same `cause`, derived from the triggering message's `index`. */
+  /** Distinguishes messages with the same `cause`. It is a hash derived from the message that triggered them. */
   readonly index: number;
 }
 

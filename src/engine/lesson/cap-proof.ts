@@ -109,8 +109,8 @@ export interface ProofAttempt {
 }
 
 /**
- * Simulates every plausible answer to the CAP proof exercise, both with and without a payment. An answer chooses
- * whether the payment is confirmed and what a read returns.
+ * Simulates every plausible answer to the CAP proof exercise, once with a payment and once without. An answer says
+ * whether to confirm the payment and what to return to a read.
  */
 export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[] =>
   [true, false]
@@ -124,8 +124,8 @@ export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolea
   linearizable && refused.length === 0;
 
 /**
- * Counts the ways to answer a payment and a read that are consistent and available whether or not the payment is made.
- * If `hears` is set, there is no partition, so the read may depend on the payment.
+ * Counts the pairs of replies (to a payment and to a read) that keep consistency and availability whether or not the
+ * payment is made. `hears` means that the reader's replica can learn of the payment.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

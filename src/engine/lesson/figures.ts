@@ -32,7 +32,7 @@ export interface BoxRow {
 export interface QuorumRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
-  /** The value read or written. In a row that shows reachable replicas (`reached`), it is the quorum size. */
+  /** The value read or written, or the quorum size if `did` is `reached`. */
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;

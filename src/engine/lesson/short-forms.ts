@@ -40,7 +40,7 @@ export function observe(simulation: Simulation, { run, shown }: RunMoment): Obse
   return { simulation, service, key, acts: run.interventions, history, measures };
 }
 
-/** The payment and read for the CAP proof exercise, from the current run (`seen`) or else the previous one. */
+/** The setup for the CAP proof exercise, from the current run (`seen`) or else the previous one (`left`). */
 export const stakesOf = (seen: Observed, left: Observed | null): ProofSetup | null =>
   proofSetupIn(seen.simulation) ?? (left && proofSetupIn(left.simulation));
 
@@ -124,8 +124,8 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
       const stakes = stakesOf(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
-    // Counts the violations of invariant `id`. Replicas get no time to converge: any disagreement outside a partition
-    // counts.
+    // Counts the violations of invariant `id`. Outside a partition, even a brief disagreement between replicas counts
+    // as a failure to converge.
     case 'broken':
       return breaches(
         id as InvariantName,

@@ -102,7 +102,7 @@ export class Ancestry {
     return copy;
   }
 
-  /** True if `ends` holds for `version` or an ancestor. Skips ancestors whose `birth` is below `oldest`. */
+  /** True if `version` or one of its ancestors satisfies `ends`. Skips ancestors older than `oldest`. */
   private search(
     version: VersionId,
     oldest: number,

@@ -20,8 +20,8 @@ export class AvailabilityMeter {
   private byPlace: Count[] = [];
   private formal: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
   /**
-   * Both arrays are indexed by client. `waiting` is the client's pending operation. `holding` is a bit mask of the
-   * availability definitions under which it must be answered.
+   * For each client: its pending operation (`waiting`), and the availability metrics that this operation counts
+   * towards, as `MARK` bits (`holding`).
    */
   private waiting: OperationId[] = [];
   private holding: number[] = [];

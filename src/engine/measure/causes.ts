@@ -111,7 +111,7 @@ export class Causes {
     return copy;
   }
 
-  /** Records that a service switched protocol. From now on, a stale read is not assumed to be a Raft bug. */
+  /** Records that a service switched protocol. Its violations can then have causes other than a Raft bug. */
   switched(service: number): void {
     this.weak = new Set([...this.weak, this.world.services[service]!.name]);
   }
@@ -247,14 +247,14 @@ export class Causes {
       const lag = Math.max(0, answeredAt - waits.since);
       return { cause: { kind: 'lag', lag, waited: waits.why, ...sent }, dueAt };
     }
-    // An undelivered message may be past `dueAt`, waiting in the host's queue. Assume that it arrives only after the
-    // read is answered.
+    // A message still in flight may be overdue because it is queued at the receiver. Assume that it arrives no earlier
+    // than the read's reply.
     const arrival = earliest.fate === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
       return { cause: this.beaten(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
-    // `lag` is the time from the read's reply to the write's arrival. If the write arrived first, it counts from the
-    // read's start instead.
+    // `lag` is how long after the read's reply the write arrived. If the write arrived during the read, `lag` is
+    // measured from the read's start.
     const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
     // `at` is the moment to show the user: a time during the read when the write had not yet arrived.
     const asked = Math.max(reader.invokedAt, earliest.sentAt);
@@ -272,20 +272,20 @@ export class Causes {
   }
 
   /**
-   * Finds the cause of a stale read when a replica discarded the missed write in favour of version `by`. Blames clock
-   * skew if `by` was acknowledged before the missed write began.
+   * Finds the cause of a stale read whose replica kept version `by` instead of the write that was missed. If `by` was
+   * acknowledged before that write began, the cause is clock skew.
    */
   private beaten(miss: Miss, slot: Slot, by: VersionId | null, carrier?: Carrier): ViolationCause {
     const { reader, write, history, orderOf, depth } = miss;
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.sent(carrier) : {};
     if (winner?.id === reader.id) {
-      // The missed write lost to the reader's own write (a read-modify-write). It therefore arrived after the read,
-      // which is replication lag.
+      // The reader's own read-modify-write won over the missed write. So the missed write must have arrived after the
+      // read, and the cause is replication lag.
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
-    // The write was not replaced, so this replica held it only as a hint. Find out why the read missed it.
+    // No other write replaced the missed one, so this replica must have held it only for hinted handoff.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
     if (isOlder && carrier?.fate !== 'beaten') return this.outOfReach(miss, slot);

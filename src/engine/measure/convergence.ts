@@ -1,6 +1,6 @@
 /**
  * Measures how long live replicas take to get the data that existed at the last heal, restart or resume (if none, 10 s
- * before the run ends). Timing starts only once no link is cut or blocked.
+ * before the run ends). Timing starts only when no link is cut or blocked.
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
@@ -54,8 +54,8 @@ export class Convergence {
   }
 
   /**
-   * The time from which lagging replicas count as stuck: that of their last progress, plus an allowance for message
-   * delays. Null if none is known to lag.
+   * Lagging replicas count as stuck from this time on. It is the time of their last progress plus an allowance for
+   * message delays, or null if no replica is known to lag.
    */
   get stuckSince(): Micros | null {
     return this.lagging && this.lagging.size > 0
@@ -63,10 +63,7 @@ export class Convergence {
       : null;
   }
 
-  /**
-   * True once a link has healed or a host has restarted. Until then, there is no repair to time convergence from, and
-   * it is timed from 10 s before the run ends.
-   */
+  /** True once a link has healed or a host has restarted. */
   get healedBefore(): boolean {
     return this.healed;
   }

@@ -16,7 +16,7 @@ import type { World } from './world.ts';
 export interface KeySubset {
   readonly service: string;
   readonly has: (key: Key) => boolean;
-  /** If true, also includes operations on this service's keys that were sent to a different service. */
+  /** If true, also includes operations that reached this service's keys through another service. */
   readonly hasFrontServices?: boolean;
   /**
    * @deprecated Use `hasFrontServices`. This has the same effect, and also adds the deprecated `bill` field to the

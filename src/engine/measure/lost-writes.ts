@@ -1,6 +1,6 @@
 /**
- * Detects acknowledged writes that are stored nowhere, or that an unrelated version has overwritten on all live
- * replicas. A report is final. Under Raft, the check starts only after a mode switch.
+ * Detects acknowledged writes that are stored nowhere, or were overwritten by an unrelated version on all live
+ * replicas. A loss is never retracted. Raft runs are checked only after a mode switch.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -84,12 +84,12 @@ export class LostWrites {
   }
 
   /**
-   * Called before a coordinator handles a request. For a blind write, records the versions now on the replicas in
-   * `there` as overwritten on purpose.
+   * Called before a coordinator handles a request. A blind write deliberately overwrites the versions held by the
+   * replicas in `there`, so they are recorded as its ancestors.
    */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
-    // A request that already created a version is being retried at another coordinator. Like a blind write, the retry
-    // may overwrite the versions held there.
+    // If the request has already created a version, this is a retry at another coordinator. A retry, like a blind
+    // write, may overwrite the versions in `there`.
     const isAgain = this.ancestry.isBorn(id);
     if (op.f === 'write' || isAgain) {
       for (const view of there)
@@ -173,8 +173,8 @@ export class LostWrites {
   }
 
   /**
-   * Call after a replica handles an input. Returns the new versions that it is the first to hold, among the `changed`
-   * keys (null means all keys).
+   * Call after a replica handles an input. Returns the versions that it now holds and no replica held before. Checks
+   * only the `changed` keys, or all keys if that is null.
    */
   stepped(slot: Slot, watched: LiveRunState, changed: readonly Key[] | null): readonly VersionId[] {
     const view = watched.replicas[slot];
@@ -190,8 +190,8 @@ export class LostWrites {
       const key = keysToCheck[i]!;
       const version = view.protocol.held(view.state, key).id;
       const before = known.get(key);
-      // Skip a version if it is unchanged, if another service wrote it (through Raft, so it cannot be lost), or if this
-      // replica does not own its key.
+      // Skip unchanged versions and keys that this replica does not own. Also skip writes made by another service: they
+      // go through Raft, so they cannot be lost.
       if (
         version === before ||
         clientOf(version) >= CALLERS ||
@@ -207,11 +207,11 @@ export class LostWrites {
         if (logged && before !== undefined) this.ancestry.descends(version, before);
       }
       const seen = this.switches.size > 0 ? versionsOn(view)(key)?.seen?.id : undefined;
-      // Record that `version` descends from the version its write read (`seen`). Ask the replica for that, because the
-      // history omits it for unacknowledged writes.
+      // Record that `version` descends from `seen`, the version that its write read. `seen` comes from the replica,
+      // because the history lacks it for unacknowledged writes.
       if (seen !== undefined) this.ancestry.descends(version, seen);
-      // A switch away from Raft applies several log entries at once, so `seen` may never have been recorded. If so,
-      // make it a descendant of the replica's previous version.
+      // Leaving Raft applies several log entries at once, so the version `seen` may be missing from the ancestry graph.
+      // If so, add it as a descendant of the replica's previous version.
       if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.isBorn(seen))
         this.ancestry.descends(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
@@ -299,8 +299,8 @@ export class LostWrites {
   }
 
   /**
-   * Called when a replica stores `version`. Its ancestors are no longer suspected of being lost. Suspected writes that
-   * every replica has overwritten are queued for a recheck.
+   * Updates the writes suspected of being lost when a replica stores `version`. Its ancestors are cleared of suspicion,
+   * and suspects that every replica has overwritten are queued for a recheck.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
@@ -367,7 +367,7 @@ export class LostWrites {
     watched: LiveRunState,
     causes: Causes,
   ): LostWrite {
-    // Blame a stored version with a later timestamp than the lost write, or else the newest stored version.
+    // Report the write as replaced by a version with a later timestamp or, if none, by the newest one stored.
     const newest = holders.reduce((a, b) => (this.stamps.beats(b, a) ? b : a));
     const replacedBy = replaced[0] ?? newest;
     return {
@@ -397,11 +397,11 @@ export class LostWrites {
     // If the winning write finished before the lost one began, only clock skew can have let it win.
     const winner = history.operation(replacedBy);
     const older = winner?.outcome === 'ok' && winner.finishedIndex < write.invokedIndex;
-    // Blame a crash if it erased this write from a replica that acknowledged the winning write.
+    // Blame a crash if a replica that acknowledged the overwriting write had lost this write by crashing.
     const madeOf = winner?.reply?.answeredBy.map((replica) => this.slotsOf(write)[replica]!) ?? [];
     if (madeOf.some((slot) => this.crashedState.hasForgotten(slot, write.id))) return 'crash';
-    // A write with no recorded timestamp also counts as beaten: its coordinator never stored it, because it already
-    // held a newer version.
+    // A write with no recorded timestamp also counts as beaten. Its coordinator already held a newer version, and so
+    // never stored it.
     const beaten = byStamp || this.stamps.get(write.id) === undefined;
     return beaten && older ? 'skew' : 'concurrent-lww';
   }

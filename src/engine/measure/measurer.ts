@@ -55,8 +55,8 @@ export class Measurer implements Observer {
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missed: MissedWrites | null;
   /**
-   * Same as `missed`, but null (to skip tracking) until a service allows stale reads or lost writes, or switches
-   * protocol.
+   * Set to `missed` once stale reads or lost writes become possible, e.g. at a protocol switch. Until then it is null,
+   * which skips the tracking.
    */
   private activeMissed: MissedWrites | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
@@ -224,7 +224,7 @@ export class Measurer implements Observer {
     this.activeMissed?.invoked(now, slot, request, this.attached(), reached);
   }
 
-  /** Counts a request rejected for overload as received, so that it lowers availability as CAP defines it. */
+  /** A request rejected for overload still reached a live replica, so it counts against CAP availability. */
   overloaded(_now: Micros, slot: Slot, request: Request): void {
     this.availability.received(request.id, formsMajority(this.reachedFrom(slot), request.op.key));
   }
@@ -339,9 +339,9 @@ export class Measurer implements Observer {
     const inAll = this.checker.push(event);
     const later = this.sinceSwitch.size > 0 ? this.sinceSwitch.get(event.service) : undefined;
     const sinceSwitch = later ? later.push(event) : inAll;
-    // Ignore `sinceSwitch` if the whole run is linearizable, since the part after the last switch must be too.
+    // If the whole run is linearizable, so is the part since the protocol switch. Ignore `sinceSwitch` then.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // Use both checks, as either can miss a violation: `inAll` covers the whole run, and `underRule` only the part
+    // Either check can miss a violation, so use both. `inAll` comes from the whole run, and `underRule` from the part
     // since the last protocol switch.
     const violation = underRule ?? inAll;
     if (!violation) return;

@@ -43,8 +43,8 @@ export interface ViolationCause {
   readonly reader?: OperationId;
   readonly replica?: ReplicaId;
   /**
-   * The moment that the violation's explanation shows. It is when the missed write's message was dropped, if one was;
-   * otherwise a time during the read, usually that of the reply.
+   * The time to show when explaining the violation: when the message carrying the missed write was dropped. If none was
+   * dropped, it is a time during the read, usually its reply.
    */
   readonly at?: Micros;
 }

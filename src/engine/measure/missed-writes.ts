@@ -107,8 +107,8 @@ export class MissedWrites {
     const service = this.world.services.findIndex(({ name }) => name === blamed.service);
     if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
       return cause;
-    // The Raft log has forked, so blame the rollback if it undid the missed write, or if the only other explanation
-    // would be a bug.
+    // The log has forked. Blame a rollback if one undid the write that the operation missed, or if the cause would
+    // otherwise be reported as a bug.
     const isExplained =
       cause.kind === 'bug' ||
       this.rolledBack(service, watched).some(({ version }) => version === cause.missed);
@@ -157,8 +157,8 @@ export class MissedWrites {
     // Under Raft, do not track the write yet: which version it replaces is unknown until it is in the log.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
-    // Record which versions this write replaces: the coordinator's or, for a blind write whose coordinator does not
-    // store the key, those of all reachable replicas.
+    // This write replaces the version on its coordinator. If the coordinator does not store the key, a blind write
+    // replaces the versions on all reachable replicas instead.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = keeps ? [replicas[slot]!] : others;
     this.lostWrites.invoked(request, there);

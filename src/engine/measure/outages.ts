@@ -24,7 +24,7 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
     outages.push({ length: end - unanswered[0]!.invokedAt, unanswered });
     unanswered = [];
   };
-  // A success ends an outage only if, over the next `RECOVERY_WINDOW`, successes minus failures (`lead`) is at least 0.
+  // A success ends an outage only if failures do not outnumber successes in the next `RECOVERY_WINDOW`.
   let [ahead, lead] = [0, 0];
   const score = (request: OperationRecord): number => (isFailed(request) ? -1 : 1);
   for (const request of requests) {

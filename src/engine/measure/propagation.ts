@@ -28,18 +28,18 @@ export interface Carrier {
   waits: Wait | null;
 }
 
-/** The messages that carry one version between replicas. `Packed` is the compact, read-only form. */
+/** The messages that carry one version between replicas. */
 interface Carried {
   /** Identifies this record's owner, for copy-on-write. Anyone else must copy the record before changing it. */
   readonly pen: object;
   readonly carriers: Carrier[];
 }
 
-/** A form of `Carried` that is 10 times smaller. Used only if all its messages arrived on time. */
+/** A `Carried` record at a tenth of the size. A record is packed only if all its messages arrived on time. */
 type Packed = readonly number[];
 /**
- * Flag bit set if a packed record stores its message id and send time. Otherwise its id is the previous record's plus
- * 1, and its send time is the same.
+ * Flag bit in a packed message record: its id and send time are stored. If unset, the message has the previous
+ * message's id plus 1, and the same send time.
  */
 const HAS_ID_AND_TIME = 1;
 /**
@@ -202,7 +202,7 @@ function carrierOf({
   };
 }
 
-/** If `carriers` already holds `REPEATS` messages to replica `to`, removes the latest of them to make room. */
+/** Makes room in `carriers` for a new message to replica `to`, so that it lists at most `REPEATS` of them. */
 function dropRepeat(carriers: Carrier[], to: Slot): void {
   let repeats = 0;
   for (let place = 0; place < carriers.length && repeats < REPEATS; place++) {

@@ -28,8 +28,8 @@ export function countOlderThanStated(records: readonly OperationRecord[]): numbe
 }
 
 /**
- * Some clients read a key back a fixed delay (`afterOf`) after each write. For each delay, lists how many acknowledged
- * writes each of those reads missed.
+ * Lists how many acknowledged writes each read missed, grouped by how long the client waits after a write before it
+ * reads (`afterOf`).
  */
 export function readBack(
   records: readonly OperationRecord[],

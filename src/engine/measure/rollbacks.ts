@@ -29,8 +29,8 @@ export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boole
   slots.some((slot) => branchOf(replicas[slot]!) > 0);
 
 /**
- * Returns the writes to `service`, from time `since` on, that no `counted` replica has in memory or on disk. If another
- * service made a write, returns the client operation that caused it.
+ * Returns the writes to `service` made at or after `since` that survive on no `counted` replica, in memory or on disk.
+ * A write made by another service is reported as the client operation that caused it.
  */
 export function rolledBack(
   service: Service,

@@ -26,7 +26,7 @@ export class SessionRounds {
     this.checker = checker;
     this.stamps = stamps;
     this.broken = broken;
-    // The checker relies on the current timestamps, so check the buffered operations before one changes.
+    // The checker reads the current timestamps, so check the buffered operations before any timestamp changes.
     if (stamps) stamps.beforeChange = () => this.finish();
   }
 

@@ -8,7 +8,7 @@ export function votersAmong(replicas: readonly ReplicaView[], key: Key): VoterGr
   for (const { state, protocol, outdated } of replicas) {
     if (!state || outdated) continue;
     const known = protocol.deciders(state, key);
-    // Under Dynamo, a key's voters never change, so the first replica's answer is already the newest.
+    // Under Dynamo, a key's voters never change, so there is no need to ask the other replicas.
     if (protocol.agreesBy === 'versions') return known;
     if (!newest || known.since > newest.since) newest = known;
   }

@@ -36,7 +36,7 @@ export interface World {
   readonly duration: Micros;
 }
 
-/** The mutable run state that metrics are computed from. A clone must be given its own. */
+/** The mutable run state that metrics are computed from. Cloned simulations must not share it. */
 export interface LiveRunState {
   readonly replicas: readonly ReplicaView[];
   readonly history: History;

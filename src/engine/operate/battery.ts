@@ -74,8 +74,8 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
       ? { ...one, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
       : one;
   });
-  // Prefer adding clients to speeding them up. A client sends one request at a time, so it can be sped up only while
-  // its requests stay further apart than its deadline.
+  // Add load with more clients if possible, or else with faster ones. A client sends one request at a time, so the gap
+  // between its requests must stay longer than its deadline.
   const fits = faster.every((one) => !('workload' in one) || one.workload.gapMin > one.deadline);
   return (
     withFields(run, { clients: [...clients, ...twins] }) ??
@@ -102,8 +102,8 @@ function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: b
 }
 
 /**
- * Builds a partition's minority side. Starts from `places[0]` and adds adjacent places, as long as the side keeps at
- * most half of the hosts in `peers`.
+ * Builds a partition's minority side from `places` (groups of sites). Starting with the first, it adds neighbours as
+ * long as the side holds at most half of the hosts in `peers`.
  */
 function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);

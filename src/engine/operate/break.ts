@@ -54,8 +54,8 @@ const between = (dice: Dice, min: Micros, max: Micros): Micros =>
   GRAIN * dice.between(min / GRAIN, max / GRAIN);
 
 /**
- * Generates random faults. A search for an outage uses only link faults, because stopping a client's own host would
- * cause one trivially.
+ * Generates random faults. If the goal is an outage, only links fail, because stopping a client's own host would be a
+ * trivial way to reach that goal.
  */
 function drawFaults(
   dice: Dice,
@@ -194,7 +194,7 @@ function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incide
   }
   if (goal === 'outage') {
     shorten(() => true, ['to']);
-    // Drop any request whose removal leaves the incident report's request count unchanged.
+    // Remove the requests that the incident report does not count.
     dropRequests(reached(trial)!.requests);
   } else for (const own of trial.faults.keys()) shorten((at) => at === own, ['to', 'from']);
   return trial;

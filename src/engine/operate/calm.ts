@@ -39,7 +39,7 @@ export function calmOf(given: Run): Calm {
   const off = timeline.flatMap(({ kind, id, off: isOff }, at) =>
     kind === 'invoke' || isOff ? [] : [{ path: `timeline.${id ?? at}.off`, value: true }],
   );
-  // Disable faults through settings if there are few, as that gives a shorter share link than a new scenario.
+  // Prefer overriding a few settings to rewriting the scenario, because that keeps the share link short.
   if (off.length <= OFF_MAX) return resolvedWith(run, off)!;
   const disabled = timeline.map((one) => (one.kind === 'invoke' ? one : { ...one, off: true }));
   const settings = run.settings.filter(({ path }) => !path.startsWith('timeline.'));
@@ -84,7 +84,7 @@ export function phoneRequestOf(
   return write ?? { kind: 'invoke', at, client, act: { kind: 'check', key } };
 }
 
-/** The earliest time for generated faults: 1 s before the first workload starts, rounded down to a second. */
+/** Generated faults start no earlier than this: about 1 s before the first workload, on a whole second. */
 export function trafficStartOf({ clients, duration }: Scenario): Micros {
   const starts = clients.flatMap(({ workload }) => workload?.start ?? []);
   const first = Math.min(...starts);

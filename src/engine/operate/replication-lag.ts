@@ -41,7 +41,7 @@ function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
 }
 
 export class LagSampler implements Observer {
-  /** By service and replica: the past samples that the replica has not yet caught up with, oldest first. */
+  /** Per service and replica, the sampled states of the data that the replica has yet to reach, oldest first. */
   private readonly targets: Map<Slot, Target[]>[] = [];
   private hintedSince = new Map<Slot, Micros>();
 

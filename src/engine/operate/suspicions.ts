@@ -107,7 +107,7 @@ export class Suspicions implements Observer {
       silentSince,
     );
     if (own !== null || !this.followed.has(by)) return own;
-    // The suspected leader is reachable. The suspicion is still justified if a fault made it step down.
+    // No fault cut `by` off from its leader, but one may have made that leader step down.
     const stepDown = this.all.findLast(
       (one) => one.by === of && one.of === null && one.since >= silentSince,
     );

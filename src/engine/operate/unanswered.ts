@@ -26,8 +26,8 @@ function slotOf({ connectivity }: Watched, { service, replica }: OperationRecord
 }
 
 /**
- * Returns what replica `slot` cannot reach in the network state `epoch`: a quorum or the leader. Null if it lacks
- * neither.
+ * Says whether replica `slot` is cut off from a quorum or from the leader in the network state `epoch`. Null if it is
+ * cut off from neither.
  */
 function lackOf(
   { simulation, connectivity }: Watched,
@@ -51,7 +51,7 @@ function lackOf(
   return hasMajority ? (leaders.length > 0 ? 'leader-unreachable' : null) : 'no-quorum';
 }
 
-/** Finds what an unanswered request could not reach: its replica, a leader or a quorum. Null if none. */
+/** Blames an unanswered request on a crash or network fault, e.g. an unreachable quorum. Null if none fits. */
 export function whyOutOfReach(watched: Watched, record: OperationRecord): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
@@ -66,7 +66,7 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
   for (const epoch of epochs) {
     const lack = lackOf(watched, epoch, slot, op.key, op.f === 'read');
     if (lack) return lack;
-    // Also check the quorum size reported in the reply, since a policy rule may have made it larger than usual.
+    // An adaptive policy may have enlarged the quorum, so also check the size that the reply reports.
     const reached = peersOf(slot).filter((peer) => connectivity.reaches(epoch, slot, peer));
     if (reached.length < (reply?.gathered?.need ?? 0)) return 'no-quorum';
     const serves = (from: Slot, to: Slot): boolean =>
@@ -112,8 +112,8 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
   const isWhole = epochs.every((epoch) =>
     epoch.live.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // True if `mishap` dropped messages around the time of the request. If an election was under way and a replica was
-  // unreachable, returns false so that the election is blamed instead.
+  // True if `mishap` dropped messages around the time of the request. An election takes the blame instead if one was
+  // under way while a replica was unreachable.
   const dropped = (mishap: Mishap): boolean =>
     befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
   if (dropped('full')) return 'queue-full';

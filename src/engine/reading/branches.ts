@@ -3,8 +3,8 @@ import type { Simulation } from '../scenario/simulation.ts';
 import type { Intervention } from '../scenario/types.ts';
 
 /**
- * Yields one clone of `start` per list of interventions, each run to `until`. `start` must be at time 0, and is
- * advanced so that the common prefix is simulated only once.
+ * Simulates each list of interventions on its own clone of `start`, up to `until`. `start` must be at time 0. It is
+ * advanced before cloning, so that the shared beginning is simulated only once.
  */
 export function* branchesOf(
   start: Simulation,

@@ -11,7 +11,7 @@ import { CONFLICTS, discrepancies, storedAt, sum } from './measures.ts';
 import { selectOperations } from './select.ts';
 import type { DiscrepancyFilter, Reading } from './types.ts';
 
-/** Caps how many cases of each kind, such as overdrafts, a metric lists, and how many operations each shows. */
+/** A metric lists at most this many cases of each kind (e.g. overdrafts), and this many operations per case. */
 export const CASES_MAX = 50;
 
 export interface CaseOperation {
@@ -28,7 +28,7 @@ export interface CaseOperation {
 export interface Case {
   readonly service: string;
   readonly key: Key;
-  /** The operations involved in this case. Empty if the case only reports an account's balance. */
+  /** The operations behind this part of a metric's value. Empty if it is just an account's balance. */
   readonly operations: readonly CaseOperation[];
   readonly amount: number;
   /** For an overdraft, the account's balance before the payments that overdrew it. */

@@ -3,7 +3,7 @@ export type ReadingValue = number | string | boolean | null;
 
 export type ReadingValues = Readonly<Record<string, ReadingValue>>;
 
-/** A test on a metric. `to` is a literal, or another metric's name if it is a string not in `OUTCOMES`. */
+/** Compares a metric with `to`. A string `to` names another metric, unless it is one of `OUTCOMES`. */
 export type Condition =
   | readonly [reading: string, is: 'is' | '>=' | '<=', to: ReadingValue]
   | readonly [reading: string, is: 'in', among: readonly ReadingValue[]];

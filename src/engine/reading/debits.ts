@@ -7,7 +7,7 @@ import type { ScenarioFocus } from '../scenario/types.ts';
 import { runningReplicas } from './replica-view.ts';
 import { selectOperations } from './select.ts';
 
-/** The search for debited payments, which branches on each unknown outcome, stops after this many steps. */
+/** Step limit for working out which payments were debited. The search branches at each unknown outcome. */
 const MOST_STEPS = 20_000;
 
 export const paidBy = ({ op }: OperationRecord): number =>

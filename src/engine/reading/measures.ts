@@ -51,7 +51,7 @@ function msSince(run: Simulation, since: Moment, time: Micros | null): number | 
 const finished = (run: Simulation, filter: Filter): Operations =>
   selectOperations(run, filter).filter(({ outcome }) => outcome !== null);
 
-/** Returns the stale reads of registers, and `by(read)`: how long that read's value had been out of date. */
+/** Returns the stale register reads, and a function `by` that gives how out of date each one was. */
 function stale(run: Simulation, filter: Filter) {
   const staleness = stalenessOf(run.history);
   const reads = selectOperations(run, filter).filter(
@@ -141,8 +141,8 @@ export const OBSERVED: readonly Measure[] = [
 ];
 
 /**
- * The function that computes each measure on `run`. If a metric asks about another mode or configuration, `run` is that
- * alternative and `own` is the original.
+ * Maps each measure to the function that computes it on `run`. `own` is the user's run, which differs from `run` only
+ * if the metric asks about another mode or configuration.
  */
 export const MEASURES: {
   readonly [M in Measure]: (run: Simulation, given: Parameters[M], own: Simulation) => Result;

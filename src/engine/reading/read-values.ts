@@ -14,8 +14,8 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
   );
 
 /**
- * Builds a metric that is the largest `size(read, since)` of any read. `since` is the read at which the client first
- * saw the value that it held before `read`.
+ * Builds a metric: the maximum of `size(read, since)` over all reads. `since` is the read that first showed the client
+ * the value returned by its previous read.
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>

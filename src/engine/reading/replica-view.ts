@@ -11,8 +11,8 @@ export function runningReplicas({ scenario: { services }, replicas }: Simulation
 }
 
 /**
- * The value shown for a host on the map. Null if the host is down. For a key of kind `board`, also null if the host
- * would refuse reads.
+ * The value that the map shows for a host. Null if the host is down, or if the key is a notice board (`board`) and the
+ * host would refuse to read it.
  */
 export function displayedAt(
   run: Simulation,

@@ -126,8 +126,8 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   policyChanges: PolicyFilter;
   policyOscillations: PolicyFilter;
   /**
-   * Counts the times that an adaptive policy acted needlessly, late or not at all (`blind`). It is judged against a run
-   * without the policy, under the settings preset `strategy`.
+   * Counts how often an adaptive policy acted needlessly, late or not at all (`blind`). `strategy` names the settings
+   * preset for the baseline run, which has no policy.
    */
   policyVerdicts: PolicyFilter & {
     readonly verdict: (typeof POLICY_VERDICTS)[number];
@@ -160,7 +160,7 @@ export type Reading =
   | {
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly Operand[];
-      /** For `times` only: names a metric whose `price`, if the user edits it, replaces the last operand. */
+      /** For `times` only: a metric's name. If the user edits that metric's `price`, it replaces the last operand. */
       readonly priceOf?: string;
     }
   | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };

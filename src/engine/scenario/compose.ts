@@ -60,7 +60,7 @@ export interface SimulationOptions {
     replicas: () => readonly ReplicaView[],
     topology: { readonly scenario: Scenario; readonly world: World },
   ) => readonly Observer[];
-  /** Overrides the scenario's duration. If the run has no heal, convergence is timed from 10 s before `end`. */
+  /** Overrides the scenario's duration. If no fault heals, convergence timing starts 10 s before `end`. */
   readonly end?: Micros;
   /** False disables the measures and the event log, to benchmark their cost. */
   readonly measured?: boolean;

@@ -46,7 +46,7 @@ function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): Validat
     : fieldConflict(`${at}.timeout`, 'together', `${at}.onTimeout`);
 }
 
-/** Rejects a cycle of payment stages. It might never end, since a repeated call gets the same result. */
+/** Rejects a cycle of payment stages. A repeated call gets the same result, so a cycle could run forever. */
 function checkLoops({ stages, limit }: FlowTable, path: string): ValidationFailure | null {
   const cleared = new Set<string>();
   const visit = (name: string, before: readonly string[]): ValidationFailure | null => {

@@ -44,7 +44,7 @@ export interface Trail {
   readonly calls: readonly TrailCall[];
 }
 
-/** The status of the calls from a service that runs multi-step payments to another service. */
+/** The status of the calls that one service makes to another during multi-step payments. */
 export interface Link {
   readonly caller: string;
   readonly callee: string;
@@ -64,8 +64,8 @@ export interface FlowsSeen {
    */
   readonly unfinished: readonly (number | null)[];
   /**
-   * Client ids, one for each request in the last second. `checks` does the same for status polls, and `pending` for all
-   * unfinished operations.
+   * The client id of each request in the last second. `checks` is the same for status polls, and `pending` has the
+   * client id of each operation that is still pending.
    */
   readonly requests: readonly ClientId[];
   readonly checks: readonly ClientId[];

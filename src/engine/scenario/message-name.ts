@@ -27,7 +27,7 @@ export const messagesInFlight = (running: Running): readonly InFlightMessage[] =
       return { id, from, to, messageClass, serves, relayed: isRelayed(flight, running.replicas) };
     });
 
-/** Describes a message so that an intervention can target it. Identical messages are not told apart. */
+/** Describes a message so that an intervention can target it. Several messages may fit one description. */
 export function kindOfMessage(
   { services, clients }: Pick<Scenario, 'services' | 'clients'>,
   { from, to, messageClass, relayed, serves }: Omit<InFlightMessage, 'id'>,

@@ -55,8 +55,8 @@ const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
 /**
- * Adds conflict resolution (`join`) settings so that a migrated scenario behaves as before. `was` and `is` are its
- * per-key settings before and after migration.
+ * Appends the conflict resolution (`join`) settings that keep a migrated scenario behaving as before. `was` describes
+ * its keys before the migration, and `is` describes them after.
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;

@@ -14,8 +14,8 @@ type Join = NonNullable<Kind['join']>;
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
 
 /**
- * For each CRDT key, counts the acknowledged updates that the replicas lack. `combine` turns the replicas' values into
- * a single count, such as that of the worst replica.
+ * For each CRDT key, counts the acknowledged updates that are missing from the replicas. `combine` reduces all replicas
+ * to one count, e.g. by taking the worst.
  */
 function lacking(
   simulation: RunSource,

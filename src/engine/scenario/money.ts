@@ -86,8 +86,8 @@ function furthestReplica(
 }
 
 /**
- * Returns the leader, provided that no running replica has applied more of the log. Never returns a follower, which may
- * lag behind a crashed replica.
+ * Returns the leader, unless another running replica has applied more of the log. A follower will not do, as a crashed
+ * replica may be ahead of it.
  */
 function upToDateLeader(
   replicas: readonly ReplicaView[],
@@ -119,7 +119,7 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
     for (const key of Object.keys(service.initial)) {
       const { flow } = kindOf(key);
       if (!flow) continue;
-      // True if the money leaves the simulated system: this kind of payment credits none of its accounts.
+      // True if this kind of payment goes to an outside party, i.e. it credits no simulated account.
       const paysOut = Object.values(flow.calls).every((call) => {
         if (!call.act.endsWith('give')) return true;
         const callee = calleeOf(call, key);

@@ -28,7 +28,7 @@ export interface PaymentTally {
   /** The last time that a bank's reply resolved a pending payment; 0 if that never happened. */
   readonly lastKnownAt: Micros;
   /**
-   * Counts the payments that did not involve the failing `bank` and came after its first timeout. Null if no bank has
+   * Counts the payments that do not involve the failing `bank`, starting at its first timeout. Null if no bank has
    * timed out.
    */
   readonly bystanders:

@@ -58,7 +58,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
 }
 
 export interface PlainParts extends PartsOf<RunningRecord> {
-  /** Null, as the Raft-only engine stores only wallets and need not check requests against data types. */
+  /** Null: this reduced engine has only one data type (wallets), so it need not check requests against types. */
   readonly refusedBy: null;
   readonly missed: null;
   readonly knowledge: null;

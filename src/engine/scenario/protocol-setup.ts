@@ -9,7 +9,7 @@ import type { Scenario } from './types.ts';
 
 const nothingRuns = (): number => 0;
 
-/** Builds a service's protocol configuration. The random source `draw` is needed only to run it. */
+/** Builds a service's protocol configuration. Pass the random source `draw` only if the protocol will run. */
 export function protocolSetup(
   service: ResolvedService,
   { sites, hosts, clients }: Pick<Scenario, 'sites' | 'hosts' | 'clients'>,

@@ -24,7 +24,7 @@ export interface LevelRequirement {
   readonly where: 'anywhere' | 'own-region' | 'every-region';
 }
 
-/** Whether a replica is in an example read quorum and write quorum, chosen to overlap as little as possible. */
+/** A replica's membership in a sample read quorum and write quorum. The two overlap as little as possible. */
 export interface QuorumReplica {
   readonly host: string;
   readonly region: string;
@@ -70,8 +70,8 @@ export interface QuorumAnalysis {
   /** The fewest replicas that any write quorum and read quorum share. Not guaranteed with a sloppy quorum. */
   readonly shared: number;
   /**
-   * The minimum quorum overlap when the read and the write start in the same region. It can exceed `shared` at levels
-   * such as LOCAL_QUORUM.
+   * Like `shared`, but for a read and a write that start in the same region. It can be higher at levels such as
+   * LOCAL_QUORUM.
    */
   readonly sharedAtHome: number;
   /** True if a sloppy quorum may count hosts that do not own the key. */

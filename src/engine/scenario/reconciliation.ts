@@ -31,7 +31,7 @@ export interface Conflict {
   readonly key: Key;
   /** The payment involved or, for an overdraft, the concurrent payments that caused it. */
   readonly payments: readonly Paid[];
-  /** The rupees that this conflict adds to the gap between acknowledged payments and covered debits. */
+  /** How much this conflict adds, in rupees, to `told - covered` in the `Reconciliation`. */
   readonly rupees: number;
   /** For an overdraft (kind `below-zero`): the balance before the payments that caused it. */
   readonly from?: number;

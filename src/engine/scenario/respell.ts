@@ -73,7 +73,7 @@ function withReferences(data: unknown, references: References, field = ''): unkn
   );
 }
 
-/** Normalizes the spelling of a datatype-specific operation (`act`), which the schema does not describe. */
+/** Corrects the spelling of an `act` operation's name and fields, which the schema does not cover. */
 function respelledAct(act: UnknownFields, references: References): UnknownFields {
   const forms = Object.values<Kind>(KINDS).flatMap(({ acts = [] }) => acts);
   const name = matcher(forms.map((form) => form.name))(String(act['name']));

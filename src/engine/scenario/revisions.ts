@@ -50,7 +50,7 @@ const merging = (played: Played): readonly ResolvedService[] =>
 /** A key of any data type can hold at least this many entries before it reaches a size limit. */
 const GUARANTEED_ENTRIES = 500;
 
-/** True if the run may make enough changes to fill a key. Text counts as one change per character. */
+/** True if the run might bring a key to its size limit. Each character of text counts as one change. */
 function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService): boolean {
   const kindOf = fullEngineParts.kindsOf(settings);
   const asked = new Map<string, number>();

@@ -37,7 +37,7 @@ const COMPASS: Readonly<Record<string, (site: Site) => number>> = {
   west: ({ lon }) => -lon,
 };
 
-/** The compass direction in which `hosts` lie beyond all other hosts, or null. Prefers `claimed`. */
+/** The compass direction, if any, in which `hosts` lie beyond all other hosts. Tries `claimed` first. */
 function directionOf(
   { sites, hosts: all }: Scenario,
   hosts: readonly string[],

@@ -111,7 +111,7 @@ export interface ServiceSettings extends ProtocolSettings {
 
 /** Polling schedule for a pending payment. A poll does not wait for the previous poll's reply. */
 export interface Checks {
-  /** The delay before the first status poll. `pause` is the delay between the first and second polls. */
+  /** `first` is the delay before the first status poll, and `pause` is the delay between the first two polls. */
   first: Micros;
   pause: Micros;
   /** The factor by which the pause between two status polls grows after each poll. */
@@ -148,7 +148,7 @@ export interface ClientSettings {
   follows?: Follows;
 }
 
-/** Makes a client read back each write of another `client`, `after` µs after it is acknowledged. */
+/** Makes a client read back each write made by `client`. `after` is the delay from ack to read. */
 export interface Follows {
   client: string;
   after: Micros;
@@ -254,8 +254,8 @@ export interface Scenario {
    */
   shown?: ScenarioFocus;
   /**
-   * This scenario's case study (demos, metrics and text): a built-in's name, an inline definition, or `{ variantOf }`,
-   * which holds the scenario that this one was derived from.
+   * The case study (demos, metrics and text) for this scenario: the name of a built-in one, an inline definition, or `{
+   * variantOf: original }` if this scenario was derived from another.
    */
   system?: string | Record<string, unknown>;
 }
@@ -336,8 +336,8 @@ export type Intervention =
   /** Fakes a reply: the client's next read returns `tells`. Without `tells`, the client's next request fails. */
   | { kind: 'answer'; at: Micros; client: string; tells?: number }
   /**
-   * Drops, duplicates, holds or releases one message. If it has not been sent yet, the action applies when it is,
-   * provided that its client is still waiting. A dropped message is not retransmitted.
+   * Drops, duplicates, holds or releases one message. A message not yet sent is affected when it is sent, if its client
+   * is still waiting by then. A dropped message is not retransmitted.
    */
   | {
       kind: 'message';

@@ -24,8 +24,7 @@ export function withBlocks(
   const keys = Object.keys(initial).slice(0, dice.between(1, 2));
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
     const { blind: _, removeShare: __, ...drawn } = client.workload!;
-    // The first client deposits money. Then, if a bug executes a declined payment again, the payment can succeed and
-    // reveal the bug.
+    // The first client makes deposits, so that a declined payment would succeed if a bug ran it again.
     const workload = {
       ...drawn,
       keys,

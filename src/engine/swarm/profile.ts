@@ -6,7 +6,10 @@ import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
 import type { TendermintSettings } from '../protocol/tendermint/record.ts';
 import type { Mode, ServiceSettings } from '../scenario/types.ts';
 
-/** The relative frequency of each kind of fault in a random run. Repairs are about as frequent as faults. */
+/**
+ * The relative frequency of each kind of fault in a random run. About half of the draws repair a fault instead of
+ * injecting one.
+ */
 export type FaultWeights = Readonly<Record<FaultKind, number>>;
 export type FaultKind =
   | 'cut'

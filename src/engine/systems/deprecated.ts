@@ -98,7 +98,7 @@ function released(system: record.SystemRecord): System {
   };
 }
 
-/** Returns the case studies that were released in the deprecated `System` format, in that format. */
+/** Returns the case studies that were released in the deprecated `System` format, converted back to it. */
 const releasedSystems = (): System[] =>
   BUILT_IN_SYSTEMS.filter(({ scenario }) => scenario.name in SUMMARIZERS).map(released);
 

@@ -178,7 +178,7 @@ class Checker {
   private condition([name, , to]: Condition, path: string) {
     const problem = this.reading(name, `${path}.0`);
     if (problem || typeof to !== 'string') return problem;
-    // A string here must name a metric. Reject outcome names such as `ok`, which would be ambiguous.
+    // A string operand names a metric, so reject one that could be mistaken for an outcome, such as `ok`.
     if (OUTCOMES.includes(to))
       return refused('out-of-range', `${path}.2`, { expected: 'operand', received: `"${to}"` });
     return this.reading(to, `${path}.2`);
@@ -312,7 +312,7 @@ class Checker {
   private *grid(): Found {
     const { grid, variants } = this.system;
     if (!grid) return;
-    // Clicking a cell opens its run, so exclude the variants that the UI cannot play (`crashLeader`).
+    // A click on a grid cell plays its variant, and the UI cannot play variants that use `crashLeader`.
     const columns = Object.keys(variants).filter((id) => !variants[id]!.crashLeader);
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),

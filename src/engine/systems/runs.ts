@@ -75,8 +75,8 @@ function crashLeader(
 }
 
 /**
- * Returns the time to which the simulation must run before `claim` is evaluated. Claims with the same variant and
- * preset share one simulation.
+ * Returns how far to advance the simulation before measuring `claim`, an expected result of a case study. Claims with
+ * the same configuration share that simulation.
  */
 export function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;
@@ -84,7 +84,7 @@ export function startOf(system: SystemRecord, claim: Claim): number {
   return typeof at === 'object' ? (fault?.from ?? 0) : Math.min(at, fault?.from ?? at);
 }
 
-/** Measures the metric that `claim` predicts, or returns NaN. Does not advance the simulation `begun`. */
+/** Measures the metric that `claim` predicts; NaN if it cannot be measured. Leaves `begun` unchanged. */
 export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
   const { at = begun.scenario.duration } = claim;
   const fault = variantOf(system, claim).crashLeader;

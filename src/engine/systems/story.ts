@@ -72,8 +72,8 @@ export const step = (after: number, action?: Action | null, say?: string): TrySt
 export const pause = (after: number): TryStep => ({ after: ms(after), pause: true });
 
 /**
- * Returns the translation keys of the sentences that sum up a case study's run, chosen by its metric `values`. Those of
- * the demo just played (`tried`) take priority.
+ * Chooses the sentences that sum up a case study's run from its metric `values`, and returns their translation keys.
+ * The sentences of the demo just played (`tried`) take priority.
  */
 export function endingOf(
   story: SystemStory,

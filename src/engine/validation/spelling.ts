@@ -99,7 +99,7 @@ export function respelled(given: v.GenericSchema, data: unknown): unknown {
   }
 }
 
-/** Maps each field's name and value. If the new name is taken, keeps the old one, so validation rejects it. */
+/** Maps field names and values. A field whose new name is taken keeps its old one, and so fails validation. */
 export function mapFields(
   data: UnknownFields,
   rename: (name: string) => string | undefined,
@@ -139,7 +139,7 @@ function inVariant(key: string, options: readonly Schema[], data: UnknownFields)
 function inUnion(options: readonly Schema[], data: unknown): unknown {
   if (options.some((option) => v.is(option, data))) return data;
   const readings = options.map((option) => respelled(option, data));
-  // Fall back to an invalid conversion, so that the error for "999" is "out of range", not "not a number".
+  // Convert even if the result is invalid, so that "999" is reported as out of range, not as a non-number.
   return (
     readings.find((reading, i) => v.is(options[i]!, reading)) ??
     readings.find((reading) => reading !== data) ??

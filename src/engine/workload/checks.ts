@@ -33,7 +33,7 @@ export interface PollingPolicy {
   readonly keeps: (key: Key) => boolean;
   /** The outcome of write `id`, read from the key's value. Null if the write is unfinished or not recorded. */
   readonly told: (key: Key, content: Content, id: OperationId, change: Change) => string | null;
-  /** Builds a change that cancels write `id` in advance. Null if `content` already includes that write. */
+  /** Builds a change that stops write `id` from applying when it arrives. Null if it has already arrived. */
   readonly callOff: (key: Key, content: Content, id: OperationId) => Change | null;
 }
 
@@ -54,7 +54,7 @@ export interface Inquiry {
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
 /**
- * A client polls for at most this many pending writes, the newest ones. Replies can also resolve older writes to the
+ * A client polls for at most this many pending writes, the newest ones. A reply can also resolve older writes to the
  * same key.
  */
 const AT_ONCE = 4;

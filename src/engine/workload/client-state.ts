@@ -28,7 +28,7 @@ export interface OpenOperation {
    */
   round: number;
   isInDoubt: boolean;
-  /** `attempts` counts the sends in the current `round`; `refused` counts those that were refused for certain. */
+  /** `attempts` counts the requests sent in this `round`; `refused` counts those known to have been refused. */
   attempts: number;
   refused: number;
   /** Time of the next attempt; Infinity means never. */
@@ -66,8 +66,8 @@ export const ALARMS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
 export const tokenOf = (alarm: Alarm, ordinal: number): number =>
   ordinal * 3 + ALARMS.indexOf(alarm);
 /**
- * Id of the timer that admits clients from the waiting room. Client 0 hosts this timer, so the id is large to avoid a
- * clash with that client's other timers.
+ * Id of the timer that admits queued clients from the waiting room. It is scheduled as a timer of client 0, so the id
+ * is large to avoid clashing with that client's own timers.
  */
 export const ADMIT = tokenOf('arrival', 2 ** 24);
 

@@ -32,7 +32,7 @@ const written = (it: ValueNounsEn) => ({
   numbersOf: (p: { n: number; numbers: string }) => `Settings, system ${p.n}: ${p.numbers}`,
   ownHands: 'as it went',
   otherHands: 'other interventions',
-  /** Shown when a client cannot send because it still awaits a reply in the compared runs named in `systems`. */
+  /** Shown when a client cannot send because it is waiting for a reply. `systems` lists the runs affected. */
   busy: (p: { who: string; systems: readonly string[] }) =>
     `One ${it === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
   /** Row labels, shared with the dashboard. */

@@ -22,7 +22,7 @@ interface Because {
    * value written by `to`.
    */
   readonly reader?: number;
-  /** If the read `from` precedes the write `to` because it saw an older write, this is that older write. */
+  /** Set if `from` is a read that missed the write `to`: the older write that it returned instead. */
   readonly replaced?: number;
 }
 

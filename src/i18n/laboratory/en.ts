@@ -79,7 +79,7 @@ export const en = {
   /** Formats a 95% confidence interval. */
   between: (p: { from: string; to: string }) => `${p.from} to ${p.to}`,
   atLeast: (p: { from: string }) => `${p.from} or more`,
-  /** `n` results match the paper, out of a total `of`. `open` results need more runs to be judged. */
+  /** Says how many results match the paper (`n`), and how many need more runs to be judged (`open`). */
   fit: (p: { n: number; of: number; open: number }) =>
     p.n === p.of
       ? `All ${count(p.of)} numbers fit the paper’s.`

@@ -134,7 +134,7 @@ const written = (it: ValueNounsEn) => ({
   parts: { misled: 'fits nowhere', origin: 'not at fault' },
   roles: { clash: 'Clashes with the other', origin: 'Not at fault: it only stands before them' },
   since: (p: { at: number }) => `certain from here, ${exactMoment(p.at)}`,
-  /** Diagram label for the first event of an imported history at which the violation is certain. */
+  /** Diagram label for the earliest event that proves a violation in an imported history. */
   sinceEvent: (p: { event: string }) => `certain since event ${p.event}`,
   process: (p: { id: string }) => `Process ${p.id}`,
   session: (p: { id: string }) => `Session ${p.id}`,

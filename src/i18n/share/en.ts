@@ -108,7 +108,7 @@ const written = (it: ValueNounsEn) => ({
     compare: 'Compare the modes',
     own: 'Make my own copy',
     whole: 'Open the whole page',
-    /** Shown if a run uses the real systems' default settings. Links to an explanation of them. */
+    /** Link to an explanation of the real databases' default settings. Shown if a run uses those settings. */
     asShipped: 'As shipped: the originals’ numbers',
     refused:
       'Whoever shared this lets you play and compare it. Press “Make my own copy” to change it.',

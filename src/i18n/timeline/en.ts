@@ -129,7 +129,7 @@ const written = (it: ValueNounsEn) => ({
     end: 'End comparison',
     endShort: 'End',
     endNamed: (p: { name: string }) => `End comparison with: ${p.name}`,
-    /** Shown beside a replica whose value differs in the timeline branch being compared. Gives that other value. */
+    /** Labels a replica with the value that it has in the other timeline branch, if the two values differ. */
     copy: (p: { value: number }) => `there ${it.sum(p.value)}`,
     copyNone: 'there nothing',
   },

@@ -82,8 +82,8 @@ const writeP99Text = (text: DecideMessages, { decision }: GridPlan, ms: number |
   ms === Infinity ? `> ${shortTime(decision.deadline)}` : latencyText(text, ms);
 
 /**
- * A result cell's texts: availability, p99 write latency (or the count of served cities if some are unserved), and lost
- * writes.
+ * Formats a grid cell's availability, p99 write latency and lost writes. If some cities are not served, the number of
+ * served cities replaces the latency.
  */
 export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSummary) {
   const shares = cell.sites.flatMap(({ availability }) => availability ?? []);

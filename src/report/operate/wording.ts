@@ -102,8 +102,8 @@ export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun
     incident.wrong === 0
       ? report.fine({ n: incident.requests })
       : battery.cost({ n: incident.requests, harm: report.harm(incident) });
-  // Name a violated invariant if it was guaranteed. If it was not, name it only when all replies were consistent, so
-  // that the same harm is not reported twice.
+  // Always name a broken guarantee. Name an invariant that was never guaranteed only if no reply was inconsistent, to
+  // avoid reporting the same harm twice.
   const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,

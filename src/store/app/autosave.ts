@@ -90,8 +90,8 @@ export class Autosave {
   }
 
   /**
-   * Saves the run as text if it is too large for a share link, and otherwise deletes any such text. Overwrites another
-   * tab's run only if this tab's has changed (`moved`).
+   * Saves the run as text if it is too large for a share link, and otherwise deletes the saved text. Text saved by
+   * another tab is overwritten only if this tab's run has changed (`moved`).
    */
   private saveRunText(features: LazyFeatures | null, shown: Run, moved: boolean): void {
     const run = features && shown;

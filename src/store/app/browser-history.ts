@@ -1,6 +1,6 @@
 /**
- * The state of a browser history entry. `visit` is shared by a page and its overlays. `run` is shared by entries that
- * show the same run, so that Back and Forward need not reload it.
+ * A browser history entry's state. Entries for the same page, with or without overlays, have the same `visit` id.
+ * Entries with the same `run` id show one run, so Back and Forward need not reload it.
  */
 interface Entry {
   readonly visit?: number;
@@ -23,8 +23,8 @@ function nextNumber(): number {
 }
 
 /**
- * Call after browser navigation. Returns 'link' for a new history entry (such as a pasted share link), 'opening' on a
- * return to the guided intro, or else what changed.
+ * Call after browser navigation to find out what changed. 'link' means a new history entry, such as a pasted share
+ * link. 'opening' means a return to the guided intro.
  */
 export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
   const before = shown;

@@ -292,7 +292,7 @@ class Application implements App {
   private proceed(): void {
     if (this.state.asked === 'doors') this.freePlay();
     else {
-      // Proceeding also resumes playback if the guided intro is paused.
+      // The user may have paused the guided intro, so resume playback too.
       this.patch({ playing: true, notice: null });
       this.director.event({ kind: 'proceed' });
     }
@@ -341,7 +341,7 @@ class Application implements App {
       refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
       setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
       play: (playing) => {
-        // If the guided intro was rewound to show a violation, Play jumps back to the position before the rewind.
+        // If the guided intro jumped back to show a violation, Play resumes from the position before the jump.
         const resumesOpening = playing && this.director.playing;
         if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
       },

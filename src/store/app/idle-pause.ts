@@ -32,7 +32,7 @@ export class IdlePause {
       (...all: unknown[]) => {
         if (!AUTOMATIC.has(name)) this.idleMs = 0;
         if (this.paused && RESUMING.has(name)) this.resume();
-        // Opening a share link ends the idle pause, but the link itself decides whether playback resumes.
+        // Do not call `resume` here: a share link specifies whether its run starts playing.
         if (name === 'openLink') this.paused = false;
         return act(...all);
       },

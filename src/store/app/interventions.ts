@@ -73,7 +73,7 @@ export class InterventionController {
     const { changes } = this.state;
     if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
     if (!pending) return;
-    // After a repair made at a past time, resume playback so that the replicas can reconnect.
+    // If the user rewound and then repaired a fault, resume playback so that the replicas can reconnect.
     if (pending.inPast && (pending.intervention === null || pending.intervention.kind === 'heal'))
       this.patch({ playing: true });
     const { run, scenario } = this.state;
@@ -107,7 +107,7 @@ export class InterventionController {
     if (this.parts.director.playing) return;
 
     if (!this.mayActNow(() => this.intervene(intervention))) return;
-    // Clear the share link banner and the last notice. That notice's Undo would now undo the wrong action.
+    // Hide the share link banner and any notice, since a notice's Undo button would now undo the wrong action.
     this.patch({ notice: null, sent: null });
     if (this.parts.session.intervene([intervention])) this.pending = this.pendingOf(intervention);
   };
@@ -172,8 +172,8 @@ export class InterventionController {
   }
 
   /**
-   * Returns `storm: 1` during a storm (temporary delay and loss). A repair does not end a storm, so the notice shown
-   * after a repair has to mention it.
+   * Tells the "repair all" notice whether a storm (temporary delay and loss) is active. Repairing faults does not end a
+   * storm, so the notice must mention it.
    */
   private storm(): { readonly storm: number } {
     return { storm: stormy(this.state.slice) ? 1 : 0 };

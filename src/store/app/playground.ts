@@ -15,8 +15,8 @@ const carriedFrom = (state: State): Partial<Run> => ({
 });
 
 /**
- * Returns a function that opens the playground. Call it only after the share link encoder has loaded, so that the
- * current run can be saved in the browser history.
+ * Returns a function that opens the playground. That function saves the current run in the browser history, so call it
+ * only after the share link encoder has loaded.
  */
 export function playgroundOpener(
   { store, actions }: Pick<App, 'store' | 'actions'>,
@@ -26,7 +26,7 @@ export function playgroundOpener(
   const panelAtPress = store.getState().panel;
   return () => {
     const state = store.getState();
-    // A read-only shared run does not allow free play, so a new run must be opened.
+    // A read-only run from a share link cannot serve as the playground, so a new run must be opened.
     const shown = state.lock === 'none' ? playgroundOf(state) : null;
     const map = wanted ?? shown ?? 'mumbai';
     if (map !== shown) openStage(map, shown === null ? {} : carriedFrom(state));

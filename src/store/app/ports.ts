@@ -29,7 +29,7 @@ export interface AppPorts {
   readonly embedded: boolean;
   /** The panel that the URL asks to open. The guided intro is then skipped. */
   readonly panel?: State['panel'];
-  /** The playground map named in the URL. A new run starts on it, unless the URL also holds a run. */
+  /** The map on which the URL asks to start a new run. Ignored if the URL also holds a run. */
   readonly playground?: Playground | null;
   /** The device's cores and battery state. If absent, other modes are not simulated in the background. */
   readonly device?: Device;

@@ -145,8 +145,8 @@ export class Replays {
   }
 
   /**
-   * Replays the run with changed settings. It waits for any pending intervention, but interrupts a replay in progress
-   * so that rapid changes stay responsive.
+   * Replays the run with changed settings, once any pending intervention has been applied. A replay in progress is
+   * interrupted, so that rapid changes stay responsive.
    */
   tune(changes: readonly Setting[], mode?: Mode, rewind = true): void {
     const { director, session } = this.ports;

@@ -5,8 +5,8 @@ import type { State } from '../state/state.ts';
 export class SkippedRequests {
   private readonly store: StoreApi<State>;
   /**
-   * How many skipped requests have been reported to the user. Null (no reports) unless the run came from a file or
-   * share link.
+   * How many skipped requests the user has been told about. Null turns these notices off, which is the case unless the
+   * run came from a file or share link.
    */
   private reported: number | null = null;
 

@@ -20,7 +20,7 @@ const NOTHING: TimelineResults = {
 };
 
 const BETWEEN_MARKS: Micros = 1_000_000;
-/** Simulated µs between updates of the branch comparison during playback, at normal speed or faster. */
+/** Simulated time between updates of the branch comparison during playback. Slow motion shortens it. */
 const WHILE_PLAYING: Micros = 500_000;
 
 /** Timeline requests that must wait until the worker has applied a pending intervention. */
@@ -201,7 +201,7 @@ export class TimeMachine {
   }
 
   private onStepResult({ question, ...stepped }: Stepped & { readonly question: number }): void {
-    // If the user has just intervened, cancel pending steps so that the intervention applies at the displayed time.
+    // A new intervention must apply at the displayed time, so cancel any steps that would move the playhead.
     if (this.parts.session.intervening) this.cancelSteps();
     if (question !== this.asked) return;
     const waiting = this.steps.slice(1);

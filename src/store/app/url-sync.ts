@@ -34,15 +34,15 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
     turn: () => {
       app().save();
       const opening = app().store.getState().openingStep !== null;
-      // Add a history entry only if Back can restore this run: it is the guided intro, or it is small enough to be in
-      // the URL fragment.
+      // Add a history entry only if Back can restore the current run. It can restore the guided intro, and any run that
+      // fits in the URL fragment.
       if (!embedded && (opening || fragmentNow() !== '')) pushRunEntry(urlOf(null), opening);
     },
   };
 }
 
 /**
- * Keeps browser history in sync with the current run and the open full-page panel. `ready` must run its callback once
+ * Keeps the browser history in sync with the current run and the open full-page panel. `ready` defers a callback until
  * the app can open share links.
  */
 export function followHistory(app: App, ready: (then: () => void) => void): void {

@@ -101,8 +101,8 @@ export class ComparisonRuns {
   }
 
   /**
-   * Tries an intervention on the compared runs after it had no effect on the main run. If it affects any, all runs get
-   * it; if not, `otherwise` is called. Returns false if it could not be tried.
+   * Checks whether an intervention that did nothing in the main run affects a compared run. If so, adds it to all runs;
+   * if not, calls `otherwise`. Returns false if it cannot check.
    */
   tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;

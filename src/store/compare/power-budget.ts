@@ -22,8 +22,8 @@ const WEIGHT = 0.1;
 /** Requests per simulated second above which traffic is heavy. Light traffic is about 30. */
 const HEAVY_RATE = 100;
 /**
- * Limits on simulating one (first row) or two extra modes in the background: the minimum CPU cores under `light` and
- * `heavy` traffic, and the maximum `operations` in the history, at 1 KB each.
+ * Requirements for simulating one extra mode (first row) or two in the background. `light` and `heavy` are the CPU
+ * cores needed at that traffic level. `operations` is the most operations that the history may hold, at 1 KB each.
  */
 const NEEDS = [
   { light: 1, heavy: 2, operations: 70_000 },
@@ -48,7 +48,7 @@ export class PowerBudget {
     this.frameMs += (elapsedMs - this.frameMs) * WEIGHT;
   }
 
-  /** How many background runs are allowed. `rate` is the main run's operations per simulated second. */
+  /** How many background runs the device can afford. `rate` is in operations per simulated second. */
   affords(operations: number, rate: number): number {
     if (this.saving) return 0;
     const traffic = rate > HEAVY_RATE ? 'heavy' : 'light';

@@ -16,7 +16,7 @@ import { PrefetchedRun } from './prefetched-run.ts';
 import { PowerBudget } from './power-budget.ts';
 import type { Device } from './power-budget.ts';
 
-/** Modes that the dashboard does not chart are prefetched only if a replay takes at least this long. */
+/** A mode that the dashboard does not chart is prefetched only if replaying the run takes at least this long. */
 const WORTH_MS = 200;
 /** Roughly how many operations to send to the main thread at a time. More would delay a frame. */
 const PART_OPERATIONS = 2500;
@@ -70,7 +70,7 @@ export class ModePrefetcher {
     store.subscribe(() => this.publish());
   }
 
-  /** True for the few frames left idle so that the browser can paint a new run. Call exactly once per frame. */
+  /** True if this frame should stay idle so that the browser can paint a new run. Call exactly once per frame. */
   paints(): boolean {
     return this.paintFrames-- > 0;
   }
@@ -158,14 +158,14 @@ export class ModePrefetcher {
     if (otherMode?.metrics !== state.otherMode?.metrics) this.store.setState({ otherMode });
   }
 
-  /** Picks the background worker, if any is suitable, that should load `checkpoint` and take over the display. */
+  /** Picks the background worker that should load `checkpoint` and become the visible run's worker, if any. */
   private hostOf(checkpoint: RunCheckpoint, left: Run): PrefetchedRun | undefined {
     const healthy = this.runs.filter(({ hasFailed }) => !hasFailed);
     const host = healthy.find((one) => one.hosts(checkpoint.run));
     const last = healthy.at(-1);
     if (host || !last || this.session.view.previousCheckpoint) return host;
-    // No worker has prefetched the new run. If the run being left is still needed for comparison, keep it in its worker
-    // and load the new run in another.
+    // No worker has prefetched the new run. If the previous run (`left`) is still needed for comparison, leave it in
+    // its worker and load the new run in another one.
     const next = this.alternativesOf(checkpoint.run).at(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);

@@ -11,8 +11,8 @@ import { countAhead } from '../run/meter-counts.ts';
 import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
 
 /**
- * Real time between updates of a prefetched run during playback. It is just over the worker's 200 ms between run
- * summaries.
+ * Real time between updates of a prefetched run during playback. It is just over the 200 ms interval at which the
+ * worker sends run summaries.
  */
 const FOLLOW_MS = 215;
 
@@ -22,7 +22,7 @@ export class PrefetchedRun {
   client: EngineClient;
   /** `died` if the worker died and was restarted, the failure if the run failed, and otherwise null. */
   trouble: 'died' | RunFailure | null = null;
-  /** The run being prefetched. Null until `follow` sets it, and again after `adopt` replaces the worker. */
+  /** The run being prefetched. Null at first, and again just after the worker is replaced. */
   private target: Run | null = null;
   private latest: SliceOfRun | null = null;
   private picture: Partial<PrefetchedSnapshot> = {};
@@ -97,10 +97,7 @@ export class PrefetchedRun {
     if (this.client.ask(time, true)) this.isNear = time === playhead;
   }
 
-  /**
-   * Returns the latest prefetched summary if `run` had the same setup and interventions up to that point. Otherwise
-   * returns null.
-   */
+  /** Returns the latest prefetched summary. Null unless `run` matches the prefetched run up to that summary's time. */
   sliceOf(run: Run, shown: Shown): RunSummary | null {
     const { latest } = this;
     if (!latest || latest.shown !== shown) return null;

@@ -4,7 +4,7 @@ import type { Intervention, Run } from '../../engine/index.ts';
 
 type Settings = Run['settings'];
 
-/** True if a setting may differ between side-by-side runs. Hardware speed (`serviceMicros`) may not. */
+/** True if a setting may differ between side-by-side runs. They always share `serviceMicros` (host speed). */
 const isPerRunSetting = (path: string): boolean =>
   /^(?:asShipped$|services\.[^.]+\.(?!serviceMicros$))/.test(path);
 
@@ -42,8 +42,8 @@ const without = (
   acts.filter((intervention) => !gone.some((one) => isSameRunPart(intervention, one)));
 
 /**
- * Copies a change in the main run's interventions (`before` to `now`) to a compared run's list (`own`). Adding an
- * intervention discards all later ones.
+ * Applies the main run's change of interventions, from `before` to `now`, to a compared run's list, `own`. If an
+ * intervention was added, those after it in `own` are dropped.
  */
 export function syncInterventions(
   own: readonly Intervention[],

@@ -6,8 +6,8 @@ import type { Intervention, KeySettings, Scenario } from '../../engine/index.ts'
 import type { FlowTable } from '../../engine/internal.ts';
 
 /**
- * The services in which `key` names the same thing as in service `id`, including `id`. A key is shared only if it is a
- * payment address or is passed in calls between services.
+ * The services that share `key` with service `id`, including `id` itself. Services share a key only if it is a payment
+ * address or they pass it in calls to each other.
  */
 export function keepersOf({ services }: Scenario, id: string, key: string): readonly string[] {
   const keep = Object.keys(services).filter((one) => Object.hasOwn(services[one]!.initial, key));

@@ -38,7 +38,7 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   return isSystem && system ? { system } : {};
 }
 
-/** The case study's fields that lost items. An item is dropped when something it refers to is deleted from the draft. */
+/** The fields of the draft's case study that lost items because the user deleted what they referred to. */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {
@@ -107,8 +107,8 @@ export function knownPlaces(): readonly Site[] {
 }
 
 /**
- * Returns a network link between sites `a` and `b`. Copies a built-in scenario's link if there is one, and otherwise
- * uses a typical in-city latency.
+ * Returns a network link between sites `a` and `b`. If a built-in scenario connects the same sites, its link is copied.
+ * Otherwise the link gets a typical in-city latency.
  */
 export function defaultLink(draft: Scenario, a: string, b: string): Fibre {
   const known = BUILT_IN.flatMap(({ fibres }) => fibres).find((fibre) =>

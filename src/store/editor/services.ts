@@ -1,4 +1,4 @@
-/** Immutable edits of a draft scenario's services. A client whose host or wallet is removed is reassigned. */
+/** Pure functions that edit a draft scenario's services and reassign clients that lose a host or wallet. */
 import { keyActForms, checkChange } from '../../engine/index.ts';
 import type {
   ClientRequest,
@@ -232,7 +232,7 @@ export function withoutWallet(draft: Scenario, id: string, gone: string): Scenar
   return repairServiceReferences({ ...left, services: { ...draft.services, [id]: service } }, id);
 }
 
-/** Returns a copy with one key renamed in place. Order matters, since the UI shows the first service. */
+/** Returns a copy with one key renamed. Keeps the key order, because the UI shows the first service. */
 function renamedKey<T>(record: Readonly<Record<string, T>>, from: string, to: string) {
   return Object.fromEntries(
     Object.entries(record).map(([key, value]) => [key === from ? to : key, value]),

@@ -107,8 +107,8 @@ export function keepPrefixTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // The new id would match this wildcard setting. So replace the wildcard with its current matches, unless the
-    // renamed item already has the same setting.
+    // This wildcard must not start to match the renamed item, so expand it into its current matches. That is not needed
+    // if the item already has the same setting.
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -137,8 +137,8 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * Returns the key prefixes that need the setting `own` after the rename. Includes `group` if a key still matches it,
-   * and the new key name if that key would otherwise lose the setting.
+   * Returns the key prefixes that need the setting `own` after the rename. Includes the current prefix (`group`) if any
+   * key still matches it, and the key's new name if that key would otherwise lose the setting.
    */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {
@@ -147,7 +147,7 @@ export function renameKeyInStrategies(
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
     const joins = to === null ? undefined : longestPrefix(prefixes, to);
-    // Check whether the key's new name already gets this same setting from its prefix, `joins`.
+    // Check whether the renamed key would inherit this same setting from its new prefix (`joins`).
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
     const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;

@@ -20,8 +20,8 @@ function isInLostRule(before: Scenario, after: Scenario, path: string): boolean 
 }
 
 /**
- * Extends the settings `all` so that any client whose host does not run its service is moved to the service's first
- * host.
+ * Returns `all` plus settings that move each client to the first host of its service, unless the client's host already
+ * runs that service.
  */
 function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] {
   let settings = [...all];
@@ -45,7 +45,7 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
   const draft = mapStrategySettings(after, (setting, all) => {
     const [list, id = '', field] = setting.path.split('.');
-    // Leave settings outside `services` alone, and also `hosts` lists, since a preset may add hosts.
+    // Only service settings are adjusted. A service's `hosts` list is exempt, as a preset may add hosts.
     if (list !== 'services' || field === 'hosts') return [setting];
     if (isInLostRule(before, after, setting.path)) return [];
     const hosts = hostsUnder(after, all, id);

@@ -19,7 +19,7 @@ export interface GridState {
 
 /** Minimum interval between UI updates with new results, in ms. */
 const SHOW_EVERY = 200;
-/** Results are cached for this many scenarios. Each consistency level is a separate scenario. */
+/** The number of table rows whose results are cached. A row is one scenario at one consistency level. */
 const ROWS_REMEMBERED = 24;
 
 /** One table cell's results, indexed by seed - 1. May have gaps, as workers finish in any order. */

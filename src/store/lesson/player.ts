@@ -35,11 +35,11 @@ export const lessonPlaceOf = (lesson: Lesson, step: number, talk = 0): LessonPla
 const isRemark = (step: LessonStep): boolean =>
   !(step.plays || step.again || step.run || step.bet || step.exercise || step.starts);
 
-/** True if this step starts by itself when the previous step was one that waited for the learner to act. */
+/** True if this step starts automatically once the learner has done what the previous step asked for. */
 const follows = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
 
-/** False if the step is an exercise in which the learner may only change the mode, and so needs no playback. */
+/** True if the lesson step needs playback. An exercise that allows only a mode change does not. */
 const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.may?.some((free) => free !== 'rule') ?? true;
 
@@ -48,12 +48,12 @@ export class Player {
   readonly open: OpenExaminer;
   readonly finished: Finished;
   private readonly app: App;
-  /** The lesson and step being played. Compared with the app state to detect navigation to another. */
+  /** The lesson and step being played. If the app state differs from this, the user has navigated elsewhere. */
   private place: LessonPlace | null = null;
   private endWalk: (() => void) | null = null;
   private cleanups: (() => void)[] = [];
   private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
-  /** A run from a share link that answers the current exercise. It is replayed once grading has finished. */
+  /** The exercise answer that came in a share link, kept until the exercise's possible answers are graded. */
   private sent: Run | null = null;
   /** True while the player itself updates the app, so that `onAppChange` ignores the change. */
   private isActing = false;
@@ -90,7 +90,7 @@ export class Player {
     this.madeOf = { run, playhead };
   }
 
-  /** Leaves the lesson and keeps its run on screen. A preview returns to the lesson editor instead. */
+  /** Leaves the lesson but keeps its run on screen. If it was a draft being previewed, reopens the editor. */
   leave(): void {
     const { madeOf, app } = this;
     app.actions.beginEntry();
@@ -149,8 +149,8 @@ export class Player {
   }
 
   /**
-   * In the CAP proof exercise, plays a run that tests the learner's answer. `pays` selects the run with or without a
-   * payment. By default, a run that refutes the answer is preferred.
+   * Plays a run that tests the learner's answer in the CAP proof exercise. `pays` says whether the run includes a
+   * payment; if omitted, a run that refutes the answer is preferred.
    */
   answer(position: number, pays?: boolean): void {
     const { marks, step, tried } = this.now;

@@ -67,8 +67,8 @@ export class Director {
     if (!this.opening || !playing || panel !== null || this.session.busy) return;
     if (this.pressed) {
       this.pressed = false;
-      // The user pressed Next while the worker was busy. Apply that now, unless a prompt has appeared since, which the
-      // press would answer by accident.
+      // Apply a press of Next that was deferred while the worker was busy. Drop it if a prompt has appeared since, or
+      // it would answer that prompt by accident.
       if (currentOpeningStep(this.opening).asked === null) this.event({ kind: 'proceed' });
       return;
     }

@@ -39,7 +39,7 @@ export interface Opening {
   readonly facts: OpeningFacts;
   /** The simulated time at which the intro's first run ended. The replay in the other mode stops there too. */
   readonly sameMoment: Micros;
-  /** When the client Asha pays a second time. The intro later rewinds to just before this and switches mode. */
+  /** When the client Asha makes her second payment. The guided intro later replays it in the other mode. */
   readonly askedAt: Micros;
   readonly passed: readonly Checkpoint[];
 }
@@ -160,7 +160,7 @@ function enter(opening: Opening, index: number, playhead: Micros): OpeningTransi
     screenMs: 0,
     idleMs: 0,
     extensions: 0,
-    // The simulated time at which this step stops. An intervention needs 1 µs more to take effect.
+    // The simulated time at which this step stops. If the step intervenes, allow 1 µs for that to take effect.
     gate: stage.act ? gate + 1 : gate,
   };
   return {
@@ -291,15 +291,15 @@ function tick(
   if (event.playhead < now.gate || !event.slice) return { opening: now, effects: [] };
   if (stage.until && !stage.until(facts, event.slice) && now.extensions < MOST_EXTENSIONS) {
     const extended = { gate: now.gate + GATE_EXTENSION, extensions: now.extensions + 1 };
-    // With reduced motion, pressing Next sets `screenMs` to Infinity. While the step is unfinished, each press advances
-    // the run by one network hop.
+    // With reduced motion, each press of Next advances an unfinished step by one network hop. A press is signalled by
+    // setting `screenMs` to Infinity.
     if (context.reducedMotion && now.screenMs === Infinity) {
       return { opening: { ...now, ...extended, screenMs: 0 }, effects: [{ kind: 'hop' }] };
     }
     return { opening: { ...now, ...extended }, effects: [] };
   }
-  // An intro step lasts `stage.reads` ms. In presenter view or with reduced motion, it instead lasts until a button
-  // press sets `screenMs` to Infinity.
+  // A step's caption stays up for `stage.reads` ms. In presenter view or with reduced motion, it stays until the user
+  // presses a button, which sets `screenMs` to Infinity.
   const led = context.led && stage.reads > 0;
   const still = context.reducedMotion && (stage.reads > 0 || OPENING_STEPS[now.stage + 1]?.act);
   const read = now.screenMs >= (still || led ? Infinity : stage.reads);

@@ -33,7 +33,7 @@ export interface Saved {
   readonly speed: number | null;
   /** The user's run as a URL fragment: null if there is none, '' if it is too large and is stored separately. */
   readonly fragment: string | null;
-  /** The playback position, needed only if the run is too large for `fragment`, which otherwise holds it. */
+  /** The playback position. It is used only if the run is too large to be saved in `fragment`. */
   readonly playhead: Micros;
 }
 

@@ -7,7 +7,7 @@ import type { Branch } from '../../worker/shared/slice-types.ts';
 export interface BranchNode {
   /** 1-based number in order of creation. Stable regardless of which branch is on screen. */
   readonly number: number;
-  /** Ids of the saved branches merged into this node, newest first. Empty if the run is unsaved. */
+  /** Ids of the saved branches that this node stands for, newest first. Empty for a run not yet saved. */
   readonly branches: readonly number[];
   readonly name: string | null;
   readonly run: Run;
@@ -37,15 +37,15 @@ export function divergenceTime(a: Run, b: Run): Micros {
 type Line = Omit<BranchNode, 'leaves' | 'number'>;
 
 /**
- * True if a branch is not worth listing: it has no name and no interventions, and the `next` run has a different
- * scenario, mode, settings or seed.
+ * True if the user only passed through this branch: they neither named it nor intervened, and then changed the
+ * scenario, mode, settings or seed. Such a branch is not listed.
  */
 const isTrial = ({ name, run }: Branch, next: Run): boolean =>
   name === null &&
   run.interventions.length === 0 &&
   SYSTEM.some((part) => !isSamePart(part, next, run));
 
-/** Orders branches oldest first, by the id of their earliest save. Unsaved branches come last. */
+/** Orders branches by when they were first saved, oldest first. Unsaved branches come last. */
 const byAge = (a: Line, b: Line): number =>
   (a.branches.at(-1) ?? Infinity) - (b.branches.at(-1) ?? Infinity);
 
@@ -55,8 +55,8 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
   for (const [i, branch] of [...branches.entries()].toReversed()) {
     if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
     const { id, name, shownUntil } = branch;
-    // Find a listed run that this branch duplicates: an identical one, or else the oldest one that matches the part of
-    // the branch that was played.
+    // Find an entry in `lines` that this branch duplicates. Prefer an identical run. Otherwise take the oldest that is
+    // the same for as long as the branch was played.
     const line =
       lines.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
       lines

@@ -16,7 +16,7 @@ export interface ControlOption {
   readonly mode?: Mode;
 }
 
-/** A multiple-choice control in a case study: either its row of mode or preset buttons, or a slider. */
+/** A multiple-choice control in a case study: a slider, or a row of buttons that select a mode or preset. */
 export interface Control {
   /** The slider's id, or null if this control is the row of mode or preset buttons. */
   readonly slider: string | null;
@@ -103,8 +103,8 @@ const pathsOf = ({ options }: Control): string[] => [
 ];
 
 /**
- * True if some option sets `path` to the value that `base` has. That value might then come from the option, not from
- * the defaults.
+ * True if `base` and some option have the same value at `path`. The value in `base` may then come from that option
+ * instead of being the default.
  */
 const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
   options.some(({ settings }) =>
@@ -127,7 +127,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const valueNow = (path: string): unknown => {
     if (path === ofMode)
       return options.some(({ mode }) => mode) ? currentMode(state) : valueAt(scenario, path);
-    // Check the run's settings first, because `scenario` omits a scripted event once a setting disables it.
+    // Prefer a value from the settings: an event that a setting disables is missing from `scenario` altogether.
     const setting = set.findLast((one) => one.path === path);
     return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.base, path);
   };
@@ -137,7 +137,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // No option matches exactly. Look for a setting, such as an injected bug, whose current value fits only one option.
+  // No option matches exactly, so look for one that a single setting identifies, such as an injected bug.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -155,14 +155,13 @@ export function changesTo(
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // Set the mode if the option names one. Also set it if the run has an explicit mode, which would otherwise override
-  // the option.
+  // Set the mode if the option names one, or if the run's own `mode` would otherwise override the option.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
   // The settings of the preset that this option selects. Undefined if the scenario has no such preset.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // When the preset changes, carry over those of its settings that this control does not manage.
+  // The old preset's settings that this control does not manage. They are kept when the preset changes.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

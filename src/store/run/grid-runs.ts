@@ -21,10 +21,10 @@ export function gridRun(
     const system = { variantOf: base.scenario };
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
-  // Where the variant and the selected preset (`strategy`) both set a field, the preset wins.
+  // If the variant and the selected preset (`strategy`) set the same field, use the preset's value.
   const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
-  // Put the variant's mode in the run's `mode` field. As a setting, it would override the user's choice.
+  // Move the variant's mode from the settings to `mode`, or it would override the mode that the user picks.
   const [id = '', ...others] = Object.keys(services);
   const isSwitchable = others.length === 0 && services[id]!.switchable === true;
   const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);

@@ -18,14 +18,14 @@ export function leaveMoment(store: StoreApi<State>, session: RunSession): boolea
 
 const NO_WAY_BACK = { moment: null, cameFrom: null } as const;
 
-/** A jump into the past saves a return time (`cameFrom`). This clears it whenever the run changes. */
+/** Whenever the run changes, forgets the time from which the user jumped into the past (`cameFrom`). */
 export function forgetWithRun(store: StoreApi<State>): void {
   store.subscribe((now, before) => {
     if (now.run !== before.run && now.cameFrom !== null) store.setState(NO_WAY_BACK);
   });
 }
 
-/** After a jump into the past, forgets where the user jumped from once playback gets there again. */
+/** A jump into the past saves a return time (`cameFrom`). This clears it once playback reaches that time. */
 export const backAt = ({ moment, cameFrom }: State, playhead: Micros): Partial<State> =>
   moment !== null && cameFrom !== null && playhead >= cameFrom ? NO_WAY_BACK : {};
 

@@ -37,8 +37,8 @@ function quickest(
 }
 
 /**
- * Finds the one link (`fibre`) still to be cut for a predefined partition, if any. `joins` names the side that it would
- * cut off.
+ * Finds a predefined partition that needs just one more link to be cut. Returns that link (`fibre`) and the name of the
+ * side that would be cut off (`joins`).
  */
 function oneMore(
   scenario: Scenario,

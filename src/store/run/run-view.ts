@@ -113,7 +113,7 @@ export class RunView {
     return this.news !== null;
   }
 
-  /** Returns and clears the worker's pending state updates. Updates that arrive during a seek wait for it. */
+  /** Returns and clears the pending state updates from the worker, except those held back by a seek. */
   takeNews(): Partial<State> {
     const { news } = this;
     this.news = null;
@@ -125,7 +125,7 @@ export class RunView {
     else this.news = { ...this.news, ...news };
   }
 
-  /** Starts a seek to `to`, or if null, to the time of the worker's first frame. Set `anew` for a new run. */
+  /** Starts a seek to `to`. Null means the time of the worker's first frame. `anew` is true for a new run. */
   lead(to: Micros | null, anew: boolean): void {
     this.seek = new PendingSeek(to, anew);
     this.reached = 0;

@@ -221,7 +221,7 @@ export class RunSession {
     this.seek(hopTo(next ?? gate, this.playhead, gate));
   }
 
-  /** Null unless a new run is loading. Its `run` is the run being replaced, or null on the first load. */
+  /** While a new run loads, holds the run being replaced (`run: null` on the first load). Otherwise null. */
   get leaving(): { readonly run: Run | null } | null {
     return this.view.seek?.anew === true
       ? { run: this.view.previousCheckpoint?.run ?? null }

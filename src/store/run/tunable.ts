@@ -40,7 +40,7 @@ export interface Tunable {
   readonly service: string;
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly key: string;
-  /** The run's mode. `rule` is the mode whose settings are shown; editing them switches the run to `rule`. */
+  /** `mode` is the run's mode; `rule` is the mode being viewed. Editing a setting switches the run to `rule`. */
   readonly mode: Mode;
   readonly rule: Mode;
   readonly values: ModeValues;

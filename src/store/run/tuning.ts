@@ -1,6 +1,6 @@
 /**
- * Keeps Tunable mode's quorum options in the run's settings, so that share links include them. They are set aside while
- * another mode is selected.
+ * Stores Tunable mode's quorum options in the run's settings, so that share links include them. In other modes, the
+ * options are remembered but not applied.
  */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Mode, Parsed, Run, Scenario } from '../../engine/index.ts';
@@ -102,8 +102,8 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
- * Returns the run switched to `mode`. Outside tunable mode, its quorum settings are set aside in `parked`, since they
- * could make AP reject requests.
+ * Returns the run switched to `mode`. Leaving tunable mode moves the quorum settings to `parked`, because they could
+ * make AP mode reject requests.
  */
 export function switched(
   before: Run,

@@ -20,7 +20,7 @@ const REPAIR_KINDS: ReadonlySet<Intervention['kind']> = new Set([
 
 export function undoneNotice(interventions: readonly Intervention[]): Notice {
   const [act] = interventions;
-  // When several interventions are undone at once, call them a repair (`mend`) only if each one was.
+  // The notice calls a group of undone interventions a repair (`mend`) only if all of them were repairs.
   if (interventions.length !== 1 || !act) {
     const kind = interventions.every((one) => REPAIR_KINDS.has(one.kind)) ? 'mend' : 'together';
     return { key: 'undone', parameters: { kind }, action: 'redo' };

@@ -59,7 +59,7 @@ export function stepBack({ done, undone }: RunChanges, now: RunVersion): UndoSte
   return { change, changes, to: landing(last, last.before, now) };
 }
 
-/** Redoes the last undone change, or returns null if there is none or an undone intervention comes first. */
+/** Redoes the last undone change. Null if there is none, or if an intervention must be redone first. */
 export function stepForth({ done, undone }: RunChanges, now: RunVersion): UndoStep | null {
   const change = undone.at(-1);
   if (!change || !sameInterventions(change.before.run, now.run)) return null;

@@ -33,7 +33,10 @@ export interface OperationFact {
   readonly why: Why | null;
   /** The balance in the reply, or null. */
   readonly left: number | null;
-  /** The host that coordinated the request. If it failed to reach a quorum, `gathered` has the replica counts. */
+  /**
+   * The host that coordinated the request. If it missed its quorum, `gathered` says how many replicas it reached and
+   * needed.
+   */
   readonly host: string;
   readonly gathered: { readonly have: number; readonly of: number; readonly need: number } | null;
 }

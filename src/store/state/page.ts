@@ -21,7 +21,7 @@ export interface ViolationMoment {
   readonly at: Micros;
   /** The two operations of the violation: an earlier payment, and the later operation that failed to see it. */
   readonly operations: readonly OperationRecord[];
-  /** True if playback should resume when the user leaves this moment. */
+  /** True if playback should resume once the map stops showing the violation. */
   readonly resume: boolean;
 }
 

@@ -18,7 +18,7 @@ export interface Preferences {
 
 export interface PreferenceActions {
   readonly setLanguage: (language: Language) => void;
-  /** Tells the guided intro that its text has changed, e.g. to another language, so that it may start over. */
+  /** Call when the UI text changes, e.g. to another language. The guided intro may then start over. */
   readonly reread: () => void;
   readonly setTheme: (theme: Theme) => void;
   readonly setSound: (on: boolean) => void;

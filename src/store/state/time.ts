@@ -30,7 +30,7 @@ export interface TimelineResults {
   readonly comparison: Comparison | null;
   /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
-  /** The items, such as operations, behind each subscribed metric. Keys are the JSON of `{ casesOf: metric }`. */
+  /** What each subscribed metric counted, such as its operations. Keyed by the JSON of `{ casesOf: metric }`. */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
 }
 

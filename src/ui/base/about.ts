@@ -16,10 +16,7 @@ const bare = (words: Messages): Messages => ({
   outcome: { ...words.outcome, sees: ({ sees }) => count(sees) },
 });
 
-/**
- * Drops the unit (such as minutes) from a kind of value, for case studies that supply their own wording. Money keeps
- * its unit.
- */
+/** Maps a kind of value that has a unit, such as minutes, to its unitless equivalent. Rupees are kept. */
 const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
   CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
 

@@ -67,7 +67,7 @@ function onPopState(): void {
   if (leaving === here()) return;
   const isOurs = leaving !== null;
   leaving = null;
-  // Whether this history entry belongs to the same page. If it does not, Back closes no overlay.
+  // True if Back or Forward stayed on the same page of the app.
   const isSameVisit = entry().visit === visit;
   let gone = isOurs ? 0 : steps().length - counted();
   const { panel } = entry();

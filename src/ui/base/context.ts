@@ -30,7 +30,7 @@ export interface ShellContext {
       }
     | undefined;
   readonly words: Messages;
-  /** The kind of value, such as minutes or seats, that the messages in `words` talk about. Unset for money. */
+  /** What the stored values represent, such as seats or minutes; `words` is phrased to match. Unset for money. */
   readonly kept?: ValueKind;
   /** True while the wording for a non-money value (such as seats) is loading. No text should be shown yet. */
   readonly wordless?: boolean;

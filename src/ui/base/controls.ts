@@ -84,9 +84,7 @@ export interface RunName {
   readonly detail: string | undefined;
 }
 
-/**
- * Names a compared run after its mode or preset. If that is the same for all runs, uses the slider values that differ.
- */
+/** Names a side-by-side run after its mode or preset or, if all runs share that, after its slider values. */
 export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
   const record = shell.system?.record;
   const choices = comparedChoices(record, run.scenario);

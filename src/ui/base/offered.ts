@@ -13,8 +13,8 @@ const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   seats: [1, 2, 4, 6],
 };
 /**
- * The payment amounts that the user can pick. They range from one that a replica's escrow share covers to one above a
- * card terminal's offline limit.
+ * Payment amounts that the user can pick. The smallest fits within one replica's share of a balance, and the largest
+ * exceeds a card terminal's offline limit.
  */
 const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
 /** Transfer amounts. The last exceeds the built-in accounts' balances, so that the user can see a declined payment. */
@@ -58,7 +58,7 @@ export function transfersOf(scenario: Scenario, screen: Screen, client: string) 
   return payees.slice(0, MOST_PAYEES).flatMap((to) => amounts.map((amount) => ({ to, amount })));
 }
 
-/** The index in `all` of the selected money transfer: `chosen` if valid, else the second (or only) one. */
+/** The index of the selected money transfer in `all`. Defaults to the second, or the first if it is alone. */
 export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
   chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
 
@@ -89,8 +89,8 @@ export function offeredAmount(
     hosts.map((host) => id === owner?.service && host === owner.host),
   );
   const held = frame()?.replicas[slots.indexOf(true)]?.value ?? 0;
-  // Cap the payment at the whole balance for the first client and at half for the second. Either can then be paid
-  // alone, but both together can overdraw.
+  // Offer at most the whole balance to the first client and half to the second, so that each payment succeeds alone but
+  // the two together can overdraw.
   return held > 0 ? Math.min(wanted, Math.ceil(held / (index + 1))) : wanted;
 }
 

@@ -24,7 +24,7 @@ export interface Screen {
   readonly view: MapViewTransform;
   /** The ids of the two clients whose panels are shown. An empty string selects the default client. */
   readonly cards: readonly [first: string, second: string];
-  /** The client whose payment the user chose to watch. Applies until a payment newer than `since` (an id) starts. */
+  /** The client whose payment the user chose to watch. Applies only while `since` is the latest payment's id. */
   readonly followed?: { readonly client: string; readonly since: number | undefined };
   /** True in presenter view, which enlarges everything. */
   readonly room: boolean;

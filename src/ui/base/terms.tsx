@@ -110,9 +110,6 @@ function relink(): void {
   }
 }
 
-/**
- * True if this use of a glossary term is visible. Only links are checked, and not in Safari before 17.4, which lacks
- * `checkVisibility`.
- */
+/** False only for a hidden link. Safari before 17.4 lacks `checkVisibility`, so there every link counts as visible. */
 const isShown = (one: HTMLElement): boolean =>
   one.localName !== 'a' || (one.checkVisibility?.({ visibilityProperty: true }) ?? true);

@@ -31,7 +31,7 @@ export function citySigns(
   });
 }
 
-/** The value that these replicas share, or "differ". `room` is the text that their label is sized to fit. */
+/** Returns the replicas' common value, or "differ". Their label is sized to fit the text in `room`. */
 function valueOf(
   { map }: Messages,
   copies: readonly SignModel[],
@@ -51,8 +51,8 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const lamps = new Set(copies.map(({ lamp }) => lamp));
   const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
-  // One label covers all replicas here. For its value, prefer a replica that stores data over a payment coordinator,
-  // then prefer the displayed service.
+  // These replicas share one label, so choose whose value it shows. Prefer replicas that store data to payment
+  // coordinators, and then prefer replicas of the displayed service.
   const storing = copies.filter(({ isFlow }) => !isFlow);
   const candidates = storing.length > 0 ? storing : copies;
   const own = candidates.filter(({ isOtherService }) => !isOtherService);

@@ -21,8 +21,8 @@ const LEAST_SPAN = 8;
 type Cities = Record<string, string[]>;
 
 /**
- * Groups hosts by city, which is normally the host's site. If the site's `region` names a hub (a site without hosts),
- * the hub is the city.
+ * Groups hosts by city. A host's city is its site, unless that site's `region` names a site with no hosts. Then the
+ * region is the city.
  */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
@@ -53,8 +53,8 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     ...scenario.hosts.map(({ id }) => id).filter((id) => racks[id] === undefined),
   ];
   /**
-   * The map node where a site's links end, normally its first host. Uses the site itself if it has no hosts, or has
-   * several hosts and a node of its own.
+   * Returns the id of the map node where a site's links end, normally its first host. Returns the site's id if it has
+   * no hosts, or if one node stands for its several hosts.
    */
   const nodeAt = (site: string): string => {
     const [first, ...others] = scenario.hosts.filter((host) => host.site === site);

@@ -60,7 +60,7 @@ function SeaName({ layout, name }: { layout: MapLayout; name: string }) {
   );
 }
 
-/** Draws the map's layers from the bottom up. Messages go between the cables and the nodes. */
+/** Draws the map's layers from the bottom up, with messages layered between the cables and the nodes. */
 export function MapScene(props: MapSceneProps) {
   const { sight: viewport, model, dimmed, drawing, bubble, plates, tagLayerRef } = props;
   const { layout } = viewport;

@@ -349,8 +349,8 @@ export function MapSigns({
 }
 
 /**
- * Draws the leader badges. They sit outside the replica buttons, because assistive tools click a button's centre, which
- * a badge inside would move.
+ * Draws the leader badges separately from the replica buttons. A badge inside a button would shift the button's centre,
+ * which is where assistive tools click.
  */
 export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readonly SignModel[] }) {
   return layout.signs.map((box) => {

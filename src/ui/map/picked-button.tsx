@@ -8,7 +8,7 @@ import type { MapLayout } from '../../render/layout.ts';
 import { shownPlace } from '../../render/zoomed.ts';
 import { useMeasured } from '../base/use-measured.ts';
 
-/** An action offered for a selected map element. If `more` is set, it heads a menu of those actions. */
+/** An action offered for a selected map element. `more` lists further actions, shown after it in a menu. */
 export interface MapAction {
   readonly label: string;
   readonly act: () => void;

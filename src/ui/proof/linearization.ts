@@ -7,7 +7,7 @@ import { operationsWithReplies } from '../text/evidence.ts';
 
 interface Chain {
   readonly operations: readonly OperationRecord[];
-  /** Sort key: the lowest completion index or highest invocation index in `operations`, whichever is less. */
+  /** Sort key: the history index of the chain's first completion or last invocation, whichever is earlier. */
   readonly at: number;
 }
 

@@ -3,8 +3,8 @@ import type { ProofMessages } from '../../i18n/proof/en.ts';
 
 export interface PictureBar extends ProofBar {
   /**
-   * The operation's role in the proof of a violation. The `misled` operation's reply would be correct only if that
-   * operation ran both before and after the `clash` operation.
+   * The operation's role in the proof of a violation. The proof shows that the operation marked `misled` must come both
+   * before and after the one marked `clash`.
    */
   readonly part: 'misled' | 'clash' | 'origin' | 'other';
 }

@@ -127,7 +127,7 @@ function refusedText(words: Messages, { facts, slice }: CaptionState): CaptionTe
   const ravi = facts?.ravi;
   const side =
     ravi?.outcome === 'ok' && slice.groups.find(({ hosts }) => hosts.includes(ravi.host));
-  // Once the second client (Ravi) has paid, describe that instead of the first client's refused payment.
+  // Once client Ravi has paid, the caption describes his payment instead of client Asha's refused one.
   if (ravi && side) {
     const name = personName(words, ravi.client);
     const where = { side: inGroupName(words, side.name), copies: side.copies, of: side.of };

@@ -28,8 +28,8 @@ export function sinceCut({ slice }: MeterState): readonly OperationRecord[] {
 }
 
 /**
- * Builds the table of answered requests, with one row per city. During a partition it has one row per side instead,
- * unless the scenario has several cities and one of them has several hosts.
+ * Builds the table of answered requests: one row per city, or per side during a partition. A multi-city scenario with
+ * several hosts in one city always has a row per city.
  */
 export function answeredRows(words: Messages, state: MeterState): readonly AnsweredRow[] {
   const { scenario, slice } = state;

@@ -110,7 +110,7 @@ function headlineOf(
   return verdict.stale({ b, shown, after, a: clientName(evidence, newer), made });
 }
 
-/** Finds an operation in the proof that had already read the newer version before `blame` began. */
+/** Finds an operation that finished before `blame` began and read the version that `blame` then missed. */
 function earlierReader(
   { operations }: EvidenceContext,
   { versions, edges }: FoundViolation,

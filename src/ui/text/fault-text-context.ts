@@ -30,8 +30,8 @@ export function faultTextContext(
 }
 
 /**
- * Names the place where a client of `host` is drawn. A client connected to its default host at another site is drawn at
- * its own home; otherwise it is drawn at the host.
+ * Names the place where `client` is drawn, which is normally at `host`. If `host` is the client's default host but is
+ * at another site, the client is drawn at its home instead.
  */
 export function standsAt(
   { words, scenario, nameOf }: FaultTextContext,

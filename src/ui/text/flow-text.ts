@@ -130,8 +130,8 @@ export function callName(
 }
 
 /**
- * Whether the call itself took effect. The `effect` field is not enough: for an undo or a commit (`settle`), it
- * describes the earlier call that is being undone or committed.
+ * Whether this call took effect. For an undo or a commit (`settle`), the `effect` field describes the original call,
+ * not this one.
  */
 export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
   if (effect === 'unknown') return effect;
@@ -154,7 +154,7 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
     isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
   ];
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
-  // A call with an overdue reply shows as pending, unless it took effect and will not be retried.
+  // If a call's reply is overdue, show the call as pending, unless it took effect and will not be retried.
   const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
   const mark: MarkKind = answer || effect === 'undone' ? answered : isOverdue ? silent : 'sent';
   return {
@@ -209,7 +209,10 @@ function stageCaption(speech: FlowWords, slice: RunSummary, trail: Trail): strin
   return sentence(speech, `stage.${stage}`, trail) ?? caption.stage(stage, names.join(', ') || '…');
 }
 
-/** A caption that names the service that the displayed transaction cannot reach, or null if there is none. */
+/**
+ * A caption for a network fault that splits the displayed service or cuts it off from a service that it calls. Null if
+ * there is no such fault.
+ */
 function reachCaption({ words, says, scenario }: FlowWords, slice: RunSummary): string | null {
   const { service, settings } = focusOf(scenario);
   const { caption } = says;

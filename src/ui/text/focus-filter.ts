@@ -20,7 +20,7 @@ export function logFocusFilter(scenario: Scenario): LogFilter {
     if (!isMultiReplicaEvent(line)) return [line];
     const here = all.filter((one) => own.includes(one));
     if (here.length === all.length) return [line];
-    // Keep only the displayed service's replicas in this log line, and count one event for each.
+    // This log line merges the events of several replicas. Keep only those of the displayed service.
     return here.length === 0 ? [] : [{ ...line, all: here, count: here.length }];
   };
 }

@@ -17,7 +17,7 @@ export interface Ticket {
 export const amountIn = (change: Change | Replacement): number =>
   change.kind === 'act' ? Number(change.fields['amount'] ?? 0) : change.amount;
 
-/** The verb that the UI uses for a change. A custom operation (`act`) with a positive amount is `pay`. */
+/** Whether the UI calls a change "pay" or "add". Custom operations with a positive amount are payments. */
 export const changeVerb = (change: Change): 'pay' | 'add' =>
   change.kind === 'pay' || (change.kind === 'act' && amountIn(change) > 0) ? 'pay' : 'add';
 
@@ -71,8 +71,8 @@ const refusal = (words: Messages, host: string): Ticket['more'] => ({
 });
 
 /**
- * Describes an operation's result for its client. If the key holds something other than a number, pass the client's
- * last seen value as `shown`.
+ * Describes an operation's result for its client. `shown` is the last value that the client saw, and is needed only for
+ * non-numeric data.
  */
 export function ticketText(
   words: Messages,

@@ -3,7 +3,7 @@
  * for that lock. Without Web Locks, only a timeout detects it.
  */
 
-/** The message by which a worker tells the page that it holds its Web Lock. Other listeners never see it. */
+/** A worker posts this message once it holds its Web Lock. The page's other listeners never receive it. */
 const HELD = 'held';
 
 /** Returns a random lock name, because lock names are shared by all tabs. */

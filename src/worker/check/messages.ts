@@ -63,7 +63,7 @@ export type CheckFailure = 'unreadable' | 'broke';
 export type FromJudge =
   | {
       readonly kind: 'judged';
-      /** Histories checked since the last message. The number per verdict is capped, but `counts` includes all. */
+      /** The histories checked since the last message, up to a limit per verdict. `counts` has the totals. */
       readonly histories: readonly JudgedHistory[];
       readonly counts: Readonly<Record<HistoryFinding, number>>;
       /**

@@ -1,4 +1,4 @@
-/** Advances a simulation. Interventions are added only when due, so its clones contain only past ones. */
+/** Advances a simulation. Each intervention is added only when due, so a clone never holds a future one. */
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
 export function advanceSimulation(

@@ -80,8 +80,8 @@ function belowZeroOf({ scenario, replicas }: Simulation, looked: Focus) {
 }
 
 /**
- * Computes what the map shows about each host, such as the writes that it lacks. `asked` lists the operations on the
- * displayed key (`looked`).
+ * Computes what the map shows about each host, such as the writes that it lacks. `looked` identifies the displayed key,
+ * and `asked` lists the operations on it.
  */
 export function holdingsOf(
   simulation: Simulation,

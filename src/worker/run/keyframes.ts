@@ -54,8 +54,8 @@ export class Keyframes {
   }
 
   /**
-   * Saves a snapshot of `simulation` if enough events have passed since the last. `beforeMs` and the result are the
-   * wall-clock times before and after the call.
+   * Saves a snapshot of `simulation` if enough events have run since the last one. Takes the current wall-clock time as
+   * `beforeMs`, and returns the wall-clock time when done.
    */
   offer(simulation: Simulation, beforeMs: number, wallMs: () => number): number {
     const last = this.keyframes.at(-1);

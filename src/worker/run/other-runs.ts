@@ -1,4 +1,4 @@
-/** Caches the reruns, in another mode or preset, that some metrics need. A rewind starts them over. */
+/** Some metrics need the run repeated with another mode or other settings. This file caches those reruns. */
 import type { Simulation } from '../../engine/index.ts';
 import {
   isObserved,

@@ -52,8 +52,8 @@ function notMergedSince(
 }
 
 /**
- * Binary search for the first missed update. Each update includes the earlier ones, so all updates after a missed one
- * are missed too.
+ * Finds the first missed update by binary search. This works because each update includes the earlier ones, so once one
+ * is missed, all later ones are too.
  */
 function firstOf<T>(all: readonly T[], isMissed: (one: T) => boolean): T {
   let [from, to] = [0, all.length - 1];
@@ -81,8 +81,8 @@ function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): M
 }
 
 /**
- * Returns the operations that led to `version`. For a blind write, these are taken to be all operations that finished
- * before the write began.
+ * Returns the operations that `version` depends on. A blind write is assumed to depend on every operation that finished
+ * before it began.
  */
 function chainOf(simulation: Simulation, version: VersionId): OperationRecord[] {
   const chain: OperationRecord[] = [];

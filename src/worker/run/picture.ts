@@ -113,7 +113,7 @@ function missingVersions(simulation: Simulation, key: Key): Misses {
   return ({ id }) => missedBy(simulation, id, living).length > 0;
 }
 
-/** Caches `isLacking`, because merging a long text is slow. `Value` objects persist across frames. */
+/** Caches the results of `isLacking` across frames, because the check is slow for long texts. */
 const known = new WeakMap<Value, WeakMap<Value, boolean>>();
 
 function isLacking(value: Value, other: Value, lacks: (value: Value, other: Value) => boolean) {
@@ -126,8 +126,8 @@ function isLacking(value: Value, other: Value, lacks: (value: Value, other: Valu
 }
 
 /**
- * Returns a predicate for stale CRDT replicas: those that lack an update from another side of a partition. Other
- * missing updates do not count, since some are always in flight.
+ * Returns a test of whether a CRDT replica lacks an update from another side of a partition. Other missing updates do
+ * not make it stale, since some are always in flight.
  */
 function missingMerged(simulation: Simulation, scenario: Scenario): Misses {
   const cut = scenario.fibres.filter((_, fibre) => simulation.cuts[fibre]! >= 0);

@@ -16,7 +16,7 @@ import { StepKeeper, StepReader, stepCounts, nextStep, stepsOf } from './steps.t
 const SEARCHED: Micros = 60_000_000;
 /** When looking for the next event to step to, the search simulates ahead in chunks of this length. */
 const LOOK_EVERY: Micros = 250_000;
-/** While simulating a branch for comparison, the worker yields after this many real milliseconds. */
+/** While simulating another timeline branch to compare with, the worker yields this often (real ms). */
 const HALT_MS = 4;
 
 type Report = (found: RunQueryResult) => void;
@@ -178,7 +178,7 @@ export class QueryRunner {
     this.report({ kind, question, by, direction, at, lines, end: null });
   }
 
-  /** Tells the page that there is no event to step to. `end`, if given, is a time to jump to instead. */
+  /** Reports that there is no event to step to. If `end` is not null, the page may jump to that time. */
   private end({ kind, question, by, direction }: Of<'step'>, end: Micros | null): void {
     this.report({ kind, question, by, direction, at: null, lines: [], end });
   }

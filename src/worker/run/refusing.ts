@@ -20,8 +20,8 @@ export function refusingIn(
   const refusing: Record<string, 'all' | 'writes'> = {};
   for (const { state, host, service: own } of simulation.replicas)
     if (own === index && ruleOf(state)?.refuse) refusing[scenario.hosts[host]!.id] = 'all';
-  // Skip the quorum check if all replicas are running and connected, or if a bug is injected, since it may let a
-  // replica reply without a quorum.
+  // Skip the quorum check if all replicas are running and connected. Also skip it if a bug is injected, as the bug may
+  // let a replica reply without a quorum.
   if ((groups.length < 2 && silent.size === 0) || enabledBugs(scenario).length > 0)
     return Object.keys(refusing).length > 0 ? { refusing } : {};
   for (const { hosts } of groups) {

@@ -48,15 +48,15 @@ export const STRIDE: Micros = 5_000;
 /** The worker simulates this far past the playhead at full priority, in case playback speeds up. */
 const SOON: Micros = 1_000_000;
 /**
- * Once the worker is `SOON` ahead of the playhead, it simulates for only this fraction of the time. That leaves CPU for
- * rendering and side-by-side runs.
+ * The fraction of its time that the worker spends simulating once it is far enough ahead of playback (`SOON`). The rest
+ * is left for rendering and side-by-side runs.
  */
 const BACKGROUND_SHARE = 0.25;
 /** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
 const WORTH_A_CLONE: Micros = 500_000;
 /**
- * The displayed simulation is cloned again from a keyframe after this many new operations, because sharing the
- * keyframe's history saves memory.
+ * After this many new operations, the displayed simulation is replaced by a clone of a newer keyframe. That saves
+ * memory, because a clone shares its keyframe's history.
  */
 const WORTH_SHARING = 5000;
 
@@ -139,7 +139,8 @@ export class RunHost {
   /** Simulates ahead of playback for up to about `budgetMs`. Returns true if urgent work remains. */
   work(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // Simulate at full priority up to `soon`. `frontier` is the furthest time played so far.
+    // Simulate at full priority up to `SOON` past the playhead, or up to the furthest time played (`frontier`) if that
+    // is later.
     const soon = Math.max(this.playhead + SOON, this.frontier);
     const target = Math.max(this.playhead + AHEAD, soon);
     const begun = wallMs();
@@ -342,7 +343,7 @@ export class RunHost {
     const { playhead } = this;
     const isAwaited = scout.now < playhead && playhead - this.shown.now > WORTH_A_CLONE;
     this.advance(scout, Math.min(scout.now + STRIDE, target, isAwaited ? playhead : Infinity));
-    // Once the look-ahead simulation (`scout`) reaches the playhead, display its clone, to avoid simulating twice.
+    // The look-ahead simulation has caught up with the playhead. Display a clone rather than simulate twice.
     if (isAwaited && scout.now === playhead) this.shown = scout.clone();
     this.horizon.watch(scout);
     const afterMs = wallMs();
@@ -382,7 +383,7 @@ export class RunHost {
   private show(time: Micros): void {
     const keyframe = this.keyframes.before(time);
     const ahead = keyframe.now - this.shown.now;
-    // Cloning a much newer keyframe saves memory, because the clone shares that keyframe's history.
+    // A clone shares its keyframe's history, so cloning again after many new operations saves memory.
     const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
     if (this.shown.now > time || ahead > WORTH_A_CLONE || isApart) {
       this.shown = keyframe.clone();

@@ -1,6 +1,4 @@
-/**
- * Limits run summaries to five a second. An unchanged one is sent once a second, to keep the page's trace hash current.
- */
+/** Sends at most five run summaries a second, or one a second if only the trace hash needs refreshing. */
 import type { Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
 import { measuredPart } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/slice-types.ts';
@@ -13,8 +11,8 @@ const REFRESH_EVERY_MS = 1000;
 const OPERATIONS_PER_MS = 60;
 
 /**
- * Milliseconds between run summaries. The interval grows with the history if only some keys are measured, because each
- * summary must then rescan the history.
+ * Milliseconds between run summaries. If the metrics cover only a subset of the keys, each summary rescans the history,
+ * so the interval grows with the history's length.
  */
 function intervalFor({ operations }: Simulation, scenario: Scenario): number {
   const wanted = Math.min(REFRESH_EVERY_MS, operations.length / OPERATIONS_PER_MS);

@@ -27,7 +27,7 @@ export function saveBranch(
   return [...branches.slice(1 - MAX_BRANCHES), { id, name: null, run, leftAt, shownUntil }];
 }
 
-/** Returns the timeline branch to restore on undoing the `newest` interventions, if they forked the run. */
+/** If the `newest` interventions forked the run, returns the timeline branch that undoing them restores. */
 export function endedBy(
   newest: readonly Intervention[],
   checkpoint: RunCheckpoint,
@@ -35,7 +35,7 @@ export function endedBy(
   const { run, branches } = checkpoint;
   const interventions = run.interventions.slice(0, -newest.length);
   const leftAt = newest[0]!.at - 1;
-  // Skip branches that contain an undone intervention, since those were saved by Undo.
+  // Undo also saves branches. Skip those: they are the ones that contain an undone intervention.
   const undone = [...checkpoint.undone.flat(), ...newest];
   return branches.findLast(
     (one) =>

@@ -23,7 +23,7 @@ export class FeedSender {
   }
 }
 
-/** Rebuilds the event log from the worker's deltas. Use a new receiver per run and whenever the log opens. */
+/** Rebuilds the event log from the worker's deltas. Create a new receiver when the run changes or the log opens. */
 export class FeedReceiver {
   private lines = new Map<number, LogEvent>();
 

@@ -16,7 +16,7 @@ export interface Focus {
   readonly key: Key;
   readonly settings: ServiceSettings;
   readonly kept: StoredValueKind;
-  /** True if the key is shown on a public display board. A board shows a read's result, not the stored value. */
+  /** True if the key is a public display board, for which the UI shows read results, not stored values. */
   readonly isBoard: boolean;
   /** True if concurrent versions are merged (a CRDT), so that a version has no single writer. */
   readonly merges: boolean;
@@ -178,8 +178,8 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
 }
 
 /**
- * The key that a user-controlled client acts on: its own if that holds the displayed kind of value, or else the
- * displayed key.
+ * Returns the key that a user-controlled client acts on: its own key, or the displayed key if the two hold different
+ * kinds of value.
  */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
   const { key, settings, kept: valueKind } = focus;

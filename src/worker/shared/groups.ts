@@ -200,7 +200,7 @@ export function patternsOf<S extends Side>(
   const service = mainService(scenario);
   const replicasIn = ({ hosts }: Side): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
-  // Largest first. The later side wins a tie, so that the earlier side keeps its fill pattern if the later one splits.
+  // Largest first. Ties go to the later side, so that the earlier side keeps its fill pattern if the later one splits.
   const bySize = sides.toReversed().sort((x, y) => replicasIn(y) - replicasIn(x));
   return new Map(bySize.map((side, rank) => [side, rank === 0 ? 2 : rank % 2 === 1 ? 1 : 3]));
 }
@@ -217,15 +217,14 @@ export function groupsOf(
 ): Group[] {
   const service = mainService(scenario);
   const sides = sidesOf(scenario, cut);
-  // True if the voters can be determined: `known` is given, or the mode uses a replicated log.
+  // True if we know which replicas vote: from their state (`known`), or because the mode replicates a log.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { keepers, decidersFor, powersFor } = known ?? {
     keepers: service.hosts,
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // If `silent`, do not state what each side can serve: there is no partition, or bugs or shards could make the
-  // statement false.
+  // Do not say what each side can serve if there is no partition, or if bugs or shards could make it false.
   const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));

@@ -71,8 +71,8 @@ type RunRequest =
       readonly time: Micros;
     }
   /**
-   * Replaces this run's interventions with another run's. Skips validation, which would reject those that have no
-   * effect in this run's mode.
+   * Replaces this run's interventions with another run's. They are not validated, because one that has no effect in
+   * this run's mode would be rejected.
    */
   | {
       readonly type: 'adopt';
@@ -129,8 +129,8 @@ export interface Stepped {
   readonly at: Micros | null;
   readonly lines: readonly LogEvent[];
   /**
-   * The time that presenter view jumps to if there is no such event. Stepping back, it is the run's start. Stepping
-   * forward, it is when a replica's value last changed.
+   * Where presenter view jumps if `at` is null. This is the run's start when stepping back, and the last change to a
+   * replica's value when stepping forward.
    */
   readonly end: Micros | null;
 }

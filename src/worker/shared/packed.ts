@@ -21,11 +21,11 @@ export interface Packed {
 
 export const NUMBERS = 18;
 const ABSENT = NaN;
-/** Maximum number of cached record parts (templates). Bounds memory use when parts rarely repeat. */
+/** Limits the cache of parts that records share (templates), which could otherwise grow without bound. */
 const MOST_TEMPLATES = 20_000;
 const SOME_VALUE = { id: 0, data: 0 };
 
-/** True if a reply holds only plain numbers. Other replies are rarely alike, so they are not deduplicated. */
+/** True if a reply's values are plain numbers. Only such replies repeat often enough to deduplicate. */
 const isPlain = ({ seen, is }: Reply): boolean =>
   is === undefined && seen?.is === undefined && seen?.mark === undefined;
 

@@ -63,8 +63,8 @@ export class SliceSender {
   private run: Run | undefined;
 
   /**
-   * Encodes a run summary as a delta from the last one sent. If `run` is the same object as last time, its
-   * interventions are assumed unchanged, which is faster.
+   * Encodes a run summary as a delta from the last one sent. Passing the same `run` object as last time signals that no
+   * intervention has changed, which allows a faster comparison.
    */
   pack(slice: RunSummary, run?: Run): SliceDelta {
     const isAlike = run && run === this.run ? isSameState : undefined;

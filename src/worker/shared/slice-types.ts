@@ -51,7 +51,7 @@ export interface Group {
   readonly statement: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
 }
 
-/** What a user-controlled client knows, plus facts about that client that only the simulator knows. */
+/** The state of a user-controlled client, including facts that only the simulator knows. */
 export interface Phone {
   readonly client: string;
   readonly name: string;
@@ -127,8 +127,8 @@ export interface RunSummary extends Holdings {
    */
   readonly signs: readonly (DisplayValue | null)[] | null;
   /**
-   * The staleness that a read would report at each replica (µs, rounded down to whole seconds), or null if the read
-   * would be refused. Absent if the map shows only stored values.
+   * For each replica, null if it would refuse a read, or else the staleness it would report (µs, rounded down to whole
+   * seconds). Absent if the map shows stored values rather than read results.
    */
   readonly looks?: readonly (ReplicaReadStatus | null)[];
   /** Each host's role and replication lag. Set only if the service has non-voting replicas or had a forced failover. */

@@ -6,7 +6,7 @@ import { AGAIN_WITHIN, isOwn } from './select-messages.ts';
 import type { Known } from './known.ts';
 import type { NoteName, DiagramFilter } from './messages.ts';
 
-/** Assigns each protocol event to a message class, so that the diagram's filter hides them together. */
+/** The message class of each protocol event. Hiding a class in the diagram also hides its events. */
 const KINDS: Readonly<Record<(RaftNote | DynamoNote | BlockNote)['kind'], MessageClass>> = {
   'became-pre-candidate': 'vote',
   'became-candidate': 'vote',
@@ -89,8 +89,8 @@ function wanted({ slot, note }: LoggedNote, { line, kinds }: DiagramFilter): boo
 }
 
 /**
- * Returns the protocol events that match `filter`. With `filter.folded`, an event that soon repeats at the same replica
- * is listed once, unless it concerns a displayed client.
+ * Returns the protocol events that match `filter`. `filter.folded` omits quick repeats of an event at one replica,
+ * unless they concern a displayed client.
  */
 export function chooseNotes(
   { notes, operation }: Known,

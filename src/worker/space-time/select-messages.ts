@@ -6,14 +6,17 @@ import type { Known } from './known.ts';
 import type { LeftOut, DiagramFilter } from './messages.ts';
 
 export const MOST_DRAWN = 900;
-/** An event counts as a repeat if a similar one happened within this time, as in the event log. */
+/** A message or event that recurs within this time counts as a repeat. The event log uses the same limit. */
 export const AGAIN_WITHIN: Micros = 3_000_000;
 
 /** Returns a message's class for filtering. Merkle root comparisons count as heartbeats. */
 export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
   kind === 'merkle' ? 'beat' : messageClass;
 
-/** `drawn`, or why a message is not drawn. `not-asked` (hidden by the filter) does not count as omitted. */
+/**
+ * Whether a message is `drawn`, or else why not. `not-asked` means that it is unrelated to the selected row or
+ * operation, so it is not counted as omitted.
+ */
 type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
 
 export interface MessageSelection {
@@ -99,6 +102,7 @@ function isRepeat({ flight }: Passage, { flight: before }: Passage, own: boolean
   if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
     return false;
   const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;
-  // `own` marks a displayed client's messages. Omit those only if they follow a dropped message and are not requests.
+  // `own` means that the message serves a displayed client. Always draw such a message if it is a request, or if the
+  // previous one was not dropped.
   return same && (!own || (before.fate === 'died' && flight.messageClass !== 'request'));
 }

@@ -110,7 +110,7 @@ function kindsAt(run: Simulation, at: number): string[] {
   return reconcile(run).conflicts.map(({ kind }) => kind);
 }
 
-test('a payment held only by a crashed replica is reported as waiting, and later as lost once it is overwritten', () => {
+test('a payment stored only on a crashed replica is not reported as lost until it is overwritten', () => {
   const run = started(threeCityScenario(wallet({})));
   const { act, pay } = script(run);
   act(100, { kind: 'cut', fibres: A_OFF });

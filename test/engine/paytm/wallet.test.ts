@@ -58,7 +58,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
     },
   );
 
-  // Count only acknowledged payments: leaving CP also applies uncommitted ones, which can overdraw.
+  // The balance itself may go negative, because a switch out of CP also applies uncommitted payments.
   test(
     'acknowledged payments never total more than the initial balance, even across a switch to CP and back',
     { timeout: LONG },

@@ -49,7 +49,7 @@ export interface Seat {
   /** While true, the disk does not sync and effects that depend on a sync are blocked. */
   diskHeld: boolean;
   readonly blocked: (() => void)[];
-  /** The latest journal record awaiting a disk sync. After the sync, the replica is sent a `synced` input. */
+  /** The latest journal record not yet on disk. Once it is, the replica is notified with a `synced` input. */
   announced: RaftRecord | null;
   readonly timers: Map<RaftTimer, readonly [Micros, Micros]>;
 }

@@ -75,7 +75,7 @@ export function judgeBank(
 const sum = (accounts: Accounts): number =>
   Object.values(accounts).reduce((all, balance) => all + balance, 0);
 
-/** Returns the fewest transfers that explain the balances if each was only half applied, or [] if not found. */
+/** Finds the fewest half-applied transfers that would explain the balances. Returns [] if it finds none. */
 function halfAppliedTransfers(
   lastCorrect: { readonly accounts: Accounts; readonly call: number },
   accounts: Accounts,

@@ -20,7 +20,7 @@ interface Element {
   /** `of` is the element's value as JSON. `key` is the key of the set that contains the element. */
   readonly of: string;
   readonly key: string | null;
-  /** The index of the first event that acknowledged or read this element. `by` is that event's operation. */
+  /** `known` is the index of the first event that showed this element was in the set; `by` is its operation. */
   readonly known: number;
   readonly by: number;
 }

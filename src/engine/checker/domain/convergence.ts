@@ -14,14 +14,14 @@ export interface ConvergenceBreach {
   /** `unexpected`: a read shows a value that was never added. `diverged`: a final read misses an add. */
   readonly kind: 'unexpected' | 'diverged';
   /**
-   * Both are operation indexes. `read` is the faulty read. `source`, if any, is the first completed operation to show
-   * that `value` was added.
+   * `read` is the index of the faulty read. `source` is the index of the first completed operation that proves `value`
+   * was added, if any.
    */
   readonly read: number;
   readonly source: number | null;
   /**
-   * For a set, the unexpected or missing element. For a counter read that is too low or too high, the nearest possible
-   * total; for other counter reads, null.
+   * For a set, the unexpected or missing element. For a counter, the possible total nearest to the value read, or null
+   * if the value read is neither too low nor too high.
    */
   readonly value: unknown;
 }

@@ -52,7 +52,7 @@ export function appendable(init: unknown, operations: Operations): Sequential<st
       const text = f === 'put' ? (asked as string) : `${state!}${asked as string}`;
       return leadsOn(text) ? text : null;
     },
-    // A read whose result does not start with the current string needs a `put` first. This prunes the search.
+    // Appends only extend the string. If it is not a prefix of the read's result, a `put` must come first.
     wants: (state, { answered }) =>
       state === null || !(answered as string).startsWith(state) ? [answered] : [],
     gives: ({ f, asked }, answer) => f === 'put' && (answer as string).startsWith(asked as string),
@@ -201,8 +201,8 @@ export function multiRegister(
         if (!reads) after[key] = returned.has(name(step)) ? value : null;
         else if (valueIn(after, key) !== value) return undefined;
       }
-      // Shrink the state by dropping keys that are never read again. Not after a read-only transaction, which the
-      // search assumes changes nothing.
+      // To keep the state small, drop keys that are never read again. Skip this for a read-only transaction, because
+      // the search assumes that it leaves the state unchanged.
       if (this.looks(operation)) return state;
       const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
       return sorted(Object.fromEntries(live));

@@ -21,8 +21,8 @@ export class Configurations {
   private count = 0;
 
   /**
-   * Records a visit to configuration `same`. Returns false if the visit is redundant: an earlier one used no more
-   * operations of unknown outcome (`spent`, counted per group).
+   * Records a visit to configuration `same`. `spent` counts, per group, the unknown-outcome operations used to reach
+   * it. Returns false if an earlier visit needed no more of them.
    */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);

@@ -75,7 +75,7 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
         order.add({ from: reader, to: index, why: 'overwrite' });
       }
     }
-    // If the appends found do not account for the whole string, we cannot tell which ones the read saw.
+    // Give up if the matched appends do not add up to the string read: it is unclear which ones the read saw.
     if (unexplained !== 0) return [];
   }
   return order.cycle(blame) ?? [];
@@ -125,8 +125,8 @@ function observationsIn(
       const same = writes.filter(
         (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
       );
-      // Find the writes that the read may have seen. Skip a write if the same value was written again before the read
-      // began.
+      // The read may have seen any write of this value, except one that was overwritten with the same value before the
+      // read began.
       const again = Math.max(
         -1,
         ...same.map(({ call, end }) => (end < operation.call ? call : -1)),

@@ -68,8 +68,8 @@ export class LinearizationSearch implements IncrementalSearch {
    */
   private readonly here: number[] = [];
   /**
-   * The state before the last linearized operation, if that operation's outcome is unknown; otherwise `IMPOSSIBLE`.
-   * Used to prune orders in which the operation makes no difference.
+   * If the last linearized operation has an unknown outcome, this is the state before it; otherwise `IMPOSSIBLE`. It
+   * lets the search prune orders in which that operation makes no difference.
    */
   private without = IMPOSSIBLE;
   private arrived = true;

@@ -47,8 +47,8 @@ interface Version {
 type Choice = readonly [first: number, second: number];
 
 /**
- * Makes a transaction wait until one of the transactions in `on` has been ordered. Applies only while the choices in
- * `because` hold.
+ * A constraint that a transaction must come after at least one of the transactions in `on`. It applies only while the
+ * search's assumptions in `because` hold.
  */
 interface Wait {
   readonly on: readonly number[];
@@ -128,7 +128,7 @@ export class SerialOrder implements IncrementalSearch {
     for (const { writer } of reads) if (placed[writer] === 0) return always(writer);
     if (isTimed && nodes[this.next]!.end < call) return always(this.next);
     for (const { register, lastRead } of isTimed ? writes : []) {
-      // This write must survive until its last read, so order it after every other write that ended before that read.
+      // Other writes that ended before this value was last read must go first, or they would overwrite it.
       const writer = register.writers.first(placed, at);
       if (writer !== NOBODY && nodes[writer]!.end < lastRead) return always(writer);
     }

@@ -23,8 +23,8 @@ const MOST_SLOWLY = 3000;
 export function sourcesOf(model: RecordedModel, known: Operations): Links | null {
   if (known.length > MOST) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
-  // If the last operation to complete failed, treat its outcome as unknown, since a read may have seen its value before
-  // the failure.
+  // If the last operation to complete is a failure, treat its outcome as unknown: a read may have seen its value before
+  // it failed.
   const adjusted = known.map((operation): RecordedOperation => {
     const refused = operation.type === 'fail' && operation.end === last;
     return refused ? { ...operation, type: 'info' } : operation;

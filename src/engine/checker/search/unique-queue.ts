@@ -88,8 +88,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
     taken ? [] : [{ since: put.end, due: due[at]! }],
   );
   /**
-   * True if dequeues of unknown outcome can account for every element that vanished without being returned, assuming
-   * that the queue was empty at `emptyAt`.
+   * True if dequeues of unknown outcome can account for every element that was removed but never returned. Assumes that
+   * the queue was empty at time `emptyAt`.
    */
   const canGo = (emptyAt: number): boolean => {
     const gone = left
@@ -100,8 +100,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
   return empty.every(({ call, end }) =>
-    // A dequeue may return "empty" only if the queue could be empty during the call. Search for such a moment from the
-    // call's start, and from each later start of a dequeue with an unknown outcome.
+    // A dequeue that returned "empty" needs a moment during its call when the queue could be empty. Search from the
+    // call's start, and again whenever a dequeue of unknown outcome starts.
     [call, ...open.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
@@ -109,7 +109,7 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   );
 }
 
-/** Returns each element's dequeue deadline under FIFO: the first return of an element enqueued after it. */
+/** For each element, the earliest time by which a later element was dequeued. FIFO makes this its deadline. */
 function deadlines(elements: readonly Element[]): readonly number[] {
   const due = elements.map(() => Infinity);
   const late = [...elements.keys()].sort((a, b) => elements[b]!.put.end - elements[a]!.put.end);

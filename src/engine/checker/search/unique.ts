@@ -96,8 +96,8 @@ function widen(span: Span, s: number, f: number): void {
 }
 
 /**
- * True if the chains can be ordered without overlap. A chain with `f < s` occupies that whole interval; any other needs
- * only one instant from `s` to `f`.
+ * True if chains of updates can be put in a sequence without overlap. Each covers the interval from `f` to `s` if `f <
+ * s`, and otherwise any one instant from `s` to `f`.
  */
 function areOrderable(chains: readonly Span[]): boolean {
   const lasting = chains.filter(({ f, s }) => f < s).sort((a, b) => a.f - b.f);

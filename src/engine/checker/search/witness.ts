@@ -66,7 +66,7 @@ export class HistorySubset {
   }
 
   private isLink({ f, type }: RecordedOperation): boolean {
-    // True for a read-modify-write. If the write it depends on is removed, it can stay as a blind write.
+    // A read-modify-write need not be removed with the write that it read: it can become a blind write.
     return this.chained && f !== 'read' && (f !== 'cas' || type !== 'fail');
   }
 }

@@ -20,8 +20,8 @@ const PATIENCE = 8;
 export class Cycles {
   private readonly graph: BuiltDependencyGraph;
   /**
-   * For each node, the id of the last component (`componentOf`) or search (`walkOf`) to visit it. Ids are never reused,
-   * so the arrays need no clearing.
+   * `componentOf` marks the nodes in the current component, and `walkOf` marks what the current search has visited.
+   * Each use writes a new id, so neither array needs clearing.
    */
   private readonly componentOf: Int32Array;
   private readonly walkOf: Int32Array;

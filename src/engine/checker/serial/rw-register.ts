@@ -173,8 +173,8 @@ export class RwRegisters {
   }
 
   /**
-   * Finds the transactions that must have overwritten this version. Once a process has written or read the version, its
-   * next write to the register must come later.
+   * Finds transactions that must have overwritten this version: for each process that wrote or read it, that process's
+   * next write to the register.
    */
   private overwritersOf(
     { by, readers }: Version,

@@ -8,7 +8,10 @@ export interface OrderEdge {
   readonly reader?: number;
   /** On an anti-dependency edge (`from` read a value that `to` overwrote), the operation that wrote that value. */
   readonly replaced?: number;
-  /** The path that implies this edge, kept for proofs. The path uses only the graph's first `rests.edges` edges. */
+  /**
+   * Lets a proof rebuild the path that implies this edge. The path runs between `from` and `to`, and uses only the
+   * graph's first `edges` edges.
+   */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }
 
@@ -86,7 +89,7 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
     if (shortest?.length === 2) break;
   }
   if (shortest) return shortest;
-  // None of the nodes tried is on a cycle. Every node in `core` leads to one, so follow edges to reach it.
+  // No node tried so far is on a cycle. But every node in `core` leads to a cycle, so follow its edges.
   const start = nodeOnCycle(graph, core[0]!.from);
   return path(graph, start, start);
 }

@@ -23,8 +23,8 @@ export type WeakIsolationLevel =
   | 'weak-causal';
 
 /**
- * Adds an ordering edge from transaction `seen` to the writer of the value that `read` returned. Used when `seen` wrote
- * the same key and is visible to the reader.
+ * Orders transaction `seen` before the writer of the value that `read` returned. This order is required if `seen` also
+ * wrote that key and is visible to the reader.
  */
 type Force = (seen: number, read: ExternalRead) => void;
 
@@ -58,8 +58,8 @@ export function contradictionAt(
 }
 
 /**
- * Builds the edge that orders `seen` before `writer`. It follows from `reader` coming after `seen` but still reading
- * from `writer`.
+ * Builds the edge "`seen` precedes `writer`". That order is forced because `seen` is visible to `reader`, yet `reader`
+ * got the value that `writer` wrote.
  */
 export function overwritten(
   seen: number,
@@ -115,8 +115,8 @@ function atomic(
 }
 
 /**
- * Calls `force` for each write that a read must see under causal consistency. From each session, that is the last write
- * to the read's key that happened before the read.
+ * Calls `force` for each write that a read must see under causal consistency: each session's last write to that key
+ * that happened before the read.
  */
 function causal(
   dependencies: SessionDependencies,

@@ -100,8 +100,8 @@ export class WeakModels {
     const [reader, from, seen] = [read, returned, expected].map((at) => positions.indexOf(at));
     const graph = new Graph(size, edges);
     const between = from === NOBODY ? [] : path(graph, from!, seen!);
-    // The read is provably stale only if dependencies lead from `returned` via `expected` to `read`. Otherwise look for
-    // another flaw, such as a value that was never written.
+    // Proving the read stale needs a dependency path `returned` → `expected` → `read`. Without one, look for another
+    // anomaly, such as a value that was never written.
     if (!between || !path(graph, seen!, reader!)) return this.proofOfFlaw();
     const old = overwritten(seen!, from!, reader!, edges.length);
     const contradiction = { edges: [...edges, old], cycle: [old, ...between] };

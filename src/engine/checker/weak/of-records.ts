@@ -30,7 +30,7 @@ function accessesOf({
     case 'failed':
       return [];
     case 'declined':
-      // A declined update counts as a read, except for a CAS, which only proves what the version was not.
+      // A declined update still read a version. A declined CAS only shows that `expected` was not current.
       return seen && op.f !== 'cas' ? [read(seen.id)] : [];
     case 'ok':
       if (op.f === 'cas') return [read(op.expected), write];

@@ -17,7 +17,7 @@ export interface Posting {
   /** Change to the balance in rupees; negative for a debit. */
   readonly amount: number;
   readonly fate: PostingStatus;
-  /** How many extra times retries applied this posting. Undoing the posting leaves those duplicates in place. */
+  /** How many duplicates of this posting were applied by retries. Undoing the posting does not undo them. */
   readonly repeats?: number;
 }
 
@@ -64,8 +64,8 @@ function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Cont
   if (of !== undefined) {
     const posting = postingOf(account, Number(of));
     const isSettled = request.name === 'settle';
-    // `settle` has no effect unless the debit or credit is `held` (reserved). `undo` is always recorded, since the
-    // debit or credit that it cancels may still arrive.
+    // `settle` commits a debit or credit only if it is reserved (`held`). `undo` is always recorded, because it may
+    // arrive before the debit or credit that it cancels.
     if (isSettled && posting?.fate !== 'held') return seen;
     const known = posting ?? { id: Number(of), amount: 0 };
     return contentOf(post(account, { ...known, fate: isSettled ? 'done' : 'undone' }));

@@ -27,7 +27,7 @@ const joinedBy =
     return contentOf({ ...merge(state, other), from: state.from });
   };
 
-/** The amount that the counter has provably lost: how far it is below the minimum that `requests` allow. */
+/** Measures lost updates: how far the counter is below the lowest value that `requests` could produce. */
 export function missingFromCounter(
   content: Content,
   requests: readonly RequestedChange[],

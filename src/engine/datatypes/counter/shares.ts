@@ -50,15 +50,15 @@ function partOf(state: Shared, replica: ReplicaId, copies: number): number {
 }
 
 /**
- * The stock that is safe to sell after a switch to Raft. It excludes the share of any replica that has not reported its
- * sales, since all of that share may be sold.
+ * The stock that is safe to sell after a switch to Raft. A replica that has not yet reported its sales is assumed to
+ * have sold its whole share.
  */
 function commonIn(state: Shared): number {
   const { from, log, versions } = state;
   const left = from + total(state);
   if (!log || isWhole(log)) return left;
-  // Sell nothing if a replica's snapshot from the previous mode switch is missing: without it, the shares cannot be
-  // computed.
+  // Sell nothing if a snapshot from the earlier switch to independent selling is missing, because the shares are
+  // computed from all of those snapshots.
   if (versions && !isWhole(versions)) return 0;
   const unheard = Array.from({ length: log.copies }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),

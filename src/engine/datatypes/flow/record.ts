@@ -111,8 +111,8 @@ function returned(table: FlowTable, seen: Content, result: ChangeFields): Conten
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
   const [payment, step] = [paymentIn(seen, parentOperation(call)), ordinalOf(call) % STEPS];
-  // Ignore a result that no payment is waiting for. `pay-to` returns a copy of `seen` only to keep the trace hashes of
-  // existing runs unchanged.
+  // Ignore a result that no payment is waiting for. For `pay-to`, rebuild the unchanged content, because returning
+  // `seen` would alter the trace hashes of existing runs.
   if (!payment || !openSteps(table, payment).includes(step))
     return table.request === 'pay-to' ? contentOf(table, payments) : seen;
   const at = payments.indexOf(payment);

@@ -104,7 +104,7 @@ export const TWO_PHASE = {
 export type SwitchStage = keyof typeof SAGA.stages | keyof typeof TWO_PHASE.stages;
 export const isOver = (stage: SwitchStage): boolean => stage in ENDS;
 
-/** The Reserve Bank of India's cap per offline sale, in rupees (August 2023). Its cap on the total is Rs 2,000. */
+/** The Reserve Bank of India caps offline sales at Rs 500 each and Rs 2,000 in total (August 2023). */
 export const FLOOR_LIMIT = 500;
 
 /** A card terminal that approves small sales offline. The shop bears the loss if the bank later declines one. */

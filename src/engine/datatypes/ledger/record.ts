@@ -149,7 +149,7 @@ export const ledgerWith = (rights: Kind): Kind => ({
   // A key's spending `limit` applies only if replicas merge their ledgers.
   under: ({ join: joining, limit }) => {
     if (joining !== 'merge' || limit === undefined) return {};
-    // An empty `serves` forbids calls from other services, whose debits would bypass the spending limit.
+    // Other services may not call this key (`serves: []`), as their debits would bypass the spending limit.
     return { ...(limit === 'share' ? sharedOut(rights) : within(limit)), serves: [] };
   },
 });

@@ -30,7 +30,7 @@ function written(
   return contentOf(insert(state, graphemes, after, nextTag(state, at.replica), at.client));
 }
 
-/** Counts how often a string was inserted. `letters` is in creation order, so each insertion is contiguous. */
+/** Counts the occurrences of a string in `letters`, whose creation order keeps each insertion contiguous. */
 const timesWritten = (letters: TextCharacters, textKind: string): number =>
   letters
     .map(({ sign }) => sign)
@@ -38,8 +38,8 @@ const timesWritten = (letters: TextCharacters, textKind: string): number =>
     .split(textKind).length - 1;
 
 /**
- * Counts the characters lost from acknowledged writes; deleted ones do not count. It matches both single characters and
- * whole strings, since either check alone can miss a loss.
+ * Counts the characters that acknowledged writes inserted but that are now missing without having been deleted. Looks
+ * for each whole string as well as each character, since either can reveal a loss.
  */
 export function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
@@ -85,8 +85,8 @@ export const textKind: Kind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // Returns the ids of the characters that the client saw, since edit positions refer to those. Characters that
-    // last-writer-wins has since discarded are left out.
+    // Returns the ids of the characters that the client saw, which its edit positions index into. Omits any characters
+    // since lost to last-writer-wins.
     const there = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {

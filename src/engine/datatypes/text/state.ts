@@ -102,10 +102,7 @@ function placeAfter(
   return { parent: all[place + 1]!.tag, side: 'left' };
 }
 
-/**
- * Inserts characters after the character with id `after`. Each gets the next id and becomes the right child of the
- * previous new one in the text's tree.
- */
+/** Inserts characters after the one with id `after`, giving them consecutive ids. */
 export function insert(
   letters: TextCharacters,
   graphemes: readonly string[],

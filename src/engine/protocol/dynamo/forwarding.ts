@@ -8,8 +8,8 @@ import { placementOf, regionOf } from './placement.ts';
 import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
 
 /**
- * If only replicas on the key's preference list may coordinate, and this one is not on it, forwards the request to the
- * nearest live one. Returns true if it did.
+ * With `membersCoordinate`, only replicas on the key's preference list may coordinate a request. Any other replica
+ * forwards it to the nearest live member. Returns true if the request was forwarded.
  */
 export function forwardsToOwner(step: DynamoStep, request: Request): boolean {
   if (!step.config.membersCoordinate) return false;

@@ -30,8 +30,8 @@ function versionOf(
 }
 
 /**
- * Builds a replica's journal when its service switches to Dynamo. Values of keys that it does not own become hints.
- * With hinted handoff on, converted CRDT values are hinted too, to spread quickly.
+ * Builds a replica's initial journal after a switch to Dynamo. Values of keys that it does not own are stored as hints.
+ * With hinted handoff on, CRDT values that the switch converted also get hints, to spread quickly.
  */
 export function inherit(
   self: ReplicaId,

@@ -85,8 +85,8 @@ export function mergingVersion(
 }
 
 /**
- * Gives a write a timestamp above this replica's earlier ones. To withstand clock skew, it also exceeds those of the
- * key's known versions, unless `bareClock` or client timestamps are on.
+ * Returns a write's timestamp, which is later than any this replica has issued. To withstand clock skew, it is also
+ * later than the key's known versions, except with `bareClock` or client timestamps.
  */
 function nextStamp(
   { state, config, now }: DynamoStep,

@@ -18,8 +18,8 @@ export function findStaleReplicas(
 }
 
 /**
- * Sends `newest` to the `stale` replicas and returns their ids, without this replica's. They acknowledge the repair
- * unless `operation` is 0.
+ * Writes `newest` to the `stale` replicas, and returns the ids of the remote ones. Pass 0 as `operation` if no
+ * acknowledgement is needed.
  */
 export function repair(
   step: DynamoStep,

@@ -47,7 +47,7 @@ export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void 
   if (state.debts.length > 0) state.debts = state.debts.filter((debt) => debt.owner !== owner);
 }
 
-/** `peer` has all of this replica's writes up to the returned time (on `peer`'s clock). Null if unknown. */
+/** The time, on `peer`'s clock, up to which `peer` has all of this replica's writes. Null if unknown. */
 export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId): Micros | null {
   const { sentAt, heardAt } = state.ways[peer]!;
   if (sentAt === null) return null;

@@ -116,7 +116,7 @@ export interface DynamoVersion extends HeldVersion {
   readonly stamp: Stamp;
   /** Version vector, used only to detect lost writes. Last-write-wins ignores it. */
   readonly vector: VersionVector;
-  /** The value that this version's update or compare-and-set read. It lets any replica answer a retry. */
+  /** The value read by the operation that wrote this version, kept so that any replica can answer a retry. */
   readonly seen: Value | null;
 }
 
@@ -132,8 +132,8 @@ export interface HintStore {
   /** All hints, oldest first. */
   list: Hint[];
   /**
-   * The highest write id hinted so far, by target replica and client. A hint with a higher id must be new, so no search
-   * for a duplicate is needed.
+   * For each target replica, the highest write id per client stored as a hint so far. A hint with a higher id is new,
+   * so it needs no duplicate check.
    */
   readonly latest: Map<ClientId, VersionId>[];
 }

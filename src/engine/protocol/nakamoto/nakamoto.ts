@@ -139,7 +139,7 @@ function followIfLonger(state: NakamotoState, tip: LedgerBlock): number {
   return discarded.length;
 }
 
-/** Refuses a request only if it fails both at the chain's tip and at the newest confirmed block. */
+/** Returns a failure reply if the request fails at both the tip and the newest confirmed block, else null. */
 function refusalOf(state: NakamotoState, request: Request): Reply | null {
   const { key } = request.op;
   const replyAt = ({ wallets: { cells } }: Applied): Reply => {

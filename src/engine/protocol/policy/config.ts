@@ -33,7 +33,7 @@ export interface PolicyConfig {
 export const activeRules = (policy: PolicySettings | undefined): readonly PolicyRule[] =>
   policy && !policy.off ? policy.rules.filter(({ off }) => !off) : [];
 
-/** Health checks run three times per shortest `silentAfter`, so a reachable replica never seems silent. */
+/** A third of the shortest failure-detection timeout (`silentAfter`), so reachable replicas never time out. */
 export const healthCheckInterval = (policy: PolicySettings | undefined): Micros =>
   Math.min(
     ...activeRules(policy).map(({ when }) =>

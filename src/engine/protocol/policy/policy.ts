@@ -84,7 +84,7 @@ function commandFor(
   if (protocol.facts(state).role !== 'leader')
     return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
-  // This replica already leads, so only change the voters. `yields` lets a concurrent takeover by a non-leader win.
+  // This replica is already the leader, so only change the voters. Yield to any concurrent takeover.
   return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 

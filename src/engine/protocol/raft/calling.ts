@@ -40,8 +40,8 @@ const leads = ({ role, log, commitIndex, term }: RaftState): boolean =>
   role.kind === 'leader' && termAt(log, commitIndex) === term;
 
 /**
- * True if this leader is committing the operation or waiting, with a timeout, for a service call made for it. Such an
- * operation is sure to end.
+ * True if the operation is in progress and sure to end: this leader is committing it, or it is waiting on a service
+ * call that has a timeout.
  */
 function isUnderWay({ role, errands }: CallingState, operation: OperationId): boolean {
   if (role.kind === 'leader' && role.writes.has(operation)) return true;
@@ -59,7 +59,7 @@ function clearLeaderState(state: CallingState, out: Out<RaftTypes>): void {
   out.cancelTimer('call');
 }
 
-/** The leader's pending calls to `service`, and the state of their circuit breaker. Null on other replicas. */
+/** The pending calls to `service` and the state of its circuit breaker. Null unless this replica leads. */
 export function awaitedBy(replica: object, service: string, now: Micros): AwaitedCalls | null {
   const state = replica as CallingState;
   if (!state.calledIn) return null;

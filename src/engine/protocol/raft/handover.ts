@@ -9,8 +9,8 @@ import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * At a mode switch, versions that never reached the Raft log must lose to those that did. Multiplying their timestamps
- * by this puts them below 1, the lowest term, without losing precision.
+ * Scales down the timestamps of versions that never reached the Raft log, so that they lose to logged ones at a mode
+ * switch. The result is exact, and below 1, the lowest term.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 

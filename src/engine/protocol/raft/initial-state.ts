@@ -9,7 +9,7 @@ export function resolveReplicaConfigs(setup: ProtocolSetup): readonly RaftConfig
   const config = resolveRaftConfig(setup);
   const { elapsed, start } = setup.settings as RaftScenarioSettings;
   if (elapsed === undefined && start === undefined) return hosts.map(() => config);
-  // The time since the replicas last heard from a leader, as of time 0. Each adds its own offset below.
+  // At time 0, the replicas last heard from a leader this long ago. Each replica may add its own offset.
   const common = elapsed ? sampleDelay(elapsed, setup.draw('elapsed')) : 0;
   return hosts.map((host) => {
     const { term, log = [], elapsed: own = 0 } = start?.[host] ?? {};

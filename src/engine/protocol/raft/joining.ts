@@ -1,6 +1,6 @@
 /**
- * Starts Raft, with empty logs, after a switch from another protocol. Replicas send their old data to the leader. It
- * serves clients once a majority has done so, after a brief wait for the rest.
+ * Starts Raft with empty logs after a protocol switch. Each replica sends its old data to the leader. The leader waits
+ * briefly for all replicas, but needs only a majority to serve clients.
  */
 import type { KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
@@ -36,8 +36,8 @@ export interface JoiningState extends RaftState {
 }
 
 /**
- * Fake client id for the command that starts serving clients after a switch to Raft. It lets retries of that command be
- * deduplicated.
+ * After a switch to Raft, the leader logs a command to start serving clients. The command uses this fake client id, so
+ * that its retries are deduplicated.
  */
 const OPENER = -2;
 const joinerOf = (replica: ReplicaId): number => OPENER - 1 - replica;
@@ -129,8 +129,8 @@ export function createJoiningRaft<S extends object>(
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
     versions: (state) => (hasJoined(state) ? raft.versions(state) : (state as JoiningState).brings),
-    // Until the data from before the switch to Raft is committed, report it as handoff hints, so that the metrics count
-    // it as pending.
+    // Data from before the switch to Raft may not be committed yet. Report it as hinted-handoff data until it is, so
+    // that the metrics count it as pending.
     hintsFor: (state) =>
       hasJoined(state)
         ? []

@@ -94,8 +94,8 @@ export function changeMembers(state: RaftState, context: RaftContext): void {
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Skip a membership request that is outdated or already in effect. It stays in `wanted` in case this leader's view of
-  // the membership is stale.
+  // Ignore a membership change that is outdated or already in effect. Do not clear `wanted`, because this leader may
+  // have a stale member list.
   if (!wanted || wanted.order < order || isSameSet(members, wanted.members)) return;
   // A leader must commit an entry in its own term before changing voters. The algorithm in dissertation 4.1 is unsafe
   // without this.

@@ -23,8 +23,8 @@ import type { StateMachine } from '../state-machine/types.ts';
 import { majority } from './state.ts';
 
 /**
- * A log command used in a switch to Raft. It carries one replica's earlier data, or `open` to start serving clients.
- * The inherited `op` is unused.
+ * A log command for a switch to Raft. `merge` is either one replica's data from before the switch, or 'open', the
+ * signal to start serving clients. The inherited `op` is unused.
  */
 export interface MergeRequest extends Request {
   readonly merge: { readonly from: ReplicaId; readonly versions: readonly HeldVersion[] } | 'open';

@@ -5,7 +5,7 @@ import type { RaftTypes } from './state.ts';
 
 export interface OutboundCall {
   readonly call: Call;
-  /** The key whose pending request needs this call. */
+  /** This call is made for a pending request that is stored under this key. */
   readonly by: Key;
   readonly since: Micros;
   readonly attempts: number;
@@ -76,7 +76,7 @@ export function syncCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // The payment reached a new stage with this call still open, so restart the call's backoff and timeout.
+      // The payment has moved to a new stage but still needs this call, so restart its backoff and timeout.
       const nextAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
     }
@@ -118,7 +118,7 @@ export function armCallTimer(outboundCalls: OutboundCalls, now: Micros, out: Out
   else out.cancelTimer('call');
 }
 
-/** Builds the log command that records another service's reply under the key that made the call. */
+/** Builds the log command that stores the reply to a call to another service. `by` is the key to update. */
 export function callResultCommand(
   { call, by }: OutboundCall,
   answer: Returned,

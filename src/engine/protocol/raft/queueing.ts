@@ -74,7 +74,7 @@ function dequeue({ open, term, leader }: QueueingState, now: Micros): Request[] 
   const requests: Request[] = [];
   if (leader === null) return requests;
   for (const [id, { request, until, queued }] of open) {
-    // Forget an expired request, unless it is still queued.
+    // Forget a request that is past its deadline, unless it is in the retry queue.
     if (!queued && until <= now) open.delete(id);
     if (queued?.reply.outcome !== 'failed' || until <= now) continue;
     if (queued.term === term && queued.leader === leader) continue;

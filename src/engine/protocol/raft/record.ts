@@ -24,8 +24,8 @@ import { checkRaft, raftSettingsSchema } from './settings-schema.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 
 /**
- * The number of elections allowed for when estimating Raft's convergence time. The chance that all of them fail is one
- * in a million.
+ * The estimate of Raft's convergence time assumes up to this many elections. The chance that all of them fail is one in
+ * a million.
  */
 const ELECTIONS = 8;
 

@@ -111,7 +111,7 @@ const matchOf = (progress: ReplicationProgress): number => progress.match;
 const ackedOf = (progress: ReplicationProgress): number => progress.acked;
 
 /**
- * The highest match index or heartbeat round (per `valueOf`) that a majority of voters has reached, but at least
+ * The highest `valueOf` (a match index or heartbeat round) that a majority of voters has reached. It is never below
  * `known`. In joint consensus, both voter groups need a majority.
  */
 function reachedByMajority(

@@ -47,7 +47,7 @@ export interface RaftScenarioSettings {
   maxAge?: Micros;
   /** With local reads: if true, guarantees read-your-writes and monotonic reads. */
   session?: boolean;
-  /** What a replica too stale for `maxAge` or `session` does with a read. Default: forward to the leader. */
+  /** How a replica handles a read if it is too stale for `maxAge` or `session`. Default: forward to the leader. */
   whenStale?: 'forward' | 'refuse';
   /** How often the leader sends log entries to each learner, keyed by host. Default: 0 (immediately). */
   shipEvery?: Record<string, Micros>;

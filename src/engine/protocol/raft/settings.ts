@@ -62,7 +62,7 @@ export interface RaftConfig {
   readonly stickyLeader: boolean;
   readonly diskStallsLeader: boolean;
   /**
-   * How long a request waits for a leader. If 0, it waits only while the replica probes its peers, for at most
+   * How long a request waits for a leader. If 0, it waits only while the replica probes its peers, which takes at most
    * `gather`.
    */
   readonly requestTimeout: Micros;

@@ -102,7 +102,7 @@ export interface ForwardedRequest {
   readonly to: ReplicaId;
   /** For a follower read: the log index that must be applied before the read is served (dissertation 6.4). */
   readonly readIndex?: number;
-  /** Keeps the request pending after a leadership transfer, because the old leader will still reply. */
+  /** Set during a leadership transfer. The old leader will still reply, so the request stays pending. */
   readonly outlastsLeader?: true;
 }
 

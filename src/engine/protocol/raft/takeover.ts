@@ -58,7 +58,7 @@ function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: T
   return next * members.length + self;
 }
 
-/** Forces this replica to become leader after `delay`. If it already leads, it steps down during the delay. */
+/** Forces this replica to become leader after `delay`. Until then it is a follower, even if it was leading. */
 export function takeOver(state: RaftState, context: RaftContext, takeover: Takeover): void {
   const { members, delay, order = nextOrder(state) } = takeover;
   const { log } = state;

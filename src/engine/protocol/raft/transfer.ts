@@ -1,6 +1,6 @@
 /**
  * Leadership transfer (dissertation 3.10). The leader stops taking requests, brings its successor up to date and sends
- * TimeoutNow. It steps down at once, because voters will elect the successor despite its lease.
+ * TimeoutNow. It then steps down at once, because the successor can be elected before the lease expires.
  */
 import type { Input, ReplicaId, Request } from '../../model.ts';
 import { becomeCandidate } from './election.ts';
@@ -52,7 +52,7 @@ function advanced(
   const { groups, index } = state.configuration;
   const isInForce = groups.length === 1 && isSameSet(groups[0]!, members);
   if (phase === 'checking') {
-    // Wait for the next leader and all new voters to catch up. An unreachable voter could stall the cluster.
+    // Wait for the next leader and new voters to catch up, as an unreachable voter could stall the cluster.
     const needed = members.filter((id) => id === to || !groups.at(-1)!.includes(id));
     const isReady = (id: ReplicaId): boolean =>
       lead.progress[id]!.acked >= round && isNear(state, lead, id);

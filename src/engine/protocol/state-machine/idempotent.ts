@@ -15,7 +15,7 @@ export interface Pending extends Reply {
 }
 export const isPending = (reply: Reply): reply is Pending => 'pending' in reply;
 
-/** Looks up the outcome of operation `id` in the value that `reply` carries. Null if it is not recorded. */
+/** Builds the reply to operation `id` from the outcome recorded in the key's value. Null if there is none. */
 export function recordedReply(
   kindOf: KindOf,
   reply: Reply,

@@ -57,12 +57,12 @@ function outcomeOf(
   return content;
 }
 
-/** Larger than any Raft term, so that logs begun at different times never share a CRDT author id. */
+/** Larger than any Raft term, so that `writerOf` plus a term never gives the same id for two different logs. */
 const TERMS = 2 ** 16;
 
 /**
- * A Raft leader's CRDT author id is this number plus its term. `since` (the log's start time) keeps ids of different
- * logs apart, and `copies` keeps them above all replica ids.
+ * The base to which a Raft leader adds its term to get its CRDT author id. The base is above all replica ids, and is
+ * unique to the log that began at time `since`.
  */
 export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
 
@@ -145,8 +145,8 @@ export function createRegisters(
   });
   return {
     initial: first,
-    // Raft's client sessions cannot deduplicate calls from other services, which arrive out of order, so the data type
-    // does it.
+    // Calls from other services are deduplicated by the data type. Raft's client sessions cannot do so, because such
+    // calls arrive out of order.
     remembers: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),

@@ -24,7 +24,7 @@ export interface TendermintConfig {
   readonly timeout: Micros;
   readonly timeoutDelta: Micros;
   readonly heartbeat: Micros;
-  /** The Byzantine replicas. Correct replicas do not use this list to detect faulty peers. */
+  /** The Byzantine replicas. Correct replicas never use this list to detect them. */
   readonly byzantine: readonly ReplicaId[];
   readonly equivocation: (typeof EQUIVOCATIONS)[number];
   /** Seed for the `random` equivocation strategy. */

@@ -242,7 +242,7 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   }),
   safety('refused-had-no-effect', { given: noResends, kept: refusedHadNoEffect }),
   safety('changes-happen-once', {
-    // Checked only if retries are deduplicated: by Paxos, or by a fixed coordinator if nothing crashes.
+    // This needs retries to be deduplicated, either by Paxos or by a fixed coordinator in a crash-free run.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),

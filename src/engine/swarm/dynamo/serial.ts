@@ -4,7 +4,7 @@ import type { ClientSettings, Scenario } from '../../scenario/types.ts';
 import type { Dice } from '../dice.ts';
 
 const MS = 1000;
-/** Client timeout. Even on the slowest network, it allows for one lost Paxos round per rival proposer. */
+/** Client timeout. It lets a proposer lose one Paxos round to each rival, even on the slowest network. */
 const PATIENCE: Micros = 4500 * MS;
 /** An initial balance low enough that some payments are declined. */
 const LOW_BALANCE = 60;
@@ -44,8 +44,8 @@ export function withContention(
   const keys = Object.keys(main.initial).slice(0, dice.between(1, 3));
   const isPoor = dice.chance(30);
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
-    // If balances are low, one client deposits money. A declined payment that a bug executes twice can then succeed the
-    // second time, which exposes the bug.
+    // If balances are low, one client deposits money. This exposes a bug that runs a payment twice: the payment can be
+    // declined first and succeed after a deposit.
     const deposits = isPoor && index === 0 && client.workload!.blind !== true;
     const workload = { ...client.workload!, keys, ...(deposits && { change: 'add' as const }) };
     const calm = { gapMin: PATIENCE + MS, gapMax: PATIENCE + 500 * MS };

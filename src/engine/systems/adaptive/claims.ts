@@ -120,13 +120,13 @@ export const CLAIMS = [
   on('local-quorum')('local-answered', 'answered', [0.995, 1]),
   on('local-quorum')('local-stale', 'stale-share', [50 / 15_000, 200 / 15_000]),
   on('by-load')('load-answered', 'mumbai-at-peak', [0.95, 1]),
-  // Under this policy half the clients stay at QUORUM, so it has 50 to 200 fewer stale reads than level ONE.
+  // This policy keeps half the clients at QUORUM, which gives 50 to 200 fewer stale reads than level ONE.
   on('by-load')('load-stale', 'fewer-stale', [50, 200]),
 
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),
   on(null, 'mixed-storm', AFTER_STORM)('mixed-storm-stale', 'stale', [1, 25]),
 
-  // A replica switches policy rules up to 30 times in 30 s, but at most 4 times if each must last 10 s.
+  // In 30 s, a replica changes its active policy rule up to 30 times, or 4 with a 10 s minimum per rule.
   on('by-lateness', 'peak-no-hold', HALF_MINUTE)('no-hold-changes', 'most-changes', [5, 30]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-changes', 'most-changes', [1, 4]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),
@@ -147,7 +147,7 @@ export const CLAIMS = [
   on('by-lateness', 'one-way', ONE_WAY_ENDS)('lateness-delhi', 'delhi-later', 1),
   on('by-lateness', 'one-way-slow', ONE_WAY_ENDS)('slow-late', 'late-in-delhi', 3),
 
-  // Most runs have one double spend. In the rest, one payment comes late, sees the other and is declined.
+  // Most runs have one double spend. In the others, the second payment sees the first and is declined.
   {
     ...on('by-load', 'money', ms(3500))('money-policy', 'double-spends', [0, 1]),
     mean: [0.9, 1] as const,

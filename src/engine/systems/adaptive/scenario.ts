@@ -45,7 +45,7 @@ export const policy = (field: string, value: Setting['value']): Setting => ({
   value,
 });
 
-/** Settings that enable only the policy `rules` given. When no rule applies, `level` or else QUORUM is used. */
+/** Settings that enable only the given policy `rules`, with `level` (default QUORUM) as the fallback. */
 const strategy = (rules: readonly string[], level?: string): Setting[] => [
   ...(level
     ? ['read', 'write'].map((field) => ({ path: `services.shop.${field}`, value: level }))

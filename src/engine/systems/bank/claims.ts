@@ -59,8 +59,8 @@ const hyderabad = { site: 'hyderabad' } as const;
 export const READINGS = {
   lost: { measure: 'lostWrites', unit: 'count' },
   rpo: { measure: 'recoveryPoint', unit: 'ms' },
-  // Measure recovery time (RTO) at the standby's site, Hyderabad. Failover never helps the primary's own clients,
-  // because they are not redirected.
+  // Recovery time (RTO) is measured at the standby's site, Hyderabad, because the primary's clients are not redirected
+  // after a failover.
   rto: { measure: 'longestOutage', ...hyderabad, unit: 'ms' },
   'rto-mumbai': { measure: 'longestOutage', site: 'mumbai', unit: 'ms' },
   'split-brain': { measure: 'splitBrainTime', service: SERVICE, unit: 'ms' },

@@ -68,8 +68,8 @@ export const CLAIMS = [
   clock('calm-median', 'calm-median', [14, 21]),
   clock('calm-worst', 'calm-worst', [0, 40]),
   clock('available', 'availability', 1),
-  // The largest error in a delivery rider's displayed position, in metres. The rider moves at 6.94 m/s while the
-  // position is stale: for the 32 s partition plus up to 5 s before it.
+  // The largest error in a delivery rider's displayed position, in metres. The rider moves at 6.94 m/s, and the
+  // position is not updated for the 32 s partition plus up to 5 s before it.
   clock('cut-worst', 'cut-worst', [220, 265]),
   // A clock one minute fast makes an old position win under last-write-wins, so the rider appears to jump back, freeze,
   // then leap ahead.

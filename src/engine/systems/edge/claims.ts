@@ -120,8 +120,8 @@ const [edgeOff, regionOff] = [on('edge-off'), on('region-off')];
 const slow = on('slow-clock', 'home', ms(35_000));
 
 /**
- * Expected share of reads that a cut-off replica answers, per run and on average. It answers for about 4 s of the 38.7
- * s measured, until its data is 5 s stale.
+ * The expected share of reads that a cut-off replica answers: a range for each run and one for the mean. The replica
+ * answers for about 4 s of the 38.7 s measured, until its data is 5 s stale.
  */
 const FEW = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 

@@ -15,8 +15,8 @@ export const CUT = { from: 12 * SECOND, to: 50 * SECOND };
 export const PRICE = 15_000;
 
 /**
- * The service and key that hold the number of phones for sale. Buyers' checkout keys share the `stock:` prefix, so that
- * the UI shows them next to this stock.
+ * Where the number of phones in stock is stored. The UI shows keys with the same prefix together, so buyers' checkout
+ * keys also start with `stock:`.
  */
 export const STOCK = { service: 'stock', key: 'stock:phones' };
 export const PLENTY = { path: `services.stock.initial.${STOCK.key}`, value: 500 };

@@ -92,7 +92,7 @@ export const CLAIMS = [
     [2400, 3500],
     { at: SETTLED },
   ),
-  // With a fixed quota of train berths per city, three stay unsold: Chennai has 15 berths but only 12 buyers.
+  // With a fixed quota per city, three train berths stay unsold: Chennai has 15 berths for 12 buyers.
   ...outcome(
     'split',
     { confirmed: 57, 'sold-twice': 0, 'retried-share': [0.08, 0.25], 'last-answer': [2500, 9000] },

@@ -48,7 +48,7 @@ const typed = (
     ),
   );
 
-/** The time of a scripted read of the list, after the partition has healed. An item is added 1 s later. */
+/** When a scripted client reads the shopping list, after the partition has healed. */
 export const LATER = ms(45_000);
 
 const ALIKE: readonly Intervention[] = [

@@ -53,7 +53,7 @@ const ALONE = 6000;
 const EARLY = CUT.from - ms(1500);
 /** A demo start time just before the seat sale begins; later in the run no seats are left. */
 const BEFORE_SALE = ms(11_500);
-/** The start time of demos that show the final count of "likes": 5 s before clients stop sending them. */
+/** Demos that show the final count of "likes" start here, 5 s before clients stop sending likes. */
 const BEFORE_NIGHT = LIKED_UNTIL - ms(5000);
 
 const LIKES = {

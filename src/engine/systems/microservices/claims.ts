@@ -96,8 +96,8 @@ export const CLAIMS: Claim[] = [
   // refunded.
   ...about('orders-off', 'charge-first', ['unanswered', [40, 60]], ['no-order', [32, 48]]),
   ...about('orders-off', null, ['unanswered', [40, 60]], ...NO_VICTIM),
-  // About 10 customers pay but get neither lunch nor a refund. Of the 50 orders charged in the 5 s before the
-  // partition, 1 in 5 is for a sold-out dish and loses its refund.
+  // The partition drops the refunds for the previous 5 s of orders. Of those 50 orders, 1 in 5 is sold out, so about 10
+  // customers pay and get nothing.
   ...about('pay-off', 'refund-once', ['no-lunch', [6, 12], [9.25, 10.75]]),
   ...about('pay-off', null, ...NO_VICTIM, ['caught-up', [0, 8500]]),
   ...about('pay-off', 'forgets-undos', ['no-lunch', 0]),

@@ -4,7 +4,7 @@ import { SECOND } from '../../model.ts';
 import { CITY_ACCESS, DEFAULT_INVARIANTS, cable, ms } from '../../scenario/common.ts';
 import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts';
 
-/** The service being migrated. The dual-writes variant does not use it, having `app`, `old` and `new`. */
+/** The service being migrated. The dual-writes variant replaces it with three: `app`, `old` and `new`. */
 export const SERVICE = 'wallets';
 const OLD = ['mumbai'];
 const NEW = ['hyderabad', 'chennai', 'bengaluru'];

@@ -59,8 +59,8 @@ export const CLAIMS = [
   // The `stay` preset stays in AP mode longer, so the cut-off site is unavailable for only 10 s of 178 s.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   under('stay')('stay-violations', 'violations', [210, 340]),
-  // The `forward` preset keeps the greatest value on a conflict. Such keys are not checked for linearizability, so
-  // there is no violation count to expect.
+  // The `forward` preset resolves conflicts by keeping the greatest value. Such keys are not checked for
+  // linearizability, so check instead that values never go backwards.
   ...outcome('forward', [0.98, 1], 0.98, 0),
   under('forward')('forward-regressions', 'regressions', 0),
 ];

@@ -58,7 +58,7 @@ export const READINGS = {
   'orders-accepted': ratio(ok(orders), requests(orders)),
   'orders-posted': ratio({ measure: 'posted', ...orders }, requests(orders)),
   convergence: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },
-  // Rupees acknowledged as paid, minus those debited (`covered`) and those reported as discrepancies.
+  // Rupees that were acknowledged as paid, but neither debited (`covered`) nor reported as a discrepancy.
   'unexplained-rupees': minus(
     { measure: 'amount', outcome: 'ok' },
     { measure: 'covered' },
@@ -92,8 +92,8 @@ export const CLAIMS = [
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Only the 20 wallets used on both sides of the partition can be overdrawn. Not all are, since each spends an average
-  // of Rs 360 out of Rs 380.
+  // Only the 20 wallets used on both sides of the partition can be overdrawn. Some of them are not, because on average
+  // only Rs 360 of a wallet's Rs 380 is spent.
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
   // No overdraft exceeds Rs 300: only two cities use each wallet, and during the partition neither may spend more than
   // the balance or more than Rs 300.

@@ -48,7 +48,7 @@ export const NORTH_OFF = [
 ];
 export const CUT = { from: 20 * SECOND, to: 50 * SECOND };
 
-/** Cap in rupees on a city's payments from one wallet that are not yet confirmed by every other city. */
+/** A city may pay at most this many rupees from a wallet before all other cities confirm those payments. */
 export const LIMIT = 300;
 /** The batch interval, a scaled-down version of the half hour used by NEFT (Indian bank transfers). */
 export const BATCH = 10 * SECOND;

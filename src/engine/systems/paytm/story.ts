@@ -63,7 +63,7 @@ const WALLET_ENDINGS: readonly Ending[] = [
   { if: [['lost-rupees', '>=', 1]], say: 'end.lost', continues: true },
 ];
 
-/** A demo in which two clients pay during a partition. Divya first waits for her side to elect a leader. */
+/** A demo in which two clients pay during a partition. The first payment waits for a leader election. */
 const bothPay = (id: string, ...first: readonly TryStep[]) => ({
   id,
   ...WALLETS,

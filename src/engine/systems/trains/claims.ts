@@ -15,7 +15,7 @@ const fromDadar = { ...inCut, site: ['dadar', ...NORTH] };
  * or an election.
  */
 const noticed = { ...north, from: CUT.from + ms(500) };
-/** Selects reads at and north of Dadar during the partition, skipping the first 1 s for an election. */
+/** Selects reads from Dadar station northwards during the partition, after allowing 1 s for an election. */
 const led = { ...fromDadar, from: CUT.from + ms(1000) };
 const platform = { operation: 'write', key: 'platform' } as const;
 const announcements = { operation: 'write', key: 'expected', from: 'partition' } as const;

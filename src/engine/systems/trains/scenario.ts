@@ -48,7 +48,7 @@ const passengers = HOSTS.flatMap((station) =>
   ),
 );
 
-/** A workload that blindly writes the number of minutes until the next fast train. */
+/** A workload that announces the minutes until the next fast train, writing without reading first. */
 const announces: Workload = {
   kind: 'open-loop',
   keys: ['expected'],

@@ -27,7 +27,7 @@ const kabirReads = {
 } as const;
 const cut = (fibre: string) => step(0, { kind: 'cut', fibres: [fibre] });
 
-/** A wait after the cut (ms), long enough for the far side of the partition to update an arrival time. */
+/** Time (ms) to wait after the cut, so that the other side of the partition has updated an arrival time. */
 const LATER = 7000;
 /** Time (ms) to wait after the cut, so that the two northern replicas have detected the partition. */
 const NOTICED = 300;

@@ -47,8 +47,8 @@ export const CLAIMS = [
   whole('whole-pending', 'timed-out', 0, ALL_FINISHED),
   // The median payment should take three commits (24 to 28 ms each), two bank calls and nine messages (5 ms each).
   whole('whole-median', 'payment-median', [150, 350], ALL_FINISHED),
-  // About 152 payments time out: 8 per second in the first 19 s of the 30 s partition. Later payments succeed on a
-  // retry.
+  // About 152 payments time out: those sent in the first 19 s of the 30 s partition, at 8 per second. Later ones
+  // succeed on a retry.
   cut('cut-pending', 'timed-out', [115, 190]),
   // About half of the timed-out payments complete later: those where the unreachable bank is the payee's.
   cut('cut-paid-late', 'paid-late', [45, 105]),
@@ -58,7 +58,7 @@ export const CLAIMS = [
   // No money is created, even during the partition: an amount debited but not yet credited counts as in transit.
   cut('cut-money', 'money-created', 0, IN_THE_CUT),
   cut('rule-others', 'bystander-availability', [0.97, 1], BYSTANDERS_FINISHED),
-  // Backoff cuts status polls to about four per pending payment. The polls add only an eighth to the load, so other
+  // With backoff, each pending payment is polled only about four times. That adds just an eighth to the load, so other
   // clients keep at least 97% availability.
   cutUnder('growing')('growing-others', 'bystander-availability', [0.97, 1], BYSTANDERS_FINISHED),
   // Over 100 clients with pending payments poll twice a second, which overloads the service that routes payments.

@@ -8,7 +8,7 @@ import { OTHER_BANKS } from './claims.ts';
 import { CUT } from './scenario.ts';
 
 const timedOut = { operation: 'write', outcome: 'unknown' } as const;
-/** Selects payments between the unaffected banks, from the coordinator's first timeout (6 s into the partition). */
+/** Selects payments between healthy banks after the coordinator first times out, 6 s into the partition. */
 const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: CUT.from + ms(6000) } as const;
 
 export const STORY_READINGS: Readings = {

@@ -17,6 +17,6 @@ export const CLAIMS = [
   // three elections of 0.4 to 0.8 s each.
   twoPhase('failover')('successor-frees', 'since-crash', [0, 3000], RELEASED),
   twoPhase('alone')('alone-holds', 'since-crash', [20_000, 60_000], RELEASED),
-  // Shows that `pending` can be nonzero: a payment stays pending if the only coordinator never restarts.
+  // A payment stays pending if its only coordinator never restarts. This shows that the metric works.
   onOne({ variant: 'alone-gone' })('alone-pending', 'pending', 1),
 ];

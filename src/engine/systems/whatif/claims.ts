@@ -65,13 +65,13 @@ export const CLAIMS = [
   wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
   wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
   wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),
-  // Moving the leader further away lengthens each of a write's two round trips, by 5 ms with fast mobile links
-  // (`radio`) and by 3 ms with straight-line fibre (`straight`).
+  // A write takes two round trips. A more distant leader adds 5 ms to each with fast mobile links (`radio`), and 3 ms
+  // with straight-line fibre (`straight`).
   wholeCp('radio', 'bengaluru')('radio-far-leader', 'p50-above-ap', [90, 100]),
   wholeCp('straight', 'delhi')('straight-far-leader', 'p50-above-ap', [23, 33]),
 
-  // A read is stale only if it arrives during the 26 ms that replication takes, which needs fast mobile links
-  // (`radio`). On today's network, the write's reply and the next read take 36 ms to travel.
+  // A read is stale only if it arrives within the 26 ms that replication takes. That needs fast mobile links (`radio`):
+  // on today's network, the write's reply plus the next read take 36 ms.
   wholeAp('today')('today-stale', 'stale-reads', 0),
   wholeAp('radio')('radio-stale', 'stale-reads', [110, 210]),
   wholeAp('nothing')('nothing-stale', 'stale-reads', 0),
@@ -90,8 +90,8 @@ export const CLAIMS = [
   cutCp('low-satellites')('low-delhi', 'delhi-availability', [0.99, 1]),
   // Delhi gets no answers: one round trip over the satellite takes 480 ms, and the client deadline is 250 ms.
   cutCp('high-satellite')('high-delhi', 'delhi-in-partition', 0, BEFORE_HEAL),
-  // If the leader is in Delhi, the southern cities' availability is near 0: commits over the satellite are too slow,
-  // yet heartbeats prevent an election. Otherwise it is near 1.
+  // Availability in the south is near 0 or near 1. It is near 0 if the leader is in Delhi: commits over the satellite
+  // are too slow, yet its heartbeats prevent an election.
   cutCp('high-satellite')('high-south', 'south-in-partition', [0, 1], {
     ...BEFORE_HEAL,
     mean: [0.2, 0.8],

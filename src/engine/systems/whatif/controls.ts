@@ -27,7 +27,7 @@ export const CONTROLS: Controls = {
     },
     {
       id: 'extra',
-      // A run can select only one preset, and the `network` slider already does, so copy these presets' settings.
+      // Copy the presets' settings, because a run has only one preset and the `network` slider selects it.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatif.strategies![id] ?? [],

@@ -132,6 +132,6 @@ export const CLAIMS = [
   routesStay('cut-home', [0.99, 1]),
   routesStay('cut-news', 0),
   routesStay('lost', 0),
-  // Distant regions get their next batch at 100 s, so the replicas converge just over 10 s after the heal.
+  // The partition heals at 90 s, but distant regions get their next replication batch only at 100 s.
   routesStay('agreed', [10_000, 10_200]),
 ];

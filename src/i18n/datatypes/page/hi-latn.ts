@@ -71,7 +71,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one, many } = it;
   const { sign, button, which, let: lets, read = 'Dekhiye' } = { ...BRIEF[name], ...terms };
-  // The button abbreviates minutes and platforms, and its accessible name must contain that same text.
+  // The button shows minutes and platforms abbreviated, so its accessible name must abbreviate them too.
   const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {

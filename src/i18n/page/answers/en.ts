@@ -47,7 +47,7 @@ export const en = {
     refusedBy: (p: { place: string }) => `refused by ${p.place}`,
     declined: 'Declined',
     /**
-     * Explains why a request for the amount `asked` was declined. The remainder (`left`) can exceed `asked` if each
+     * Explains why a request for the amount `asked` was declined. This can happen even if enough is `left`, when each
      * replica may sell only its own share.
      */
     onlyLeft: (p: { left: number; asked: number }) => `only ${rupees(p.left)} left`,

@@ -11,7 +11,7 @@ function stepsTo(
   embedded: boolean,
 ): readonly PanelId[] {
   if (panel === 'system') return [panel];
-  // Full-page panels already have a browser history entry, so skip them. In an embedded app they have none.
+  // Skip full-page panels, which add their own browser history entry unless the app is embedded.
   return [...before, panel].filter((one) => embedded || !isPage(one));
 }
 

@@ -106,7 +106,7 @@ function OpeningBar() {
   const actions = useActions();
   const [asked, canUndo] = useApp(useShallow((state) => [state.asked, state.canUndo]));
   const label = promptLabel(words, asked);
-  // These prompts need a button in this bar only on a phone. Wider screens highlight the control itself.
+  // These prompts get a button here only on a phone. Wider screens highlight the control to press instead.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
   const room = useScreen((state) => state.room);
@@ -140,8 +140,8 @@ function OpeningBar() {
           type="button"
           className={`button beat ${asked === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {
-            // Ignore the second click of a double click, except on Next. Otherwise it could trigger the button that
-            // replaces Next.
+            // A double click on Next must not also press the button that replaces Next. So only Next accepts a second
+            // click.
             if (asked === 'next' || detail < 2) actions.proceed();
           }}
         >

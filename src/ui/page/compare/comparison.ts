@@ -43,12 +43,12 @@ export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
 
 /** The best runs by each criterion, as indices into the list of compared runs. */
 export interface Winners {
-  /** How many sides the latest partition has. 0 if there was none, or until each side has had a request. */
+  /** How many sides the latest partition has. 0 if there was no partition or a side has had no request yet. */
   readonly sides: number;
   readonly available: readonly number[];
   /** The lowest availability among the runs that count as `available` (about 95% or more). */
   readonly worstAvailable: Availability | null;
-  /** Each run's availability: that of its least available side if there was a partition. */
+  /** The availability of each run. If there was a partition, it is measured on the run's worst side. */
   readonly lowest: readonly Availability[];
   /**
    * Indices of the register runs that are linearizable, and of the CRDT runs that have converged. Each is null if there
@@ -101,8 +101,8 @@ export function winnersOf(
     return among.length === 0 ? null : among.filter(isGood);
   };
   return {
-    // The number of partition sides, or 0 until each has had a request, so that the UI does not claim availability "on
-    // both sides" too early.
+    // The number of partition sides. Stays 0 until every side has had a request, so that the UI does not say "available
+    // on both sides" too early.
     sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
     available,
     worstAvailable: worstOf(available.map((index) => lowest[index]!)) ?? null,

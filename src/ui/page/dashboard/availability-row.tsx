@@ -118,7 +118,7 @@ function otherText(words: Messages, { says: messages, scenario, other }: Dashboa
 function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
   const { metrics, other } = view;
   const isInForce = (period: number): boolean => period === metrics.periods.length - 1;
-  // The largest side of a partition has pattern 2. Draw its thin line last, so wider lines do not hide it.
+  // Draw the thin line of the largest partition side (`pattern` 2) last, so wider lines do not hide it.
   const rank = (side: ShownSide | null): number => Number(!side || side.pattern === 2);
   const own = availabilityLines(metrics)
     .toSorted((a, b) => rank(a.side) - rank(b.side))
@@ -145,7 +145,7 @@ function glossOf({ periods }: Metrics) {
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }
 
-/** The status word under an availability percentage. It is based on recent requests, to show a crash fast. */
+/** Labels availability with a word. Prefers recent requests, so that the label reacts quickly to a crash. */
 function statusOf({ says: { availability: messages }, metrics }: DashboardView, share: Share) {
   const { recent } = share;
   const grade = availabilityGrade(recent && recent.closed >= COUNTS_BELOW ? recent : share);

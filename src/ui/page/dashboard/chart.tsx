@@ -12,7 +12,7 @@ import type { DashboardView } from './view.ts';
 export interface DashboardCurve {
   readonly points: readonly ChartPoint[];
   readonly colour: string;
-  /** `other` is dashed and plots the run in another mode. `wide` is thicker, so it shows under another line. */
+  /** `other` is a dashed line for the run in another mode. `wide` stays visible beneath an overlapping line. */
   readonly style?: 'other' | 'wide';
   /** Draws the curve as a step function, filled underneath unless `style` is 'other'. */
   readonly steps?: boolean;
@@ -92,7 +92,7 @@ function Path(props: {
   );
 }
 
-/** Labels each line at its end (`now`). Labels stack in the chart's top or bottom half, whichever is nearer. */
+/** Labels the end of each line. The labels stack in the half of the chart where their lines end. */
 function endLabels(
   curves: readonly DashboardCurve[],
   y: (value: number) => number,

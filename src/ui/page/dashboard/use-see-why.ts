@@ -10,7 +10,7 @@ export function useSeeWhy(metrics: Metrics): () => void {
   const { rows } = useScoreboard(undefined);
   return () => {
     if (!isOverdrawn(scenario, metrics) || rows.length === 0) return app.actions.openPanel('why');
-    // Clear any selected case, so that the panel opens on the list of overdrawn accounts.
+    // Reset the panel's selection, so that it opens on the list of overdrawn accounts.
     screen.setState({ cases: null });
     app.actions.openPanel('cases');
   };

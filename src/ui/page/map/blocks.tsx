@@ -49,8 +49,8 @@ const TALLY_COLUMNS = 4;
 const endOf = ({ height, tally }: Lane): number => height + (tally ? TALLY_COLUMNS : 0);
 
 /**
- * Names a blockchain fork after the cities that hold it. A live fork on a single host takes the host's name if its city
- * has other hosts.
+ * Names a blockchain fork after the cities whose hosts hold it. A live fork held by a single host is named after that
+ * host instead, if its city has other hosts.
  */
 function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lane): string {
   const cityOf = cityIn(scenario);
@@ -212,7 +212,7 @@ function Blocks(
         data-writes={writes > 0 || undefined}
         style={{ gridRow: props.gridRow, gridColumn: height - first + 1 }}
       >
-        {/* A block fits only one label, so the initials of its paying clients replace its height. */}
+        {/* Only one label fits, so show the paying clients' initials instead of the block number. */}
         {phones.length > 0 ? (
           <b>{[...new Set(phones)].map((client) => personInitial(words, client)).join('')}</b>
         ) : (

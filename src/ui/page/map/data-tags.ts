@@ -58,7 +58,7 @@ function linkTags(
   return links.flatMap(({ caller, callee, overdue, breaker }) => {
     const theirs = services[callee]?.hosts ?? [];
     const sites = new Set(hosts.filter(({ id }) => theirs.includes(id)).map(({ site }) => site));
-    // Show the badges on the callee's host. If the callee spans several sites, use the caller's host.
+    // Put a call's badges on the called service's host, or on the caller's if that service spans several sites.
     const host = (sites.size === 1 ? theirs : services[caller]?.hosts)?.[0] ?? '';
     const id = `${caller} ${callee}`;
     const isTripped = breaker === 'open' || breaker === 'half-open';
@@ -73,7 +73,7 @@ function linkTags(
   });
 }
 
-/** True if a small map has no room for request queues: it shows multi-step payments or shared labels. */
+/** True if the map is crowded, because it shows multi-step payments or several replicas share one label. */
 export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
   focusOf(scenario).isFlow || signs.some(({ copies }) => copies);
 
@@ -169,7 +169,7 @@ function sumTags(
     ),
     ...Object.entries(belowZero).flatMap(([host, keys], i, all) => {
       const isShownKey = keys.length === 1 && keys[0] === key;
-      // True if an earlier replica already reports exactly the same keys as below zero.
+      // True if an earlier replica in the list has negative values for exactly the same keys.
       const isSaid = all.slice(0, i).some(([, theirs]) => theirs.join() === keys.join());
       if (keys.length === 0 || (isSaid && (isSmall || !isShownKey))) return [];
       const [full, short] = isShownKey
@@ -177,8 +177,8 @@ function sumTags(
         : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
       return [tag(`below ${host}`, host, 'bad', full, short)];
     }),
-    // Add a badge to each replica that is missing writes. Skip this for a back-end service (`isBehindFlows`), whose
-    // replicas would all get the same badge.
+    // Add a badge to each replica that is missing writes. Skip this if another service runs transactions on the key,
+    // because every replica would then get the same badge.
     ...Object.entries(isBehindFlows ? {} : lacking).map(([host, amount]) =>
       tag(
         `lacks ${host}`,

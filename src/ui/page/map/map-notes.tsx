@@ -41,7 +41,7 @@ export function LegendButton() {
   );
 }
 
-/** The N in the note "Map shows 1 of N keys": how many keys are checked for consistency. A result of 1 hides the note. */
+/** Returns N for the note "Map shows 1 of N keys". The note is hidden if N is 1. */
 function keysJudged(scenario: Scenario): number {
   const focus = focusOf(scenario);
   if (focus.isFlow || focus.addsUp) return 1;

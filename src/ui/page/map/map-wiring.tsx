@@ -36,8 +36,8 @@ const loadWaitingRoom = () => import('./waiting-room.tsx');
 const loadServiceSigns = () => import('./service-signs.ts');
 
 /**
- * Whether to chart which rule of a service's policy is active. Rules that force a failover or change the voters need no
- * chart, because the map shows their effect.
+ * True if the UI should chart a service's active policy rule. No chart is needed for rules that force a failover or
+ * change the voters, because the map shows their effect.
  */
 const hasPolicyChart = ({ slice, scenario }: State): boolean =>
   slice.policyChanges !== undefined &&
@@ -202,7 +202,7 @@ function withFaults(
   };
 }
 
-/** The tooltip while drawing a cut. Names the sides it creates or, if none yet, a link still to cut. */
+/** The tooltip while the user draws a cut: the partition's sides, or else what is still left to cut. */
 function bubbleText(
   words: Messages,
   { fibres, groups }: StrokePreview,

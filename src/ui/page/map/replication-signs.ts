@@ -55,7 +55,7 @@ const widest = (texts: readonly string[]): string =>
 const spoken = (lines: readonly string[]): string =>
   lines.map((line) => line && `, ${line}`).join('');
 
-/** If more replica labels than this have a status, all show its brief form so as not to hide the map. */
+/** If more than this many replica labels show a status, the statuses are shortened to keep the map visible. */
 const MOST_IN_FULL = 4;
 
 export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel[] =>

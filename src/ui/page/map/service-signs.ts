@@ -45,7 +45,7 @@ export function serviceSign(
   if (!own) {
     if (!looked.addsUp || looked.kept !== 'rupees') return sign;
     const note = ownerOf(speech, looked.key);
-    // Staleness is not measured for a key that other services' transactions use, so never mark it as stale.
+    // Staleness is not measured for a key on which other services run transactions, so never mark it as stale.
     const stale = sign.stale && !looked.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
@@ -95,11 +95,11 @@ export function serviceChips(
   // For a sharded service, do not label the partition's sides: the labels would count only one shard's replicas.
   if (shardsOf(scenario).length > 0) return [];
   if (isFlow) {
-    // The service coordinates payments. Label the sides of the partition only if they split its replicas.
+    // For a payment coordinator, label the partition's sides only if its replicas are on more than one side.
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
-  // Custom payment flows may not work offline, so do not relabel any side of the partition as "offline".
+  // Keep the partition labels as they are, because a custom payment flow may not work offline.
   const keys = Object.values(scenario.services).flatMap((one) => Object.values(one.keys ?? {}));
   if (keys.some(({ flow }) => flow)) return chips;
   // Card terminals still accept payments when cut off, so label their side "offline", not "refusing".

@@ -127,8 +127,8 @@ function usePlaces(
     );
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
-      // Try a free spot first. Then allow overlap with nodes, then also with client pins' edges. Last, look further
-      // away.
+      // Look for a free spot, relaxing the rules in turn: allow covering nodes, then the edges of client markers, then
+      // allow a greater distance.
       const overNodes = { ...layout, nodes: {} };
       const overPinEdges = { ...overNodes, unit: 0.55 * layout.unit };
       const tries = [
@@ -198,7 +198,7 @@ export function MapTraffic(props: TrafficProps) {
     if (retrying.has(client)) return 'refused';
     if (pending.has(client)) return 'unknown';
     const outcome = outcomeOf(last[client]);
-    // A timed-out payment that is no longer pending counts as answered: the client polled for its outcome.
+    // If a payment timed out but is no longer pending, its client has since learned the outcome by polling.
     return outcome === 'unknown' && slice.flows && last[client]?.op.f === 'update'
       ? 'answered'
       : outcome;

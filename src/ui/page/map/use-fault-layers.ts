@@ -50,7 +50,7 @@ export function useFaultLayers(
   );
   const kit = useFaultKit(free && wanted, reached, onMissing);
   useEffect(() => {
-    // Cancel the tool for placing a storm on the map when a panel opens or the guided intro restarts.
+    // Stop placing a message-loss area (`storm`) on the map when a panel opens or the guided intro restarts.
     if (storm !== null && (!free || state.panel !== null)) screen.setState({ storm: null });
   }, [free, state.panel, storm, screen]);
   const want = () => setReached((times) => times + 1);

@@ -109,8 +109,8 @@ function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
 }
 
 /**
- * The client's name, or a dropdown of clients if not all fit on screen. If `follows` is set, picking a client also
- * shows its payment's progress.
+ * Shows the client's name, or a dropdown if there are more clients than fit on screen. With `follows`, picking a client
+ * also shows the progress of its payment.
  */
 export function Owner(props: {
   readonly client: string;

@@ -42,7 +42,7 @@ function SharedLinkBanner() {
               <bdi>{title}</bdi>
             </strong>
           )}
-          {/* Embeds get a plain play button, as the shared run's intro would cover the playback controls. */}
+          {/* In an embed, show only a play button: `SharedRunIntro` would cover the playback controls. */}
           {sent && embedded && (
             <button type="button" className="link" onClick={() => app.actions.playSent(true)}>
               {text.play}

@@ -10,8 +10,8 @@ async function load(language: Language) {
 }
 
 /**
- * Lazy-loads the UI for a client that travels along a route. `part` selects what to render; pass a `MapLayout` to
- * render the map markers.
+ * Lazy-loads the UI that tracks a moving client, such as a delivery rider. If `part` is a `MapLayout`, renders the
+ * markers on the map.
  */
 export function TrackPlace(props: { readonly part: 'close-up' | 'phones' | MapLayout }) {
   const track = useShell().system?.record.track;

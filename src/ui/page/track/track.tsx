@@ -60,7 +60,7 @@ function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout 
   );
 }
 
-/** The route's close-up view covers this many seconds of travel. Older positions are clamped to its edge. */
+/** The length of route in the close-up view, in seconds of travel. Older positions are drawn at its edge. */
 const SECONDS_SHOWN = 60;
 /** A reported position older than this many µs is marked as stale. */
 const OLD = 10_000_000;

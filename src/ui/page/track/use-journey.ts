@@ -10,8 +10,8 @@ export interface Journey {
   readonly key: string;
   readonly at: number;
   /**
-   * The moving client's position as another client last read it (`at`), and the furthest position ever read. Null if
-   * there has been no read, or the last one failed.
+   * The last position that another client read (`at`), and the furthest position it ever read. Null before its first
+   * read, or if its last read failed.
    */
   readonly dot: { readonly at: number; readonly age: Micros; readonly furthest: number } | null;
   readonly isRefused: boolean;

@@ -32,7 +32,7 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const isLong = longest !== undefined && planOf(longest).length >= LONG_FLOW;
   const hasCrowd =
     !isLong && isFlow && scenario.clients.some((one) => one.workload && one.service === service);
-  // A narrow screen cannot show both the payment's calls and the background load. Prefer the calls, if any.
+  // A narrow screen fits either a payment's service calls or the background load. Calls take priority.
   const showsCalls = !hasCrowd || (trail !== undefined && (overMap || trail.calls.length > 0));
   const plan = isLong ? (trail?.table ?? longest) : undefined;
   return (
@@ -101,7 +101,7 @@ function Steps(props: {
   );
 }
 
-/** The count that fills a load bar. If any count is larger, all the bars are rescaled to fit it. */
+/** The load bars are scaled to the largest count, or to this value if every count is smaller. */
 const LEAST_SCALE = 100;
 
 function Load({ speech: { says } }: { readonly speech: FlowWords }) {

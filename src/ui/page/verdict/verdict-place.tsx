@@ -9,7 +9,7 @@ import './verdict.css';
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
-  // Truthy if the verdict is needed. It holds the intro step, so that a failed load is retried at each step.
+  // The current intro step if it needs the verdict, else falsy. Each change of step retries a failed load.
   const wanted = useApp(({ openingStep }) => !isPrelude(openingStep) && openingStep);
   const { store } = useShell().app;
   // If loading fails, show a notice but leave any open panel open.

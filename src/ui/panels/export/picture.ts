@@ -107,7 +107,7 @@ const nextFrame = (): Promise<void> =>
 async function messagesOn(canvas: HTMLCanvasElement): Promise<string> {
   const context = new SvgContext();
   Object.defineProperty(canvas, 'getContext', { configurable: true, value: () => context });
-  // Wait two frames, as the first one may still have been drawn on the real canvas context.
+  // Wait two frames, because the first may be drawn on the real canvas instead of into `context`.
   await nextFrame();
   await nextFrame();
   Reflect.deleteProperty(canvas, 'getContext');

@@ -35,8 +35,8 @@ const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): s
 };
 
 /**
- * Builds the intervention that toggles the fault `press`: it is lifted if all `pairs` have it, and applied otherwise.
- * `on` lists the pairs that have it now.
+ * Builds an intervention that lifts the fault `press` if all `pairs` already have it, and otherwise applies it. `on`
+ * lists the host pairs that have the fault now.
  */
 function togglePairs(
   pairs: readonly DirectedHostPair[],

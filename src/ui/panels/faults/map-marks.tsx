@@ -196,8 +196,8 @@ export function linkFaultTexts(
 }
 
 /**
- * Describes a replica's faults other than a crash or pause. For a badge on the map (`plates`), a block that affects
- * only some peers is left out, since icons already show it.
+ * Describes a host's faults other than a crash or pause. Map badges (`plates`) do not mention messages blocked to only
+ * some peers, because icons already show that.
  */
 export function hostFaultTexts(
   { says: messages, scenario }: FaultTextContext,

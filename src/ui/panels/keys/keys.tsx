@@ -29,7 +29,7 @@ export function KeysPanel() {
     const does = list[what];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
     const row = text === '' ? [] : [[own[shown] ?? shown, text] as const];
-    // Insert the panel shortcuts before the row for "A". The one for this panel goes before "Escape".
+    // Shortcuts that open a panel are listed before the A key, except this panel's, which precedes Escape.
     const panels = PANEL_KEYS.filter(([, panel]) =>
       what === 'a' ? panel !== 'keys' : what === 'escape' && panel === 'keys',
     );

@@ -10,10 +10,7 @@ import '../charts/charts.css';
 
 const HEIGHT = 130;
 const SIZE = { width: 340, height: 180 };
-/**
- * The chart code divides times by a million (µs to s). Multiplying by this first makes the axis show milliseconds
- * instead.
- */
+/** Cancels the chart's division of times by a million (µs to s), so that the axis shows milliseconds. */
 const ONE = 1_000_000;
 
 export function FreshnessCurve(props: {

@@ -43,8 +43,8 @@ export function subjectText(
 const digitsOf = (value: number): number => (String(value).split('.')[1] ?? '').length;
 
 /**
- * Decimals to show, so that a measurement is as precise as the published value (`printed`). A percentage gets one more
- * decimal.
+ * The number of decimal places for a measured value: as many as in the paper's value (`printed`), plus one for a
+ * percentage.
  */
 function digits({ unit }: Shown, printed: number | null): number {
   if (unit === 'versions') return 0;

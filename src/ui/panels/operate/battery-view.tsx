@@ -26,8 +26,8 @@ function Mark({ of, text }: { readonly of: keyof typeof MARKS; readonly text: st
 }
 
 /**
- * A button that opens a fault test's run, just before the fault is repaired. A test that found a violation opens at its
- * end instead, as does the restart test.
+ * A button that opens a fault test's run at the moment before the fault is repaired. For the restart test, or a test
+ * that found a violation, it opens the run at its end.
  */
 function Open(props: ViewProps & { plan: BatteryPlan; one: BatteryRun; what: string }) {
   const { w, operate, plan, one, what } = props;

@@ -19,7 +19,7 @@ interface Undelivered {
   /** `from` and `to` are replica indices (slots). */
   readonly from: number;
   readonly to: number;
-  /** When to draw the message. It is never after the write completed or the stale read returned. */
+  /** The message's time in the diagram. It is no later than the end of the write or of the stale read. */
   readonly at: Micros;
 }
 

@@ -89,8 +89,8 @@ interface Board {
 const HIGH = 42;
 
 /**
- * The first value that a case study's thumbnail shows. A service that runs multi-step payments shows how many are in
- * progress, so it starts at 0.
+ * The value shown on a case study's thumbnail before it plays. For multi-step payments, this is the number in progress,
+ * so it is 0.
  */
 function initialValue(scenario: Scenario): number | null {
   const { isFlow, settings, key } = focusOf(scenario);

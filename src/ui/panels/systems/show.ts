@@ -150,13 +150,12 @@ function forgetLater({ app, screen }: Led): void {
  */
 function beginAnew({ store, actions }: App, until: number): boolean {
   const { run, lock, frontier } = store.getState();
-  // Also restart a run that has played past the demo's end, to avoid a "viewing the past" notice.
+  // Without a restart, a run already played past `until` would show a "viewing the past" notice.
   const isTouched =
     frontier >= until ||
     run.mode !== undefined ||
     run.settings.length + run.interventions.length > 0;
-  // Do not restart an unchanged or read-only run. If it is read-only, the user gets a notice when the demo tries to
-  // change it.
+  // An unchanged run needs no restart, and a read-only run must not be restarted.
   if (!isTouched || lock !== 'none') return false;
   actions.openStage(run.scenario);
   return true;

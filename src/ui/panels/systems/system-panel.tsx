@@ -22,8 +22,8 @@ interface Props {
 }
 
 /**
- * Names the design that a case study starts with, falling back to its mode. The mode alone could mislead: the
- * asynchronous replication design, for example, runs in a Raft mode.
+ * Names the option that a case study starts with, or its mode if no option matches. The mode alone could mislead: the
+ * "asynchronous replication" option runs in a Raft mode.
  */
 function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const { scenario } = record;

@@ -20,7 +20,7 @@ export async function differencesIn(language: Language): Promise<HighlightLayers
   };
 }
 
-/** While paused, differences from another branch are shown only if computed this close to the playhead. */
+/** While paused, a comparison with another branch is shown only if its time is this close to the playhead. */
 const NEAR: Micros = 500_000;
 
 function OtherNumbers({

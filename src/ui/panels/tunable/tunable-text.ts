@@ -28,7 +28,7 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
 const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
-/** Names a side of a partition. If its hosts differ in what they can serve, lists the hosts in `part`. */
+/** Names a side of a partition. If its hosts differ in what they can serve, names only the hosts in `part`. */
 function sideName(
   words: Messages,
   text: TunableMessages,

@@ -165,8 +165,8 @@ const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
   operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
 
 /**
- * Labels each operation in a violation's proof: the first two conflict with each other, and the rest wrote values that
- * were read.
+ * Gives each operation in a violation's proof its role. The first two conflict with each other (`clash`). The others
+ * wrote the values that were read (`origin`).
  */
 function rolesOf(
   strings: ProofMessages,

@@ -1,4 +1,4 @@
-/** Matches any control. Space must not activate one that was focused by a click, since that could repeat a payment. */
+/** Selects any control. After a click on one, Space must not activate it again: that could repeat a payment. */
 const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]';
 /** Keys that move focus. After one of them, the focused control counts as focused by keyboard. */
 const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);

@@ -5,7 +5,7 @@ import type { DynamoStep } from '../types.ts';
 import type { Proposer } from './types.ts';
 
 const SHORTEST_ROUND: Micros = 2000;
-/** One Paxos attempt takes up to this many round trips. That is also the upper limit of the first backoff. */
+/** The most round trips that one Paxos attempt takes. The first backoff lasts at most this many. */
 const ROUNDS = 4;
 
 /** The duration of one Paxos round: the measured round-trip time to the nearest majority of acceptors. */

@@ -189,7 +189,7 @@ function onChosen(
   commit(step, proposer, proposal);
 }
 
-/** Sends the chosen version to all live replicas of the key. Only the acceptors' acknowledgements count. */
+/** Sends the chosen version to all live replicas of the key, but waits only for acceptors to acknowledge. */
 function commit(step: DynamoStep, proposer: Proposer, proposal: WritingProposal): void {
   const request = { kind: 'paxos-commit', ...headerOf(proposer), proposal } as const;
   const { owners } = walkOf(step.state.ring, request.key);

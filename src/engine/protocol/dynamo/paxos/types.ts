@@ -114,7 +114,7 @@ export interface Delivery {
 
 export interface PaxosState {
   readonly acceptors: Map<Key, Acceptor>;
-  /** The highest ballot per key that this replica has used or seen in a rejection. Only used ones persist. */
+  /** Per key, the highest ballot this replica has proposed or seen in a rejection. Only its own are persisted. */
   readonly highest: Map<Key, Ballot>;
   readonly proposers: Map<OperationId, Proposer>;
   readonly deliveries: Map<VersionId, Delivery>;
