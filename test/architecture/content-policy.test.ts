@@ -43,7 +43,7 @@ describe('the Content Security Policy of a built page', () => {
     },
   );
 
-  test('accepts text that only resembles an inline style or event handler', () => {
+  test('the build does not fail on text that only looks like an inline style or event handler', () => {
     const text = '<p data-style="a" aria-label="one = two">style="x" onclick="y"</p>';
     expect(withPolicy(page(text, '<script>"<p style=1>"</script>'), true)).toContain(text);
   });

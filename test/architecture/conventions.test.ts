@@ -25,7 +25,7 @@ const BANNED: readonly (readonly [string, RegExp])[] = [
 ];
 
 describe('source and test files', () => {
-  test.each(BANNED)('never contain %s', (_, pattern) => {
+  test.each(BANNED)('contain no banned pattern: %s', (_, pattern) => {
     const found = sources.filter((file) => pattern.test(readFileSync(file, 'utf8'))).map(named);
     expect(found).toEqual([]);
   });

@@ -21,7 +21,7 @@ describe('glossary term detection', () => {
     ['Naye term mein Raft log badalta hai.', ['term=term', 'log=Raft log']],
     ['हर replica अपने log में लिखता है।', ['replica=replica', 'log=log']],
     ['Acting in the past starts a branch.', ['branch=branch']],
-  ])('finds the terms in “%s”', (text, terms) => {
+  ])('finds each glossary term that a sentence mentions: “%s”', (text, terms) => {
     expect(found(text)).toEqual(terms);
   });
 
@@ -33,7 +33,7 @@ describe('glossary term detection', () => {
     'The bank’s branch debits at once.',
     'A cap on an app, ca. 3 s, says CAP Local.',
     'replica-1 is replicated; debug it.',
-  ])('finds no term in “%s”', (text) => {
+  ])('everyday uses of technical words are not detected as glossary terms: “%s”', (text) => {
     expect(found(text)).toEqual([]);
   });
 });

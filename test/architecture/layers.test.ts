@@ -44,7 +44,7 @@ test.each([
   ['ui/map/a.ts', '../../worker/run/b.ts'],
   ['worker/client/a.ts', '../run/b.ts'],
   ['ui/protocols/raft/a.ts', '../dynamo/b.ts'],
-])('%s may not import %s', (file, path) => {
+])('the layering check reports a forbidden import: %s imports %s', (file, path) => {
   expect(forbidden(file, `import { x } from '${path}';`)).toHaveLength(1);
 });
 
@@ -55,7 +55,7 @@ test.each([
   `export type * from '../kernel/x.ts';`,
   `export const later = () => import('../kernel/x.ts');`,
   `const all = import.meta.glob<{ a: B }>('../kernel/*.ts');`,
-])('the layering check finds a forbidden import written as %s', (text) => {
+])('the layering check detects a forbidden import in any import syntax: %s', (text) => {
   expect(forbidden('engine/checker/a.ts', text)).toHaveLength(1);
   expect(forbidden('engine/network/a.ts', text)).toEqual([]);
 });

@@ -38,7 +38,7 @@ test.each([
   ['engine/protocol/raft/planted.ts', "if (name !== 'raft') return;", 0],
   ['ui/planted.tsx', "openPanel('tunable')", 0],
 ])(
-  'the lint for hard-coded protocol and mode names exempts protocol folders: %s',
+  'the lint flags a check for a specific protocol or mode only outside the protocol folders: %s',
   (file, line, count) => {
     expect(breaches(file, line)).toHaveLength(count);
   },

@@ -7,11 +7,11 @@ import { PARTS, everything, filesOf } from '../parts.mjs';
 
 const parts = Object.values(PARTS);
 
-test('every step of `npm run prove` belongs to some --part', () => {
+test('every step of `npm run prove` belongs to a part that `--part` can select', () => {
   expect(new Set(parts.flatMap(Object.keys))).toEqual(new Set(Object.keys(everything(true))));
 });
 
-test('every Vitest test belongs to exactly one of the parts that `npm run prove` selects with `--part`', async () => {
+test('every Vitest test is run by exactly one `--part` of `npm run prove`', async () => {
   const listed: { file: string }[] = JSON.parse(
     await shellOrThrow('node_modules/.bin/vitest list --filesOnly --json', root),
   );
@@ -41,7 +41,7 @@ test('the parts of `npm run prove` cover the randomized tests’ seeds without g
   expect(next).toBe(everything(true).swarm!.runs);
 });
 
-test('every browser test file belongs to exactly one sharded group of `npm run prove`', () => {
+test('`npm run prove` assigns every browser test file to exactly one group of shards', () => {
   const files = readdirSync(join(root, 'test/e2e'), { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(spec|test)\./.test(name))
     .map((name) => `test/e2e/${name}`);
@@ -57,7 +57,7 @@ test('every browser test file belongs to exactly one sharded group of `npm run p
   }
 });
 
-test('`npm run prove` lists its parts for --list and for an unknown --part', async () => {
+test('`npm run prove` lists the valid --part names when given --list or an unknown --part', async () => {
   const listing = await shellOrThrow('node test/run.mjs --prove --list', root);
   expect(listing.match(/^\S+/gm)).toEqual(Object.keys(PARTS));
   expect(await shell('node test/run.mjs --prove --part swam', root)).toMatchObject({

@@ -78,7 +78,7 @@ test.each([
   "const WALLET = 'paytm';",
   'const PAGES = { trains: Boards };',
   "const PAGES = { 'upi-evening': Payments };",
-])('the check for case-study-specific code rejects %s', (code) => {
+])('the check that forbids code specific to one case study rejects this line: %s', (code) => {
   expect(offencesIn('ui/planted.ts', code)).not.toEqual([]);
 });
 

@@ -34,12 +34,9 @@ const termsFor = (text: string): string[] =>
   RETIRED.filter(([wording]) => wording.test(text)).map(([, term]) => term);
 
 describe('the check for outdated terms in user-visible text', () => {
-  test.each(RETIRED)(
-    'flags a sample text that matches the outdated wording %s',
-    (_, term, planted) => {
-      expect(termsFor(planted)).toContain(term);
-    },
-  );
+  test.each(RETIRED)('detects each outdated term in a sample text: %s', (_, term, planted) => {
+    expect(termsFor(planted)).toContain(term);
+  });
 
   test('allows the otherwise banned word “copy” in a sentence that defines a term', () => {
     expect(

@@ -18,11 +18,11 @@ test(`under a partition, CP mode refuses some requests and has no violation in $
   expectCpBehaviour(many);
 });
 
-test(`over ${RUNS} runs, AP mode stays available under a partition but has violations @prove`, async () => {
+test(`under a partition, AP mode stays available but violates consistency (${RUNS} runs) @prove`, async () => {
   expectApBehaviour(await island('--mode', 'ap'));
 });
 
-test(`with QUORUM reads and writes, only the minority side of a partition becomes unavailable, in ${RUNS} runs @prove`, async () => {
+test(`with QUORUM reads and writes, only the minority side of a partition becomes unavailable (${RUNS} runs) @prove`, async () => {
   const many = await island('--mode', 'tunable');
   // The southern sites are cut off for 20 s of the 60 s run, so their availability is at most about two thirds.
   for (const place of SOUTH)

@@ -4,7 +4,7 @@ import { runUnwatched } from '../../src/cli/bench/unwatched.ts';
 import { parseScenario } from '../../src/engine/index.ts';
 import { Trace } from '../../src/engine/kernel/trace.ts';
 
-test('the benchmark’s saturated cluster passes scenario validation', () => {
+test('the benchmark scenario of a fully loaded cluster passes validation', () => {
   expect(parseScenario(structuredClone(saturated()))).toMatchObject({ ok: true });
 });
 

@@ -80,7 +80,7 @@ describe('the `check` command with `--json`', () => {
     [1, [SESSIONS]],
     [2, [HALF, STALE]],
   ])(
-    'exits with code %i, set by the worst result among the file’s histories',
+    'the worst result among a file’s histories determines the exit code: %i',
     async (code, lines) => {
       expect((await checked(put('code.jsonl', lines.join('\n')))).code).toBe(code);
     },

@@ -39,7 +39,7 @@ test('`simulate` plays a run file up to its last user action, and a share link u
   expect([...file.lines, ...linked.lines]).toEqual([]);
 });
 
-test('a run file is simulated far enough to cover its saved playback position and its last payment', async () => {
+test('`simulate` runs a saved file long enough to reach its playback position and complete its last payment', async () => {
   const withPlayhead = await simulateJson(put('kept.json', runFileText(saved, 96_500_000)));
   expect(withPlayhead.report.simulatedMs).toBe(96_500);
   const run = runOf({ interventions: [pay(70_000_000, 'asha', 100)] });

@@ -79,7 +79,7 @@ test('serves every file with the same content type, caching and CSP headers as `
   expect(await seen(`${ours}assets/worker.js`)).toContain("default-src 'none'; script-src 'self'");
 });
 
-test('listens on loopback only, and serves nothing outside the page’s files', async () => {
+test('`serve` listens only on the loopback interface and serves only the app’s own files', async () => {
   const address = await started();
   expect((listens.mock.contexts.at(-1) as Server).address()).toMatchObject({
     address: '127.0.0.1',
@@ -118,7 +118,7 @@ test.each([
   ['identity', false],
   ['', false],
 ])(
-  'with Accept-Encoding "%s", a script is gzipped only if the header allows it (gzipped: %s)',
+  'a script is gzipped only if the Accept-Encoding header allows it (header: "%s", gzipped: %s)',
   async (accepted, isCompressed) => {
     const { headers, body } = await sent(`${await started()}assets/long.js`, {
       'Accept-Encoding': accepted,
@@ -130,7 +130,7 @@ test.each([
   },
 );
 
-test('each content encoding has its own ETag, and images and fonts are not gzipped', async () => {
+test('gzipped and uncompressed responses have different ETags, and images and fonts are not gzipped', async () => {
   const address = await started();
   const gzip = { 'Accept-Encoding': 'gzip' };
   const known = { 'If-None-Match': (await sent(address, gzip)).headers.etag! };
@@ -225,9 +225,12 @@ test.each([
   [['--prot', '80'], 'Unknown option "--prot".'],
   [['--open', '8080'], 'Unexpected "8080"'],
   [['--port', 'x', '--lang', 'hi'], 'पूर्ण संख्या'],
-])('`serve` rejects the options %j', async (options, message) => {
-  await expect(serve(options)).rejects.toThrow(message);
-});
+])(
+  '`serve` rejects invalid options with a message that explains the mistake: %j',
+  async (options, message) => {
+    await expect(serve(options)).rejects.toThrow(message);
+  },
+);
 
 test('`serve` names the folder it searched if the built app is missing', async () => {
   await expect(serve(['--port', '0'], folder)).rejects.toThrow(

@@ -182,7 +182,7 @@ test.each<[string, string, Record<string, unknown>]>([
     { 'variants.cut.settings': [{ path: 'clients', value: 1 }] },
   ],
 ])(
-  'when a case study file has the error %s in the field %s, it is rejected with a line number',
+  'the error for an invalid case study file includes a line number (error %s, field %s)',
   (kind, path, changes) => {
     expect(readSystemFile(edited(changes))).toMatchObject({
       problem: { kind, path, parameters: { line: expect.any(Number) } },
@@ -200,7 +200,7 @@ test('when a built-in case study is printed to a file, that file yields the same
   expect(await rows(path)).toEqual(await rows('upi'));
 });
 
-test('a custom metric in a case study file is measured, and the check fails if it is outside its expected range @prove', async () => {
+test('the `systems` command exits with 1 if a custom metric in a case study file is outside its expected range @prove', async () => {
   const claims = [{ id: 'none', reading: 'x', range: [0, 0] }];
   const path = saved(edited({ ...named({ measure: 'unanswered' }), claims, freePlay: undefined }));
   const { readings, link } = await commandJson<RunReport>('simulate', path);

@@ -60,13 +60,16 @@ describe('error messages for invalid command-line arguments', () => {
     [['FOLDER/large.json'], 'large.json'],
     [['FOLDER/host.json'], 'nariman-point'],
     [['FOLDER/extra.json'], 'colour'],
-  ])('`simulate` rejects the arguments %j', async (options, names) => {
-    const message = await refusal(
-      simulate(options.map((option) => option.replace('FOLDER', folder))),
-    );
-    expect(message).toContain(names);
-    expect(message).not.toMatch(/undefined|\[object|\n/);
-  });
+  ])(
+    '`simulate` rejects invalid arguments with a one-line message that names the problem: %j',
+    async (options, names) => {
+      const message = await refusal(
+        simulate(options.map((option) => option.replace('FOLDER', folder))),
+      );
+      expect(message).toContain(names);
+      expect(message).not.toMatch(/undefined|\[object|\n/);
+    },
+  );
 
   test.each([
     [['mumbai', '--mode', 'ca', '--lang', 'hi-Latn'], 'inmein se ek'],
@@ -87,9 +90,12 @@ describe('error messages for invalid command-line arguments', () => {
     [['--only', 'P99'], 'P99'],
     [['--only', ''], '--only'],
     [['--fast'], '--fast'],
-  ])('`bench` rejects the options %j', async (options, names) => {
-    expect(await refusal(bench(options, root))).toContain(names);
-  });
+  ])(
+    '`bench` rejects an invalid option with an error that names the option or its value: %j',
+    async (options, names) => {
+      expect(await refusal(bench(options, root))).toContain(names);
+    },
+  );
 });
 
 test.each([[['--help']], [['simulate', '-h']], [['bench', '--help']]])(

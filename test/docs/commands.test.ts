@@ -107,7 +107,7 @@ describe.each(WITH_COMMANDS)('the shell commands shown in the documentation page
   });
 
   test.each(commands.filter(({ command }) => RUN_HERE.includes(kindOf(command))))(
-    'runs the documented command: $command',
+    'a documented command works when it is run: $command',
     async ({ command, code }) => {
       if (kindOf(command) === 'server') {
         await withServer(`${command} -- --port 0`, folder, async (address) => {

@@ -118,21 +118,25 @@ for (const [language, tag] of [
   ['Hinglish', '@prove'],
   ['हिन्दी', '@desktop'],
 ] as const) {
-  test(`the playground and its panels pass axe: ${language}`, { tag }, async ({ page }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await openRun(page, runOf('ap'), 6_000_000);
-    await openMenu({ page });
-    await page.getByRole('button', { name: language }).click();
-    await expect(page.locator('html')).not.toHaveAttribute('lang', 'en');
-    const found = await axeViolations(page);
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('dialog')).toHaveCount(0);
-    found.push(...(await axeViolations(page)));
-    await page.keyboard.press('?');
-    await expect(page.getByRole('dialog')).toBeVisible();
-    found.push(...(await axeViolations(page)));
-    expect(found).toEqual([]);
-  });
+  test(
+    `the playground and its panels pass the axe accessibility checks in the language ${language}`,
+    { tag },
+    async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await openRun(page, runOf('ap'), 6_000_000);
+      await openMenu({ page });
+      await page.getByRole('button', { name: language }).click();
+      await expect(page.locator('html')).not.toHaveAttribute('lang', 'en');
+      const found = await axeViolations(page);
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('dialog')).toHaveCount(0);
+      found.push(...(await axeViolations(page)));
+      await page.keyboard.press('?');
+      await expect(page.getByRole('dialog')).toBeVisible();
+      found.push(...(await axeViolations(page)));
+      expect(found).toEqual([]);
+    },
+  );
 }
 
 /** Returns the controls whose hit area is less than `least` px across, measured from their centre. */

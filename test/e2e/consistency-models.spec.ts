@@ -42,7 +42,7 @@ const LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
 
 PINNED_RUNS.forEach(({ what, run, broken }, at) => {
   const language = LANGUAGES[at % LANGUAGES.length]!;
-  test(`marks the violated consistency models: ${what} (${language}) @touch @prove`, async ({
+  test(`the consistency models panel marks exactly the models that a run violates: ${what} (${language}) @touch @prove`, async ({
     page,
   }) => {
     const panel = await openModelsAtEnd(page, run, language);

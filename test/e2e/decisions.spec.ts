@@ -32,7 +32,7 @@ test('a timeline event moved with its slider keeps its new time after a reload @
   await expect(slider).toHaveAttribute('aria-valuetext', '09:00');
 });
 
-test('the grid that compares modes across network conditions fits a small screen, and a cell opens its run @prove', async ({
+test('on a small screen, clicking a cell in the table of modes and network conditions opens that cell’s run @prove', async ({
   page,
 }) => {
   await page.goto('./?systems');

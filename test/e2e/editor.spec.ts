@@ -294,7 +294,7 @@ test('a site can be dragged on the editor’s map @touch @prove', async ({ page 
 for (const { id: language } of LANGUAGE_CHOICES.filter(
   ({ id }) => process.env['PROVE'] || id === 'hi',
 )) {
-  test(`${language}: the editor passes axe in light and dark, with a valid and an invalid draft @touch @prove`, async ({
+  test(`the scenario editor passes the axe accessibility checks in both themes, with valid and invalid input: ${language} @touch @prove`, async ({
     page,
   }) => {
     await presetLanguage(page, language, true);

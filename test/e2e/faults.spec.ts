@@ -39,7 +39,7 @@ async function openFaultPanel(page: Page, part: keyof typeof hands.parts): Promi
 
 const group = (panel: Locator, name: string): Locator => panel.getByRole('group', { name });
 
-test('the fault panel applies each fault, and says so if repeating it has no effect @touch @prove', async ({
+test('the fault panel applies each fault, and tells the user when repeating a fault has no effect @touch @prove', async ({
   page,
 }) => {
   await openFaultFreeRun(page);

@@ -49,7 +49,7 @@ test('@touch on the India map, dragging across network links partitions Delhi', 
   await expect(page.locator('.map-sign')).toHaveCount(5);
 });
 
-test('with the keyboard, a city’s label on the map expands into its three replicas, and choosing one opens the inspector @prove', async ({
+test('a keyboard user can expand a city on the map into its replicas and open one in the inspector @prove', async ({
   page,
 }) => {
   await openRun(page, india({ interventions: [] }), 2_000_000);

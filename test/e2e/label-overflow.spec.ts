@@ -49,7 +49,7 @@ for (const [width, height] of [
         expect(await onPlates(page)).toEqual([]);
       });
 
-      test(`the text of an in-flight payment fits its receipt in the language ${id} @prove`, async ({
+      test(`the receipt shown for an in-flight payment has no overflowing text (language: ${id}) @prove`, async ({
         page,
       }) => {
         const visit = await on.visit(page, id);

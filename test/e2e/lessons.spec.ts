@@ -74,7 +74,7 @@ test('the first lesson can be completed by keyboard alone @prove', async ({ page
   await expect(text(page, /CP stays linearizable by refusing/)).toBeVisible();
 });
 
-test('the lesson on pending payments can be completed by finding every control by its ARIA role and name @prove @touch', async ({
+test('the lesson on pending payments can be completed using the ARIA roles and names of its controls @prove @touch', async ({
   page,
 }) => {
   const found: string[] = [];

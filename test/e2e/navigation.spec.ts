@@ -66,7 +66,7 @@ for (const [language, width, height] of [
   };
 
   for (const [place, reach] of Object.entries(places)) {
-    test(`from ${place}, one click reaches the India map, case studies or lessons (${language}, ${width} px) @prove`, async ({
+    test(`one click reaches the India map, case studies or lessons (from ${place}, ${language}, ${width} px) @prove`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
@@ -277,7 +277,7 @@ test.describe('the app in a browser whose language is Hindi', () => {
 });
 
 for (const late of ['attach-keys', 'lazy-features']) {
-  test(`an embedded page handles a key pressed before the ${late} chunk has loaded @prove`, async ({
+  test(`in an embedded page, a key press takes effect even if it comes before a lazy-loaded chunk arrives: ${late} @prove`, async ({
     page,
   }) => {
     const held = gate();

@@ -96,7 +96,7 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
   await expectReplay(page, ['drop', 'double', 'hold']);
 });
 
-test('in the side-by-side view, a run shows a note if it never sent the message that the user dropped @prove', async ({
+test('when the user drops a message in the side-by-side view, a compared run that has no such message says so @prove', async ({
   page,
 }) => {
   await paying(page);

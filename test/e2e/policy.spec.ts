@@ -56,7 +56,7 @@ const INJECTIONS: readonly (readonly [directive: string, smuggle: () => void])[]
   ],
 ];
 
-test('each content injection attempt is blocked by the expected CSP directive @prove', async ({
+test('the Content Security Policy blocks injected scripts, styles and requests to other sites @prove', async ({
   context,
   page,
 }) => {

@@ -127,7 +127,7 @@ test('the quorum panel works by touch on a small phone without horizontal scroll
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 100 }));
 });
 
-test('the quorum panel opens an example run that plays up to a violation, and Back returns to the previous run @prove', async ({
+test('the quorum panel’s example run shows a consistency violation even though its quorums overlap @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), 4_000_000);

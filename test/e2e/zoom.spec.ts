@@ -39,7 +39,7 @@ async function scale(page: Page, before: { readonly nodes: Readonly<Record<strin
 
 const whole = (visit: Visit) => on.button(visit, visit.words.map.wholeMap);
 
-test('the mouse wheel zooms the map around the pointer, and dragging still cuts the right network links @prove', async ({
+test('after the mouse wheel zooms the map, dragging still cuts the network links under the pointer @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);

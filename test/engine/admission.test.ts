@@ -82,7 +82,7 @@ describe('client retries', () => {
     },
   );
 
-  test('the `repeatedDebits` metric counts a retry that debits again, but not a later separate payment', () => {
+  test('the `repeatedDebits` metric counts a second debit caused by a retry, but not a new payment of the same amount', () => {
     const ledger = retrying('new', { keys: { stock: { kind: 'ledger' } } });
     const run = ran(ledger, 7000, [pays(2000, 'north', 100), dropAnswer, pays(6000, 'north', 100)]);
     expect(evaluate({ measure: 'repeatedDebits' }, run).operations).toEqual([run.history[1]!.id]);
@@ -117,7 +117,7 @@ describe('client retries', () => {
   });
 
   test.each(['same', 'new'] as const)(
-    'a client starts no other request while it waits to retry (request id: %s)',
+    'a client starts no other request while it waits to retry (retrying with the %s request id)',
     (id) => {
       const run = ran(retrying(id), 2500, [crash(1000), pays(2000, 'north', 1)]);
       expect(run.congestion.retrying).toEqual([0]);
@@ -173,7 +173,7 @@ describe('the waiting room, which queues requests and admits them at a fixed rat
     expect(paid!.finishedAt).toBeGreaterThan(ms(5000));
   });
 
-  test('skips a client whose previous request is still awaiting a reply', () => {
+  test('does not admit a client’s next request while its previous request is awaiting a reply', () => {
     const paused: Intervention = { kind: 'pause', at: ms(1000), host: 'north' };
     const run = ran(crowded(3, 100, 3000, { mode: 'ap' }, { waitingRoom: { rate: 1000 } }), 3100, [
       paused,

@@ -38,7 +38,7 @@ const own = (service: Partial<ServiceSettings>, base = mumbai): Scenario => ({
 });
 
 describe.each(MODES)(
-  'in mode %s, the `asShipped` setting (use the real systems’ defaults)',
+  'the `asShipped` setting, which applies the default settings of real databases (mode %s)',
   (mode) => {
     it('each real-system default, applied on its own, changes the simulator’s configuration', () => {
       const settings = writtenOut('mumbai', mode);
@@ -129,7 +129,7 @@ test('hints can be handed off on a periodic timer, as in Cassandra, rather than 
 });
 
 describe('applying real databases’ defaults (`asShipped`) when some settings are given explicitly', () => {
-  it('keeps an explicit setting, and does not change the settings that depend on it', () => {
+  it('an explicit Raft heartbeat interval is kept, and the election timeout is then left unchanged too', () => {
     const scenario = own({ raft: { heartbeat: 70_000 } });
     expect(shipped({ scenario })).toMatchObject({
       heartbeat: 70_000,

@@ -39,7 +39,7 @@ test('the linearizability checker uses little memory over a long history, yet st
   expect(violation.operations.filter((id) => !ids.has(id))).toEqual([]);
 });
 
-test('after a mode switch, reading a pre-switch version is a violation once a newer version has been observed', () => {
+test('a checker that starts at a mode switch allows reads of pre-switch values only until a newer value is observed', () => {
   const firstBad = (drawing: string): number => {
     const checker = new RegisterChecker(new PreSwitchVersions());
     const { records } = imported(asciiHistory('update-register', 0, drawing))!;
@@ -56,7 +56,7 @@ test('after a mode switch, reading a pre-switch version is a violation once a ne
   ).toBe(7);
 });
 
-test('a version with no recorded write is accepted only if it predates the mode switch, and only the first time it is seen', () => {
+test('`PreSwitchVersions` recognises a version written before a mode switch, but only on its first appearance', () => {
   const inheritance = new PreSwitchVersions();
   const appears = (...ordinals: readonly number[]) =>
     ordinals.map((ordinal) => inheritance.appears(operationId(0, ordinal)));

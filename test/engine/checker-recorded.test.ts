@@ -49,7 +49,7 @@ describe('the linearizability checker on recorded histories with known verdicts'
   if (!existsSync(file)) console.log('skipped: ../shared/histories is absent');
 
   test.runIf(existsSync(file))(
-    'in all 500 histories, the checker finds the expected first violating event, or no violation if none is expected',
+    'for each of 500 histories, the checker agrees with the recorded verdict and first violating event',
     () => {
       const histories = readFileSync(file, 'utf8')
         .trim()
@@ -185,18 +185,21 @@ const KNOWN_BAD: readonly (readonly [string, Violation['kind'], readonly Row[]])
 ];
 
 describe('the linearizability checker on histories with a known violation', () => {
-  test.each(KNOWN_BAD)('rejects the history “%s” with a violation of kind %s', (_, kind, rows) => {
-    expect(linearizable(eventsFrom(rows))).toBe(false);
-    expect(linearizable(eventsFrom(rows.slice(0, -1)))).toBe(true);
-    const found = firstViolation(rows)!;
-    expect([found.at, found.kind]).toEqual([rows.length - 1, kind]);
-    const events = eventsFrom(rows);
-    const saw = ({ from, to }: Violation['edges'][number]): boolean =>
-      events.some((one) => one.operation === to && [one.version, one.seen].includes(from));
-    expect(found.edges.filter(({ from, to }) => from === to)).toEqual([]);
-    expect(found.edges.filter((edge) => edge.why === 'reads-from' && !saw(edge))).toEqual([]);
-    expect(found.operations.every((id) => events.some((one) => one.operation === id))).toBe(true);
-  });
+  test.each(KNOWN_BAD)(
+    'reports the violation at the history’s last event and identifies its kind (history: “%s”, kind: %s)',
+    (_, kind, rows) => {
+      expect(linearizable(eventsFrom(rows))).toBe(false);
+      expect(linearizable(eventsFrom(rows.slice(0, -1)))).toBe(true);
+      const found = firstViolation(rows)!;
+      expect([found.at, found.kind]).toEqual([rows.length - 1, kind]);
+      const events = eventsFrom(rows);
+      const saw = ({ from, to }: Violation['edges'][number]): boolean =>
+        events.some((one) => one.operation === to && [one.version, one.seen].includes(from));
+      expect(found.edges.filter(({ from, to }) => from === to)).toEqual([]);
+      expect(found.edges.filter((edge) => edge.why === 'reads-from' && !saw(edge))).toEqual([]);
+      expect(found.operations.every((id) => events.some((one) => one.operation === id))).toBe(true);
+    },
+  );
 });
 
 test('the checker’s evidence for a stale read names the update that overwrote the value', () => {
@@ -279,7 +282,7 @@ const verdictOf = (events: readonly HistoryEvent[]): boolean => {
 };
 
 test.each(Object.entries(MUTANTS))(
-  'the histories with known verdicts expose a faulty checker that %s',
+  'a deliberately broken checker misjudges at least one history with a known verdict: it %s',
   (_, mangle) => {
     const known = [...KNOWN_BAD.map(([, , rows]) => rows), ...KNOWN_GOOD.map(([, rows]) => rows)];
     const caught = known

@@ -25,7 +25,7 @@ test('a circuit breaker stays closed while the number of consecutive timeouts is
   expect(letsIn(again, 1)).toBe(true);
 });
 
-test('an open circuit breaker rejects only the requests that need the service that it guards', () => {
+test('an open circuit breaker rejects requests for its own service, but not for other services', () => {
   const open = timeouts(3, NO_BREAKERS, 0);
   expect(letsIn(open, 99)).toBe(false);
   expect(entered(open, ['other'], 99)).not.toBeNull();

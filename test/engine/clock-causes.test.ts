@@ -72,16 +72,20 @@ describe('stale reads caused by clock errors when Raft serves reads under a leas
   test.each([
     ['the leader’s clock is slow', SLOW_LEADER],
     ['the followers’ clocks are fast', [0, 500_000, 450_000]],
-  ])('when %s beyond the drift bound, the violations are attributed to clock skew', (_, drifts) => {
-    const shift = drifts === SLOW_LEADER ? [] : [pay(ms(3780), 'ravi', 1), check(ms(3870), 'asha')];
-    const { violations } = read({}, drifts, shift);
-    expect(violations.length).toBeGreaterThan(0);
-    for (const { cause } of violations) {
-      expect(cause).toMatchObject({ kind: 'skew', lease: true, replica: 0 });
-    }
-  });
+  ])(
+    'stale reads are attributed to clock skew when a clock drifts beyond the configured bound: %s',
+    (_, drifts) => {
+      const shift =
+        drifts === SLOW_LEADER ? [] : [pay(ms(3780), 'ravi', 1), check(ms(3870), 'asha')];
+      const { violations } = read({}, drifts, shift);
+      expect(violations.length).toBeGreaterThan(0);
+      for (const { cause } of violations) {
+        expect(cause).toMatchObject({ kind: 'skew', lease: true, replica: 0 });
+      }
+    },
+  );
 
-  test('drift within the bound causes no stale read, unless an injected bug ignores the bound', () => {
+  test('clock drift within the configured limit causes a stale read only if an injected bug makes the lease ignore drift', () => {
     const wide = { driftBound: 400_000 };
     expect(read(wide, SLOW_LEADER).verdict).toBe('ok');
     const { violations } = read({ ...wide, bug: 'lease-with-drifting-clock' }, SLOW_LEADER);

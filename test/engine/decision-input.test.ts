@@ -135,7 +135,7 @@ describe('parsing a table of round-trip times between sites', () => {
     ]);
   });
 
-  test('the top-left cell is read as a label, not a site name, if that makes the same-site latencies plausible', () => {
+  test('the top-left cell is ignored if reading it as a site name would give implausible round-trip times', () => {
     const table = valueOf(readRoundTripTable('A,B,C\nB,1\nC,25,2'));
     expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
   });
@@ -156,7 +156,7 @@ describe('parsing a table of round-trip times between sites', () => {
     [[3, 3, 1], undefined],
     [[2, 2, 2], undefined],
   ])(
-    'given the replica counts %j, a warning appears only if one site holds exactly half of the replicas',
+    'warns of a possible even split only if one site holds exactly half of the replicas (replicas per site: %j)',
     (replicas, parameters) => {
       const sites = replicas.map((n, i) => ({ ...DEFAULT_DECISION.sites[i]!, replicas: n }));
       const { warnings } = fromFile(JSON.stringify({ version: 1, kind: 'decision', sites }));
@@ -164,7 +164,7 @@ describe('parsing a table of round-trip times between sites', () => {
     },
   );
 
-  test('a table of fifty regions is rejected as too large unless a subset of them is chosen', () => {
+  test('the parser rejects a table with more than 16 data centres unless the user chooses a subset', () => {
     const names = [
       'Central India',
       'Singapore',
@@ -235,9 +235,12 @@ describe('the input file for comparing consistency levels (a decision file)', ()
     [{ sites: Array.from({ length: 17 }, (_, i) => ({ id: `s${i}` })) }, /sites.*16/],
     [{ levels: ['QUORUMM'] }, /line 13.*QUORUMM/],
     [{ hours: { off: 8000, storm: 800 } }, 'more than a year'],
-  ])('a decision file that contains %j is rejected', (more, message) => {
-    expect(() => fromFile(fileOf(more))).toThrow(message);
-  });
+  ])(
+    'loading an invalid decision file throws an error that says what is wrong: %j',
+    (more, message) => {
+      expect(() => fromFile(fileOf(more))).toThrow(message);
+    },
+  );
 
   test('is unchanged by saving and reloading it, or by a round trip through a share link', () => {
     const file = { ...DEFAULT_DECISION, deadline: 123_456, keys: 7 };

@@ -105,7 +105,7 @@ describe(
       ]);
     });
 
-    test('a consistency level without the required guarantee is ruled out even if no simulated run violated it', () => {
+    test('a consistency level that lacks the required guarantee is not recommended, even if its runs show no anomaly', () => {
       const clean = grid()[2]!.map((one) => ({ ...one, lostWrites: 0, doubledWrites: 0 }));
       const rows = plan.rows.slice(2).toReversed();
       const { standings, chosen, nearest } = engine.recommend({ ...plan, rows }, [
@@ -120,7 +120,7 @@ describe(
       ]);
     });
 
-    test('an hour of Raft refusing Delhi’s 10 payments a second is priced at ₹36,000', () => {
+    test('the cost of an outage includes refused payments: refusing 10 a second for an hour costs ₹36,000', () => {
       expect(engine.hourCostOf(plan.decision, cell('RAFT', 'off:Delhi')).refused).toBe(36_000);
     });
 
@@ -144,7 +144,7 @@ describe(
       ['QUORUM', 'storm'],
       ['LOCAL_QUORUM', 'off:Delhi'],
     ] as const)(
-      'the result for level %s in failure case %s has the same anomaly counts as a standalone run @prove',
+      'the comparison counts the same anomalies as a standalone run (consistency level %s, failure %s) @prove',
       (level, failure) => {
         const { run, failures } = plan.rows.find((row) => row.level === level)!;
         const interventions = [...failures[plan.columns.findIndex(({ id }) => id === failure)]!];
@@ -182,7 +182,7 @@ test('a run forked from another run midway has the same trace hash as one simula
   expect(new Set(alone).size).toBe(failures.length);
 });
 
-test('in the consistency level comparison, messages use the direct network link even when an indirect route is faster', () => {
+test('the simulation that compares consistency levels uses direct network links, even if an indirect route is faster', () => {
   const roundTripsMs = [
     [0, 100, 20],
     [100, 0, 20],
@@ -192,7 +192,7 @@ test('in the consistency level comparison, messages use the direct network link 
   expect(calm!.sites.map(({ readMs }) => Math.round(readMs.p50!))).toEqual([100, 100, 20]);
 });
 
-test('under LOCAL_QUORUM with a city partitioned, mergeable data loses no writes, but stock counts do @prove', () => {
+test('under LOCAL_QUORUM with a city cut off, writes to stock counts are lost, but writes to mergeable data are not @prove', () => {
   const lost = (data: DecisionInput['data']) =>
     cellsOf(planGrid(decisionWith({ data, levels: ['LOCAL_QUORUM'] })), 0, ['off:Delhi'])[0]!
       .lostWrites;
@@ -214,7 +214,7 @@ test('a witness site without clients counts toward the quorum, and has no availa
 });
 
 test.each([10_000, 5_000_000])(
-  'the consistency level comparison accepts unusual site names, with a request deadline of %i µs',
+  'the comparison of consistency levels accepts unusual site names (request deadline: %i µs)',
   (deadline) => {
     const names = [
       'Mumbai',
@@ -271,7 +271,7 @@ const CEILINGS = [
 ] as const;
 
 test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
-  'at level %s, peak throughput is within 10 % of the figure predicted from the messages per request @prove',
+  'measured peak throughput is within 10 % of what the busiest host’s message load predicts: consistency level %s @prove',
   { timeout: LONG },
   (level, counted) => {
     const decision = decisionWith({ machine: { rate: 500, busyPercent: 50 } });
@@ -283,7 +283,7 @@ test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
 );
 
 test.runIf(PROVE)(
-  'the load test reports that it did not reach maximum throughput if the engine cannot simulate that much load',
+  'the load test reports that it found no throughput limit if the limit is higher than the simulator can reach',
   { timeout: LONG },
   () => {
     const decision = decisionWith({ machine: { rate: 1_000_000, busyPercent: 100 } });

@@ -42,7 +42,7 @@ const linkOf = (run: Run): string => valueOf(encodeLink({ run, playhead: 0 }));
 const writes = (at: number, city: string, amount: number): TimelineEntry =>
   update(ms(at), `main-${city}`, 'state', { kind: 'set', amount });
 
-describe('giving an id to a scripted event in a scenario’s timeline', () => {
+describe('a scripted scenario event that has an id', () => {
   const toCp = { kind: 'switch', at: ms(2000), service: 'main', mode: 'cp' } as const;
   const having = (...entries: TimelineEntry[]): Scenario => ({
     ...board,
@@ -71,7 +71,7 @@ describe('giving an id to a scripted event in a scenario’s timeline', () => {
     expect(await hash(runWith(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('an invariant guaranteed by a settings preset is no longer guaranteed once the preset is overridden', () => {
+  test('if a preset disables the event and a setting re-enables it, the preset’s invariants are no longer guaranteed', () => {
     const isPromised = (more = {}) =>
       played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
@@ -87,7 +87,7 @@ describe('giving an id to a scripted event in a scenario’s timeline', () => {
       'timeline.0.service',
     ],
   ])(
-    'the invalid override %j is rejected with an error that says what is wrong and where',
+    'validation rejects an invalid override of a scripted event, naming the problem and the field: %j',
     (settings, kind, path) => {
       expect(problemOf(scripted, settings)).toMatchObject({ kind, path });
     },
@@ -112,7 +112,7 @@ describe('a setting whose value is a list', () => {
     invariants: [{ name: 'linearizable', promisedIn: ['few'] }],
   });
 
-  test('can set the Raft voters, and thereby which side of a partition is available', () => {
+  test('can list the Raft voters, which determines the side of a partition that stays available', () => {
     const served = (member: string) => {
       const { simulation, report } = played(voting([member]), { strategy: 'few' });
       expect(report.invariants[0]!.promised).toBe(true);
@@ -130,7 +130,7 @@ describe('a setting whose value is a list', () => {
     expect(scenario).toEqual(voting(['a']));
   });
 
-  test('host names in the list are validated, normalised and renamed like any other host name in a scenario', () => {
+  test('host names in the list are validated and normalised, and are updated when a host is renamed', () => {
     expect(problemOf(voting(['a', 'z']), { strategy: 'few' })).toMatchObject({
       path: `${MEMBERS}.1`,
     });
@@ -147,7 +147,7 @@ describe('a setting whose value is a list', () => {
   });
 });
 
-describe('resolving concurrent writes with `join: greatest`', () => {
+describe('resolving concurrent writes by keeping the greatest value (`join: greatest`)', () => {
   const GREATEST = { [`${KEYS}.join`]: 'greatest' };
   const apart: Scenario = {
     ...board,
@@ -212,7 +212,7 @@ describe('a workload whose writes store their send time (`writesTime`)', () => {
     ['payMax', { [`${WORKLOAD}.payMax`]: 5 }],
     ['blind', { [`${WORKLOAD}.removeShare`]: 0.5, [`${KEYS}.join`]: 'greatest' }],
   ])(
-    'validation reports an error in the workload’s field `%s` when the run has the settings %j',
+    'validation rejects conflicting workload settings and names the field (field `%s`, settings %j)',
     (field, settings) => {
       expect(problemOf(rider, settings)).toMatchObject({ path: `${WORKLOAD}.${field}` });
     },

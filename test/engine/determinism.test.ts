@@ -26,7 +26,7 @@ describe.each(MODES)('determinism of the simulation in mode %s', (mode) => {
     expect(first.measures()).toEqual(second.measures());
   });
 
-  test('a different seed gives a different hash', () => {
+  test('runs with different seeds have different trace hashes', () => {
     expect(ended(createSimulation(crowd(mode, 3)), SECOND)).not.toBe(
       ended(createSimulation(crowd(mode, 4)), SECOND),
     );
@@ -79,7 +79,7 @@ test('every mode gets the same random draws and the same client requests @prove'
   }
 });
 
-test('no-op, past and invalid interventions are rejected and leave the run unchanged', () => {
+test('the simulation rejects an intervention that changes nothing, is in the past or names an unknown host', () => {
   const simulation = simulated(crowd('ap', 1), SECOND);
   const refused = simulation.intervene({ kind: 'heal', at: SECOND + 1, fibres: ['harbour'] });
   expect(refused).toEqual({ kind: 'changes-nothing' });

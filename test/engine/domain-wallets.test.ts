@@ -32,7 +32,7 @@ describe('domain invariant checks on a wallet that starts with Rs 100', () => {
     return judgeDomain(history.records, () => 100);
   }
 
-  test('when two payments spend from the same version, the later one to complete is reported as a double booking', () => {
+  test('if two payments spend from the same version of the balance, the one that completes last is a double booking', () => {
     const { doubleBooking } = judgedAfter([1, 'pay', 5], [2, 'pay', 5], [2, 'ok'], [1, 'ok']);
     expect(doubleBooking).toMatchObject({
       checked: 2,
@@ -54,7 +54,7 @@ describe('domain invariant checks on a wallet that starts with Rs 100', () => {
       [i + 1, 'ok'],
     ]);
 
-  test('an overselling report cites only as many earlier payments as are needed to exceed the balance', () => {
+  test('an overdraft is blamed on only as many earlier payments as are needed to exceed the balance', () => {
     const { overselling } = judgedAfter(...sold(60, 10, 40));
     expect(overselling!.first).toMatchObject({ at: 2, found: 110, expected: 100, blame: [0, 1] });
     const more = judgedAfter(...sold(10, 5, 60, 40)).overselling;
@@ -93,7 +93,7 @@ describe('wallet invariant checks on the history of a run', () => {
       ms(8000),
     );
 
-  test('under AP, payments on both sides of a partition update the same version and together exceed the balance', () => {
+  test('under AP, spending the same balance on both sides of a partition is reported as double booking and overselling', () => {
     const { doubleBooking, overselling, negative } = domainOfRun(paid('ap', 400, 300));
     expect(doubleBooking!.first).toMatchObject({ at: 1, blame: [0], of: 'wallet' });
     expect(overselling!.first).toMatchObject({ at: 1, blame: [0], found: 700, expected: 600 });
@@ -101,7 +101,7 @@ describe('wallet invariant checks on the history of a run', () => {
     expect(negative!.verdict).toBe('ok');
   });
 
-  test('under AP, two small payments from the same version count as double booking but not as overselling', () => {
+  test('under AP, two payments that update the same version but fit within the balance are double booking, not overselling', () => {
     const { doubleBooking, overselling } = domainOfRun(paid('ap', 100, 200));
     expect([doubleBooking!.verdict, overselling!.verdict]).toEqual(['violated', 'ok']);
   });

@@ -75,7 +75,7 @@ function renamings(scenario: Scenario): [string, Edit][] {
 }
 
 test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))(
-  'in scenario “%s”, renaming an id and applying a settings preset give the same result in either order @prove',
+  'renaming an id commutes with applying a settings preset (scenario: %s) @prove',
   (_, scenario) => {
     for (const [what, edit] of renamings(scenario)) {
       for (const name of Object.keys(scenario.strategies!))
@@ -84,7 +84,7 @@ test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))
   },
 );
 
-test('a renamed key keeps a preset’s settings even if its new name no longer matches the preset’s key prefix', () => {
+test('renaming a key keeps the settings that a preset had applied to it by name prefix', () => {
   const shop: Scenario = {
     ...merging,
     services: {

@@ -50,7 +50,7 @@ test('storingHosts leaves out coordinators that hold no replica', () => {
   );
 });
 
-test('`Reader.stakes` remains a backward-compatible alias of `proofSetup`', () => {
+test('`Reader.stakes` still works as an alias of `Reader.proofSetup`, for backward compatibility', () => {
   const [before, run] = [runOf({}), runOf({})].map((one) => ({ run: one, until: ms(100) }));
   const scene = { ...run, before } as engine.Scene;
   const reader = new engine.Reader();

@@ -66,7 +66,7 @@ test('a stale read on an isolated host is blamed on the isolation, even if the m
   });
 });
 
-test('a stale read caused by a held message is attributed to that message being held', () => {
+test('when the user holds back a replication message, the resulting stale read is attributed to that delay', () => {
   const acts = [
     pairs('hold', 1900, ['nariman-point', 'andheri']),
     pay(2000, 'asha'),
@@ -111,7 +111,7 @@ test('with clock skew, last-writer-wins discards a payment in favour of an earli
   ]);
 });
 
-test('a request that times out at a paused replica is left out of the total, sticky and majority availability metrics', () => {
+test('a request that times out at a paused replica does not count toward total, sticky or majority availability', () => {
   const paused = play(4000, [
     { kind: 'pause', at: 1500 * MS, host: 'nariman-point' },
     pay(2000, 'asha'),

@@ -106,7 +106,7 @@ test('simulation.faults lists only the active faults', () => {
   });
 });
 
-test('an intervention of any kind is rejected if it would change nothing', () => {
+test('the simulation rejects any intervention that would change nothing', () => {
   const simulation = createSimulation(run('ap', []));
   const at = 6 * SECOND;
   simulation.runUntil(at - 1);

@@ -83,7 +83,7 @@ describe('the invariant that payments neither create nor destroy money', () => {
     [5200, [{ account: KABIR, rupees: 200, balance: -200 }]],
     [5000, []],
   ])(
-    'cancelling a saga’s credit causes an overdraft only if the payee has already spent it (payee spends Rs %i)',
+    'cancelling a saga’s credit overdraws the payee only if they spent more than their own Rs 5000 (Rs %i spent)',
     (amount, spentCredits) => {
       // The reply to the credit is lost, so the saga cancels the credit. The payee spends the money before the
       // cancellation arrives.
@@ -171,12 +171,17 @@ describe('the invariants in a run report', () => {
       [...ALWAYS, 'not-below-zero', 'no-double-spend'],
     ],
     ['with a CP preset overridden to AP mode', { ...under('vote'), mode: 'ap' }, [], ALWAYS],
-  ])('only the expected invariants are marked as guaranteed %s', (_, run, acts, expected) => {
-    const { invariants } = reported(scenario, acts, run).report;
-    expect(invariants.filter(({ promised }) => promised).map(({ name }) => name)).toEqual(expected);
-  });
+  ])(
+    'an invariant is marked as guaranteed only if the run’s mode and settings ensure it throughout: %s',
+    (_, run, acts, expected) => {
+      const { invariants } = reported(scenario, acts, run).report;
+      expect(invariants.filter(({ promised }) => promised).map(({ name }) => name)).toEqual(
+        expected,
+      );
+    },
+  );
 
-  test('the `not-below-zero` invariant is also checked for a plain wallet', () => {
+  test('the `not-below-zero` invariant reports the amount by which a wallet is overdrawn', () => {
     const wallet = triangle(
       { mode: 'cp' },
       { invariants: [{ name: 'not-below-zero', promisedIn: [] }] },

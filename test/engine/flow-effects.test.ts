@@ -47,7 +47,7 @@ test('when the network loses a saga’s call, the call eventually takes effect o
   expect([count(retried, unfed), count(retried, { applied: ['cook'] })]).toEqual([0, 1]);
 });
 
-test('a saga call counts as not applied once compensated, and as undetermined if its service has crashed', () => {
+test('a saga step counts as not applied once it is compensated, and as undetermined if its service has crashed', () => {
   const either = (run: Simulation) =>
     [{ applied: ['charge'] }, { notApplied: ['charge'] }].map((filter) => count(run, filter));
   expect(either(simulated(order('kabir', null)))).toEqual([0, 1]);
@@ -60,7 +60,7 @@ test.each([
   ['no-key', 1, 4600],
   [null, 0, 4800],
 ])(
-  'retrying a slow call charges twice only if it has no idempotency key (preset: %s, duplicate charges: %i)',
+  'a retried call charges the customer twice only if it has no idempotency key (preset: %s, duplicate charges: %i)',
   (strategy, twice, balance) => {
     const slow = {
       kind: 'set',
@@ -84,7 +84,7 @@ test('the money conservation check passes for a normal order and fails if a refu
   expect(breaches(order('kabir', 'refund-once', ...off('pay')))).toBeGreaterThan(0);
 });
 
-test('the `idempotent` setting is rejected for a key that is not an account', () => {
+test('validation rejects the `idempotent` setting on any data type other than `account`', () => {
   const orders = {
     ...scenario.services['orders'],
     keys: { 'pay:': { kind: 'ledger', idempotent: false } },

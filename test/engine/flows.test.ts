@@ -118,7 +118,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(played(shop(own(dualWrite), PAYMENTS)).breaches).toBe(0);
   });
 
-  test('a payment is refunded if it would push the acknowledged but undelivered money over a limit', () => {
+  test('a payment is refunded if it would exceed the limit on money that is acknowledged but not yet credited', () => {
     const limited = (limit: object): FlowTable => ({
       ...outbox({ atRisk: true }),
       limit: { ...limit, onExceeded: 'refunding' },
@@ -130,7 +130,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(answers({ each: 100 })).toEqual(['ok', 'returned', 'returned']);
   });
 
-  test('a call that times out gets a fresh timeout when the payment’s next stage retries it', () => {
+  test('a timed-out call to a bank gets a fresh timeout when the payment retries it', () => {
     const again = { call: ['credit'], timeout: ms(800), onOk: 'paid', onDeclined: 'refunding' };
     const twice = outbox(
       { ...again, onTimeout: 'again' },
@@ -141,7 +141,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
   });
 });
 
-test('the money invariant catches a saga that refunds after a timeout without cancelling the credit', () => {
+test('the money-conservation check flags a saga that refunds the payer on timeout although the payee was credited', () => {
   const wrong = outbox({ timeout: ms(800), onTimeout: 'refunding' });
   expect(played(shop(own(wrong), [...PAYMENTS, ...REPLIES_LOST]))).toMatchObject({
     balances: [900, 1600],
@@ -196,7 +196,7 @@ describe('a checkout saga that reserves an item from a stock ledger, then charge
   const buys = (at: number, amount: number) => asks(at, { kind: 'pay', amount });
 
   test.each(['cp', 'ap'] as const)(
-    'in mode %s, an unpaid order’s item is released even if a later order has reserved one in the meantime',
+    'the item reserved for an unpaid order returns to stock, even if a later order has reserved another (mode %s)',
     (mode) => {
       const orders = [buys(3000, 5000), buys(6500, 100), buys(20_000, 100), buys(22_000, 100)];
       const run = played(shop(own(checkout), [...orders, ...CUT], store(mode)));
@@ -209,7 +209,7 @@ describe('a checkout saga that reserves an item from a stock ledger, then charge
     },
   );
 
-  test('is rejected if the ledger has a spending limit, which the saga would bypass', () => {
+  test('fails validation if the ledger has a spending limit, because the saga would bypass that limit', () => {
     expect(parseScenario(shop(own(checkout), [], store('ap', { limit: 1 })))).toMatchObject({
       problem: { kind: 'not-served', path: `${FLOW}.calls.reserve` },
     });
@@ -229,7 +229,7 @@ describe('a checkout saga that reserves an item from a stock ledger, then charge
   });
 });
 
-describe('an invalid transaction definition (`FlowTable`) is rejected with the path and kind of the error', () => {
+describe('validation reports the path and kind of each error in a transaction definition (`FlowTable`)', () => {
   function problemOf(path: string, value: unknown) {
     const scenario = shop(own(outbox()));
     assign(scenario, `${FLOW}.${path}`, value as string);
@@ -263,11 +263,14 @@ describe('an invalid transaction definition (`FlowTable`) is rejected with the p
       Object.fromEntries(Array.from({ length: 17 }, (_, i) => [`c${i}`, { act: 'take' }])),
       'too-large',
     ],
-  ])('setting %s to %j gives the error %s', (path, value, kind, at = path) => {
-    expect(problemOf(path, value)).toMatchObject({ kind, path: `${FLOW}.${at}` });
-  });
+  ])(
+    'validation fails when the field %s is set to %j (error: %s)',
+    (path, value, kind, at = path) => {
+      expect(problemOf(path, value)).toMatchObject({ kind, path: `${FLOW}.${at}` });
+    },
+  );
 
-  test('a key of type `flow` needs a transaction definition, and a key of another type must not have one', () => {
+  test('a key must have a transaction definition if and only if its type is `flow`', () => {
     for (const keys of [{ kind: 'flow' }, { kind: 'saga', flow: outbox() }] as const)
       expect(parseScenario(shop(keys))).toMatchObject({ problem: { path: FLOW } });
   });

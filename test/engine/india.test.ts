@@ -66,7 +66,7 @@ describe('the India scenario with only the Mumbai-Delhi link cut', () => {
     expect((after.micros - before.micros) / 1000).toBeCloseTo(25 + 22.5 - 20, 0);
   });
 
-  test.each(['cp', 'ap', 'tunable'] as const)('no request fails under %s', (mode) => {
+  test.each(['cp', 'ap', 'tunable'] as const)('no request is refused (mode %s)', (mode) => {
     const { history } = played(run(mode, 'mumbai-delhi-line'));
     expect(history.filter(({ outcome }) => outcome === 'failed')).toEqual([]);
     // Only requests in flight around the time of the cut may time out.

@@ -66,7 +66,7 @@ test('inspecting a replica lists the votes it has received only while it is a ca
   expect(counts).toEqual(new Set([1, 2]));
 });
 
-test('inspecting a Dynamo replica lists its versions and its hints for suspected replicas', () => {
+test('the inspector lists a Dynamo replica’s stored versions and the hints that it holds for peers suspected to be down', () => {
   const simulation = simulationOf({ scenario: 'mumbai-island-cut', mode: 'ap' });
   simulation.runUntil(CUT_OFF + 5_000_000);
   for (const { slot } of simulation.replicas) {
@@ -103,7 +103,7 @@ test('inspecting a crashed replica returns undefined', () => {
 });
 
 test.each<Mode>(['cp', 'ap'])(
-  'under %s, formatting a single protocol event gives the same line as the event log',
+  'a protocol event formatted on its own matches its line in the event log (mode %s)',
   (mode) => {
     const run = runOf({ scenario: 'mumbai-island-cut', mode });
     const simulation = simulated(run, CUT_OFF + 5_000_000, { notes: true });

@@ -40,7 +40,7 @@ test('with a zero-latency disk, a background write is durable at once and raises
   expect(heard).toEqual([true]);
 });
 
-test('a disk write’s `synced` event is cancelled by a crash and postponed by a pause', () => {
+test('a crash cancels the notification that a disk write has synced, and a pause delays it until the replica resumes', () => {
   const plan = at({
     100: (_state, _input, out) => out.persistMeanwhile(record('lost')),
     3000: (_state, _input, out) => out.persistMeanwhile(record('kept')),

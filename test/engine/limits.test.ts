@@ -33,14 +33,14 @@ test('during a partition, a payment over the spending limit fails and lowers ava
   expect(report.reasons).toEqual({ 'partition-limit': 2, insufficient: 1 });
 });
 
-test('a payment above a ledger’s `limit` is refused even when there is no partition', () => {
+test('a ledger enforces its spending limit even when there is no partition', () => {
   const acts = [pays(1000, 'north', 251), pays(2000, 'north', 250)];
   const { answers } = reported(merged({ kind: 'ledger', limit: 250 }), acts);
   expect(answers).toEqual(['failed partition-limit', 'ok']);
 });
 
 test.each(['wallet', 'ledger'] as const)(
-  'in CP mode, a %s cannot be overdrawn by a payment, but can by adding a negative amount',
+  'in CP mode, a payment cannot overdraw a %s, but adding a negative amount can',
   (kind) => {
     const { simulation, answers } = reported(triangle({ mode: 'cp', keys: { stock: { kind } } }), [
       pays(2000, 'east', 901),
@@ -53,15 +53,15 @@ test.each(['wallet', 'ledger'] as const)(
 );
 
 describe.each<KeySettings>([{ kind: 'ledger', limit: 'share' }, { kind: 'shares' }])(
-  'a total split into per-replica spending shares, with the data type $kind',
+  'a balance of data type $kind, of which each replica may spend only its own share',
   (keys) => {
-    test('a payment is refused with different errors for exceeding the replica’s share and for exceeding the total', () => {
+    test('a payment above the replica’s share fails with `share-limit`, and one above the total is declined as `insufficient`', () => {
       const { answers } = reported(merged(keys), [pays(100, 'east', 301), pays(200, 'east', 901)]);
       expect(answers).toEqual(['failed share-limit', 'declined insufficient']);
     });
 
     test.each(['ap', 'cp'] as const)(
-      'in mode %s, negative additions cannot take the total below zero',
+      'adding negative amounts cannot take the total below zero, in %s mode',
       (mode) => {
         const scenario = merged(keys);
         scenario.services['main']!.mode = mode;
@@ -81,7 +81,7 @@ describe.each<KeySettings>([{ kind: 'ledger', limit: 'share' }, { kind: 'shares'
 );
 
 test.each([{}, { join: 'last-writer' as const }])(
-  'the `shares` data type (per-replica quotas) is rejected unless it is set to merge conflicts: %j',
+  'validation rejects the `shares` data type (per-replica quotas) unless it is set to merge conflicts: %j',
   (join) => {
     expect(parseScenario(triangle({ keys: { stock: { kind: 'shares', ...join } } }))).toMatchObject(
       {
@@ -120,12 +120,15 @@ test.each<[keyof typeof KINDS, number, (n: number) => Change]>([
   ['two-phase', 1000, () => PAY_TO],
   ['set', 500, (n) => act('add', { item: `item ${n}` })],
   ['text', 500, () => act('write', { text: 'a' })],
-])('the data type %s accepts %i entries, then reports its size limit', (name, limit, changeOf) => {
-  const kind: Kind = KINDS[name];
-  let content = kind.initial(name === 'ledger' ? 5000 : 0);
-  for (let id = 1; id <= limit; id++)
-    content = kind.change(content, changeOf(id), { id, replica: 0 })!;
-  const oneMore = changeOf(limit + 1);
-  expect(kind.change(content, oneMore, { id: limit + 1, replica: 0 })).toBeNull();
-  expect(kind.limited!(content, oneMore)).toEqual({ why: 'size-limit', limit });
-});
+])(
+  'a data type refuses new entries once it reaches its size limit (type %s, limit %i)',
+  (name, limit, changeOf) => {
+    const kind: Kind = KINDS[name];
+    let content = kind.initial(name === 'ledger' ? 5000 : 0);
+    for (let id = 1; id <= limit; id++)
+      content = kind.change(content, changeOf(id), { id, replica: 0 })!;
+    const oneMore = changeOf(limit + 1);
+    expect(kind.change(content, oneMore, { id: limit + 1, replica: 0 })).toBeNull();
+    expect(kind.limited!(content, oneMore)).toEqual({ why: 'size-limit', limit });
+  },
+);

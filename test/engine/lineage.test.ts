@@ -8,7 +8,7 @@ function descents(lineage: Lineage, versions: readonly number[]): string[] {
   );
 }
 
-test('a version’s parent, even if reported late, becomes an ancestor of all that version’s descendants', () => {
+test('a parent link added to the version graph late also makes the parent an ancestor of the child’s descendants', () => {
   const lineage = new Lineage();
   lineage.link(1, INITIAL);
   lineage.link(3, 2);
@@ -28,7 +28,7 @@ test('the version graph ignores a parent link that would create a cycle', () => 
   expect(descents(lineage, [1, 2, 3])).toEqual(['1-2', '3-1', '3-2']);
 });
 
-test('the version graph keeps only the first parent reported for a version', () => {
+test('when a version is given a second parent, the version graph keeps only the first', () => {
   const lineage = new Lineage();
   lineage.link(1, INITIAL);
   lineage.link(2, INITIAL);

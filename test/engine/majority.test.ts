@@ -31,8 +31,8 @@ function cutOff(service: Partial<ServiceSettings>, timeline: readonly Interventi
   return { formal, south: of('asha'), north: of('ravi'), simulation };
 }
 
-describe('the metric of whether a Raft majority is available counts only voters', () => {
-  test('the side with two of three voters is available, though it has only two of five replicas', () => {
+describe('majority availability under Raft counts only the voting replicas', () => {
+  test('a partition side with two of the three voters is available, even though it has only two of the five replicas', () => {
     const { formal, south, north } = cutOff({ raft: { members: [...SOUTH, 'vashi'] } });
     expect([south, north]).toEqual([1, 0]);
     expect(formal.majority).toEqual({ answered: 12, closed: 12 });
@@ -40,7 +40,7 @@ describe('the metric of whether a Raft majority is available counts only voters'
   });
 
   test.each(['joint', 'single-server'] as const)(
-    'after a %s membership change, the majority is counted among the new voters',
+    'after a membership change, the majority is counted among the new voters (method: %s)',
     (way) => {
       const hosts = [...SOUTH, 'vashi'];
       const named: Intervention = { kind: 'members', at: ms(1000), service: 'main', hosts };
@@ -50,7 +50,7 @@ describe('the metric of whether a Raft majority is available counts only voters'
     },
   );
 
-  test('during joint consensus, a majority in only one of the two configurations does not count', () => {
+  test('during joint consensus, a side needs a majority of both the old and the new voters to count as available', () => {
     // The membership change begins during the partition, so the leader in the north cannot complete it.
     const hosts = [...SOUTH, 'bkc'];
     const named: Intervention = { kind: 'members', at: ms(3000), service: 'main', hosts };
@@ -62,7 +62,7 @@ describe('the metric of whether a Raft majority is available counts only voters'
   });
 });
 
-describe('majority availability under Dynamo counts only the key’s replicas', () => {
+describe('majority availability under Dynamo counts only the replicas that store the key', () => {
   test.each([
     { dynamo: { n: 3 } },
     { dynamo: { coordinator: 'outside' as const } },

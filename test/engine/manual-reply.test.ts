@@ -31,14 +31,14 @@ test('an error reply that the user injects makes only the client’s next reques
   });
 });
 
-test('a reply that the user injects causes no violation if it holds the current value', () => {
+test('if the user overrides a replica’s reply to a read with the current value, no violation is reported', () => {
   expect(outcomesOf([answer(500), PAYS, checks(1500)])).toEqual({
     answers: [500, 500],
     violations: [],
   });
 });
 
-test('a user-injected reply with an outdated value is reported as a stale read', () => {
+test('if the user fakes a reply that holds an outdated value, a stale read is reported', () => {
   expect(outcomesOf([answer(600), PAYS, checks(1500)])).toEqual({
     answers: [500, 600],
     violations: ['stale'],
@@ -52,12 +52,12 @@ test('an injected reply with a value that was never written is reported as an ou
   });
 });
 
-test('an injected reply is not sent while the client’s host is down', () => {
+test('a request fails if the client’s host is down, even when the user has injected a reply for it', () => {
   const down: Intervention = { kind: 'crash', at: ms(1200), host: 'nariman-point' };
   expect(outcomesOf([answer(123), down, checks(1500)]).answers).toEqual(['failed']);
 });
 
-test('an injected reply is rejected if it duplicates a pending one or does not suit the key’s data type', () => {
+test('the simulator refuses to inject a reply that is already queued or does not fit the key’s data type', () => {
   const simulation = simulated(runWith([answer(5)]), ms(1000));
   expect(simulation.intervene({ ...answer(5), at: ms(1001) })).toEqual({ kind: 'changes-nothing' });
   expect(simulation.intervene({ ...answer(), at: ms(1001) })).toBeNull();
@@ -69,7 +69,7 @@ test('an injected reply is rejected if it duplicates a pending one or does not s
   });
 });
 
-test('when random replies are injected under load, a cloned simulation has the same hash and metrics as the original', () => {
+test('a cloned simulation keeps the same trace hash and metrics as the original when replies to clients are injected', () => {
   const acts = fc.array(
     fc.record(
       {

@@ -91,7 +91,7 @@ test('a stale read is attributed to clock skew if a newer write was discarded fo
   expect(onlyCause(harness)).toEqual({ ...FIRST_COPY, kind: 'skew', missed: behind });
 });
 
-test('a stale read is attributed to clock skew when the coordinator itself discarded the later write', () => {
+test('a stale read is blamed on clock skew if the coordinator discarded the newer write for having an older timestamp', () => {
   const harness = new MeasureHarness();
   harness.pay(0, 61_000_000);
   harness.pay(0, 2_000_000);
@@ -129,7 +129,7 @@ test('a stale read is attributed to a lost hint only if the hint was meant for t
   expect(onlyCause(noted(2))).toMatchObject({ kind: 'lag' });
 });
 
-test('a stale read served by several replicas is blamed on the replica that the missed write should have reached first', () => {
+test('if several replicas served a stale read, the cause names the one that was due to receive the write first', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1, 90_000), 'loss', 0);
@@ -161,7 +161,7 @@ test('a violation caused by a dropped message records the time of the drop', () 
   expect(cause).toMatchObject({ reader: blame, at: died });
 });
 
-test('when replication lag causes a stale read, the cause is dated to the moment of the stale reply', () => {
+test('for a stale read caused by replication lag, the reported time of the cause falls within the read', () => {
   const harness = new MeasureHarness();
   const copy = harness.send(harness.pay(0), 0, 1, 30_000);
   harness.wait(5000);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { MeasureHarness } from '../property/measure-harness.ts';
 
-test('replicas have converged once all hold the newest version that existed at the last heal', () => {
+test('after a partition heals, convergence is recorded once every replica has the newest write made before the heal', () => {
   const harness = new MeasureHarness();
   harness.cut(0);
   const south = harness.pay(0);

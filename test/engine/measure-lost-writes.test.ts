@@ -40,7 +40,7 @@ test('a write overwritten by a causally later write is not reported as lost', ()
   expect(harness.measures().agree).toBe(true);
 });
 
-test('an acknowledged write that loses to an earlier write from a fast clock is reported as lost to clock skew', () => {
+test('a write is reported as lost to clock skew if an earlier write beats it with a timestamp from a fast clock', () => {
   const harness = new MeasureHarness();
   const ahead = harness.pay(1, 61_000_000);
   for (const to of [0, 2]) harness.deliver(harness.send(ahead, 1, to));

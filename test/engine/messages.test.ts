@@ -73,7 +73,7 @@ describe.each<Mode>(['cp', 'ap'])(
       expect(new Set(balances(simulation))).toEqual(new Set([500]));
     });
 
-    test('a dropped request is not retried', () => {
+    test('dropping a payment request makes the payment time out without being applied', () => {
       const simulation = begun();
       expect(interveneOnMessage(simulation, 'drop', 'request').message).toEqual(REQUEST);
       simulation.runUntil(PAID_AT + 3 * SECOND);
@@ -200,14 +200,14 @@ describe('an intervention that drops one message, when replayed in the other con
     expect(cautious.faults.messages).toBeUndefined();
   });
 
-  test('the drop is recorded as having no effect if the other mode delivers the message before the drop is due', () => {
+  test('a drop recorded under CP has no effect under AP, where the reply arrives before the time of the drop', () => {
     const quick = again('cp', 'reply');
     expect(firstOperation(quick).outcome).toBe('ok');
     const acts = quick.run.interventions.filter(({ kind }) => kind === 'message');
     expect(quick.faults.messages).toEqual({ held: {}, inVain: acts.map(({ at }) => at) });
   });
 
-  test('in AP mode, dropping a request forwarded to the leader has no effect, because AP has no leader', () => {
+  test('a drop aimed at a request forwarded to the Raft leader has no effect when replayed in AP mode, which has no leader', () => {
     const quick = again('cp', 'forward');
     expect(firstOperation(quick).outcome).toBe('ok');
     expect(quick.faults.messages?.inVain).toHaveLength(1);

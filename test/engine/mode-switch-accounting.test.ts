@@ -76,7 +76,7 @@ test('switching from Raft with payments still unapplied in the log does not fals
   expect(simulation.measures().lostWrites).toEqual([]);
 });
 
-test('a write is not reported as lost when a concurrent, unacknowledged write builds on it', () => {
+test('a write is not reported as lost if a concurrent, unacknowledged update was applied on top of it', () => {
   const interventions: Intervention[] = [
     pay(ms(1000), 'ravi', 1),
     pay(ms(1000), 'asha', 2),
@@ -95,7 +95,7 @@ const simulationOf = (first: Mode, acts: Intervention[]): Simulation =>
 const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ISLAND };
 const heal: Intervention = { kind: 'heal', at: ms(8000), fibres: ISLAND };
 
-test('after a switch to CP, a minority-side payment is not reported as lost until the partition heals', () => {
+test('a minority-side payment made before a switch from AP to CP is reported as lost only after the partition heals', () => {
   const simulation = simulationOf('ap', [
     cut,
     pay(ms(3000), 'asha', 50),
@@ -175,7 +175,7 @@ describe('which replicas are reported as being behind after a mode switch', () =
     ['cp', ['ap']],
     ['cp', ['ap', 'cp']],
   ] as const)(
-    'starting in mode %s and switching to %j, only the paused replica is reported as behind',
+    'only a paused replica is reported as behind after the mode changes (initial mode: %s, later modes: %j)',
     (first, turns) => {
       const pause: Intervention = { kind: 'pause', at: ms(2000), host: 'nariman-point' };
       const switches = turns.map((next, i) => switchTo(next, ms(3000 + 1000 * i)));

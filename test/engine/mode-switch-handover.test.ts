@@ -40,7 +40,7 @@ test('on a mode switch, the state that a Raft replica hands over includes its un
   ]);
 });
 
-test('after a switch to Raft, a version that is not yet in the log counts as older than one that is', () => {
+test('after a switch to Raft, a version that has not yet entered the Raft log is ordered before the versions in the log', () => {
   const brings = [[version('x', 7)], [version('x', 8), version('y', 9), version('z', 10)]];
   const cluster = new Cluster({ size: 2, brings });
   cluster.timeout(0);

@@ -82,7 +82,7 @@ describe('a mode switch while a minority of the replicas (South Mumbai) is cut o
     expect(balances(simulation)).toEqual(same(470));
   });
 
-  test('if a second cut leaves no majority, requests fail after a switch to CP until a majority reconnects', () => {
+  test('if the majority side is split too, requests fail after a switch to CP until a majority reconnects', () => {
     const navi = ['harbour', 'sion-panvel-bridge', 'airoli'];
     const simulation = played('ap', ms(10_000), [
       cut(ms(1000)),
@@ -199,7 +199,7 @@ test.each([
   },
 );
 
-test('switching between AP and tunable changes only the quorum sizes', () => {
+test('a mid-run switch between AP and tunable mode changes the quorum sizes and keeps the stored data', () => {
   const simulation = played('ap', ms(6000), [
     pay(ms(1000), 'asha', 100),
     switchTo('tunable', ms(1001)),
@@ -223,7 +223,7 @@ describe('a switch to AP during a partition, when custom quorums are too large f
   const settings = ['read', 'write'].map((level) => ({ path: `services.main.${level}`, value: 3 }));
   const after = (mode: Mode) => simulated({ ...runWith(mode, acts), settings }, ms(7000));
 
-  test('if the run began in tunable mode, the switch resets the quorums and the minority side becomes available', () => {
+  test('makes the minority side available if the run began in tunable mode, because the quorums are reset', () => {
     const simulation = after('tunable');
     expect(outcomes(simulation)).toEqual(['failed', 'ok', 'ok']);
     const [south] = groupsIn(simulation, ISLAND);

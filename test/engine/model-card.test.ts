@@ -88,7 +88,7 @@ test.each<[LatencySpec, number, number | null]>([
     40,
   ],
 ])(
-  'for a link with latency %o, the summary of modelling assumptions gives a delay range of %s to %s',
+  'the summary of modelling assumptions gives a link’s minimum and maximum latency: %o (%s to %s)',
   (latency, least, most) => {
     const [first, ...others] = mumbai.fibres;
     const card = scenarioModelCard({ ...mumbai, fibres: [{ ...first!, latency }] });
@@ -99,7 +99,7 @@ test.each<[LatencySpec, number, number | null]>([
   },
 );
 
-test('`plainRaft` resolves a simple Raft run, but returns null for an AP run or one with a membership change', () => {
+test('`plainRaft` returns null for a run that the small Raft-only engine cannot simulate, such as an AP run', () => {
   const members: Intervention = { kind: 'members', at: 5, service: 'main', hosts: ['bkc'] };
   const cut: Intervention = { kind: 'cut', at: 5, fibres: ['harbour'] };
   expect(plainRaft(runOf({ mode: 'cp', interventions: [cut] }))).toEqual(

@@ -25,7 +25,7 @@ const did = (process: number, f: string, value: unknown, key?: string): readonly
 ];
 
 describe('inferring the reads-from relation of an imported history', () => {
-  test('a CAS that writes the value it expects does not read from itself', () => {
+  test('a CAS whose expected and new values are equal is never taken to have read its own write', () => {
     const { linearizable, of } = judged(1, [...did(0, 'cas', [1, 1]), ...did(1, 'read', 1)]);
     expect([linearizable, of('sequential'), of('read-committed')]).toEqual(['ok', 'ok', 'ok']);
     // The CAS can only have read from the later write of 7, never from itself.
@@ -43,7 +43,7 @@ describe('inferring the reads-from relation of an imported history', () => {
     ]);
   });
 
-  test('a read is reported as out-of-thin-air if its value was never written and appears only as a CAS’s expected value', () => {
+  test('a read of a value that was never written is reported as out-of-thin-air, even if a CAS expected that value', () => {
     const { of, ladder } = judged(1, [...did(0, 'cas', [2, 1]), ...did(0, 'read', 2)]);
     expect(of('read-your-writes')).toBe('violated');
     expect(ladder.rungs['read-your-writes'].proof?.kind).toBe('thin-air');
@@ -60,7 +60,7 @@ test('the checker gives a verdict on causal consistency only if each read has ex
   expect(judgeRecorded(later, 'causal')).toMatchObject({ verdict: 'ok', why: null });
 });
 
-test('a non-register history gets no consistency report', () => {
+test('consistency models are not evaluated for a history of a data type other than a register, such as a queue', () => {
   const queue = { ...litmus('A w x 1'), model: 'queue' } as const;
   expect([modelReportOfRecorded(queue), judgeRecorded(queue, 'causal')]).toEqual([null, null]);
 });
@@ -88,7 +88,7 @@ test('a history’s consistency report counts all operations, and how many of th
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 0 });
 });
 
-test('the read-your-writes check skips a read if it cannot tell whether the value read is older than the client’s own write', () => {
+test('the read-your-writes check skips a read of a value whose order relative to the client’s own write is unknown', () => {
   const { rungs, worst } = modelReportOfRecorded(litmus('A w x 1\nA r x 1\nB w x 2\nA r x 2'))!;
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 1 });
   expect(worst).toEqual({ k: 0, t: 0 });
@@ -135,7 +135,7 @@ describe('checking that all reads after the last write agree', () => {
     expect(agreement('A w x 1\nA r x 1\nB r x 0\nA r x 1').operations).toEqual([2, 3]);
   });
 
-  test('is inconclusive if an update’s outcome is unknown, but passes if that update was declined', () => {
+  test('the verdict is `unknown` if an update’s outcome is unknown, and `ok` if the update was declined', () => {
     const { records } = imported(litmus('A u x 0 1\nA r x 1\nB r x 1'))!;
     const ended = (outcome: 'declined' | 'unknown') =>
       convergenceOfReads(records.map((one, at) => (at === 0 ? { ...one, outcome } : one))).verdict;

@@ -92,7 +92,7 @@ test.each([
   ['async', 1],
   ['blocking', 0],
 ] as const)(
-  'a write that reaches only one replica, under %s read repair, leads to %i non-monotonic reads',
+  'blocking read repair prevents non-monotonic reads, but async does not (%s: %i non-monotonic reads)',
   (readRepair, back) => {
     const pairs = DIRECTED_PAIRS.filter(([from]) => from === 'kochi');
     const clients = [client('meera', 'kochi'), client('anil', 'kochi'), client('uma', 'pune')];

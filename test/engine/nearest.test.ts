@@ -195,7 +195,7 @@ test('a coordinator avoids a city while its link is slow, and prefers it again a
   expect(times).toEqual([NEAREST, NEXT, NEAREST]);
 });
 
-test('if one of a key’s two owners is down, a sloppy-quorum read asks the surviving owner, not a nearer fallback', () => {
+test('a sloppy-quorum read prefers the key’s surviving replica to a nearer fallback node', () => {
   const { services, ...rest } = scenarioOf(
     { cities: 4, copies: 1, ways: [30, 10, 20, 25, 35, 15] },
     'ONE',

@@ -69,7 +69,7 @@ test('vote requests and vote replies can each be given their own latency', () =>
   expect([...between(seen, 'ab', /append/), ...between(seen, 'ba', /append/)]).toContain(10_000);
 });
 
-test('a latency set for a pair of sites overrides that of the whole route between them, in one direction only', () => {
+test('a latency set from one site to another replaces the sum of the link latencies on that route, in that direction only', () => {
   const paths = [{ from: 'a', to: 'c', latency: constant(7_000) }];
   const seen = times(row({ paths }));
   expect(between(seen, 'ac')).toEqual([7_000]);
@@ -86,7 +86,7 @@ test('the `remoteExtra` delay is added to every message between regions', () => 
   expect(between(seen, 'ac')).toEqual([115_000]);
 });
 
-test('an invalid path latency or initial Raft state is rejected with an error that names the field', () => {
+test('validation names the faulty field in an invalid site-to-site latency or initial Raft state', () => {
   const problem = (parts: Partial<Scenario>): string[] => {
     const parsed = parseScenario(row(parts));
     return parsed.ok ? [] : [parsed.problem.kind, parsed.problem.path];

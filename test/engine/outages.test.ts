@@ -40,7 +40,7 @@ test.each([
   ['keeps growing while most requests time out', `..${'tttt.'.repeat(8)}tttttt${CALM}`, 4610],
   ['does not merge isolated timeouts into one long outage', 't....'.repeat(9), 110],
   ['is the longer of two outages', `${'r'.repeat(10)}${CALM}${'r'.repeat(20)}${CALM}`, 1910],
-])('an outage’s measured recovery time %s', (_, marks, millis) => {
+])('the recovery time metric is the length of the longest outage: it %s', (_, marks, millis) => {
   expect(rto(planted(marks))).toBe(millis);
 });
 
@@ -48,9 +48,12 @@ test.each([
   ['at another site', { place: 1 }],
   ['from another replica', { replica: 1 }],
   ['to reads', { op: { f: 'read' } }],
-])('an outage is not masked by successful replies %s', (_, other) => {
-  expect(rto(planted('r'.repeat(30)), planted('.'.repeat(30), other))).toBe(2910);
-});
+])(
+  'an outage is measured in full even while unrelated requests get replies (replies %s)',
+  (_, other) => {
+    expect(rto(planted('r'.repeat(30)), planted('.'.repeat(30), other))).toBe(2910);
+  },
+);
 
 test('an outage lists its unanswered requests', () => {
   const { unanswered } = longestOutageOf(planted(`.r${CALM}rrr.`));

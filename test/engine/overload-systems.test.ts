@@ -58,7 +58,7 @@ describe('the IRCTC case study: railway ticket booking under overload', () => {
     seeds.map((seed) => measured(IRCTC, ms(35_000), under(strategy), seed, faults(seed)).values);
 
   test.each(['plain', 'room', 'split'])(
-    'the strategy %s never sells a train berth twice under random crashes and link cuts',
+    'no train berth is sold twice under random crashes and link cuts (settings preset %s)',
     (strategy) => {
       for (const values of afterFaults(strategy)) {
         expect(values['confirmed']).toBeGreaterThan(0);
@@ -86,14 +86,14 @@ describe('the `big-billion-days` case study of an overloaded online sale', () =>
     ['room', 190, 200, 'waiting'],
   ] as const;
 
-  test('the timeline consists of four operator decisions: three mode switches and a waiting room', () => {
+  test('the scenario scripts four operator decisions: three mode switches and the opening of a waiting room', () => {
     expect(BIG_BILLION_DAYS.scenario.timeline.map(({ id }) => id)).toEqual(
       DECISIONS.map(([id]) => id),
     );
   });
 
   test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
-    'the operator decision %s helps most when made on time, less when postponed, and least when cancelled @prove',
+    'postponing an operator’s decision reduces its effect, and cancelling it reduces the effect further: %s @prove',
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],

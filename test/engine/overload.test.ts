@@ -125,7 +125,7 @@ describe.each(['cp', 'ap'] as const)(
 
 describe('the time that a host takes to process a message', () => {
   test.each(['cp', 'ap'] as const)(
-    'under %s, processing takes no time by default, so the queue limit has no effect',
+    'is zero by default, so limiting the host’s queue has no effect (mode %s)',
     (mode) => {
       const hash = (settings: Run['settings']): string => {
         const simulation = createSimulation({

@@ -118,7 +118,7 @@ test('validation rejects a payment coordinator in AP mode, an unknown bank and a
   );
 });
 
-test('the payment coordinator cannot be switched to AP, and a payee must have an account at a bank', () => {
+test('the engine refuses to switch the payment coordinator to AP mode, or to load a payment to a non-bank account', () => {
   const simulation = played(SECOND);
   const at = 2 * SECOND;
   expect(

@@ -82,7 +82,7 @@ describe('a client with a pending payment', () => {
     expect(run.history).toHaveLength(1);
   });
 
-  test('polls the status after 90, 180 and 360 s under the payment network’s (NPCI) schedule, then stops @prove', () => {
+  test('polls the payment’s status 90, 180 and 360 s after paying, then stops, under the UPI network’s schedule @prove', () => {
     const run = begun([cut(2), pay(3)], within('switch.checks', CHECKS.rule));
     const next = [20, 94, 184, 364].map((time) => at(run, time).phones['meera']!.learned!.nextAt);
     expect(next).toEqual([s(93), s(183), s(363), null]);
@@ -108,7 +108,7 @@ describe('a client with a pending payment', () => {
     expect(at(run, 51).tally.pending).toBe(0);
   });
 
-  test('goes back to polling the status of its oldest payment once its newer payments have finished', () => {
+  test('still learns the outcome of its oldest payment by polling, after several newer payments have finished', () => {
     const impatient = { ...upi, clients: upi.clients.map((one) => ({ ...one, deadline: s(0.1) })) };
     const newer = [3.5, 4, 4.5, 5].map((time) => pay(time, 'meera', 'kabir'));
     const settings = within('switch.checks', { first: s(3) });
@@ -148,7 +148,7 @@ test('a half-open circuit breaker rejects a second trial request while the first
   expect(run.history[1]!.outcome).toBeNull();
 });
 
-test('in a retry storm, a circuit breaker raises availability for unrelated payments @prove', () => {
+test('in a retry storm against one bank, a circuit breaker raises the availability of payments between the other banks @prove', () => {
   const [without, guarded] = ['storm', 'storm-breaker'].map((value) => {
     const { bank, asked, answered } = at(begun([], [{ path: 'strategy', value }], upiEvening), 110)
       .tally.bystanders!;
@@ -178,7 +178,7 @@ describe('a bank that can process one debit or credit per second', () => {
     expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'overload', stage: null, way: [] });
   });
 
-  test('a debit that exceeds the bank’s rate limit is declined as `returned`, not as insufficient funds', () => {
+  test('a debit over the bank’s rate limit is declined with the reason `returned`, not for insufficient funds', () => {
     const run = begun([pay(3), pay(3.4, 'divya', 'kabir')], slow);
     expect(at(run, 6).phones['divya']).toMatchObject({ why: 'returned', stage: 'dropped' });
   });
@@ -227,7 +227,7 @@ describe('the payment properties that the randomized (swarm) tests check', () =>
     return PAYMENT_PROPERTIES.filter(({ kept }) => !kept(seen, knobs)).map(({ name }) => name);
   };
 
-  test('the properties hold for a payment that was pending and then completed', () => {
+  test('all of the properties hold when a payment is left pending by a partition and completes after it heals', () => {
     expect(broken(begun([cut(2), pay(3), heal(20)]))).toEqual([]);
   });
 
@@ -254,7 +254,7 @@ test('the simulator tracks a bank’s debit and refund of a payment even when th
   expect(at(run, 25).phones['divya']!.posted).toMatchObject({ taken: false, returned: true });
 });
 
-test('validation rejects a Raft setting that names an unknown service or does not apply to its service', () => {
+test('validation rejects a concurrency limit for an unknown service, and a rate limit on a card issuer', () => {
   const problemOf = (run: Run) => {
     const resolved = resolveScenario(run);
     return resolved.ok ? null : resolved.problem.path;
@@ -265,7 +265,7 @@ test('validation rejects a Raft setting that names an unknown service or does no
   expect(problemOf({ ...slow, scenario: 'paytm' })).toBe('services.cards.raft.capacity');
 });
 
-test('a workload’s payees can be given by address prefix, and a prefix that matches none is rejected', () => {
+test('a workload can select its payees by account name prefix, and validation rejects a prefix that matches no account', () => {
   const resolved = resolveScenario(runWith([], [], upiEvening));
   const payees = resolved.ok ? resolved.value.clients[3]!.workload!.payees! : [];
   expect([payees.length, payees[0], payees.at(-1)]).toEqual([
@@ -278,7 +278,7 @@ test('a workload’s payees can be given by address prefix, and a prefix that ma
   expect(parseScenario(wrong)).toMatchObject({ problem: { path: 'clients.3.workload.payees.0' } });
 });
 
-test('the `upi-evening` scenario keeps its recorded trace hash when payment status checks are off @prove', () => {
+test('without payment status polling, the `upi-evening` scenario reproduces its pinned trace hash @prove', () => {
   const { checks: __, ...before } = upiEvening.services['switch']!;
   const scenario = { ...upiEvening, services: { ...upiEvening.services, switch: before } };
   const run = createSimulation({ ...runWith([], [], scenario), seed: 1 }, { measured: false });

@@ -112,7 +112,7 @@ describe('the rules of an adaptive consistency policy', () => {
     ]);
   });
 
-  test('a replica keeps a policy rule for at least the `hold` time before changing it', () => {
+  test('once a policy rule takes effect at a replica, it stays in effect for at least the `hold` duration', () => {
     const faults = [isolateC(500), rejoinC(1500)];
     const rules = [{ ...SILENT, hosts: ['c'] }];
     expect(changes(until(8, runWith({ rules }, faults)))).toEqual(['1 c silent', '2 c -']);
@@ -130,7 +130,7 @@ describe('the rules of an adaptive consistency policy', () => {
     );
   });
 
-  test('under Raft, only the partitioned replica triggers the rule “refuse requests if peers are silent”', () => {
+  test('in CP mode, a rule to refuse requests when peers are unresponsive triggers only on the cut-off replica', () => {
     const run = until(6, runWith({ rules: [ALONE] }, [isolateC(2500)], 'cp'));
     expect(changes(run)).toEqual(['3 c alone']);
     expect(run.policyChanges[0]!.seen).toEqual({ silent: [0, 1] });
@@ -223,7 +223,7 @@ describe('policy rules that force a takeover (a replica becomes primary without 
     );
   });
 
-  test('a primary commits alone while its synchronous standby is unreachable, and waits for it again once it is back', () => {
+  test('a primary commits without its synchronous standby only while the standby is unreachable', () => {
     const rules: PolicyRule[] = [
       { id: 'alone', hosts: ['a'], when: { silent: ['c'] }, takeover: true },
       { id: 'together', hosts: ['a'], members: ['a', 'c'] },
@@ -263,7 +263,7 @@ describe('a policy reacts only to what its replica can observe, not to the actua
     expect(seenBy(0, { kind: 'cut', at: ms(1500), fibres: ['ac'] }, [SILENT])).toEqual([]);
   });
 
-  test('a replica that can receive but not send sees its peers’ replies as late, but does not see the peers as silent', () => {
+  test('a replica that can receive but not send triggers the rule for late replies, but not the rule for silent peers', () => {
     expect(seenBy(2, muteC(1500), [SILENT])).toEqual([]);
     const [change] = seenBy(2, muteC(1500), [SILENT, LATE]);
     expect(change).toMatchObject({ rule: { id: 'late' }, seen: { silent: [] } });
@@ -335,21 +335,21 @@ describe('metrics that rate the decisions of an adaptive consistency policy', ()
     return { a: at('a'), c: at('c') };
   };
 
-  test('a policy rule is rated `needless` for a false alarm, and `blind` for missing an outage', () => {
+  test('a policy is rated `needless` if it reacts to a false alarm, and `blind` if it misses an outage', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)])).toEqual({ a: ['needless'], c: ['blind'] });
   });
 
-  test('a policy’s decision is not judged to be wrong until five seconds have passed', () => {
+  test('a policy is not rated as raising a false alarm or missing an outage until five seconds have passed', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)], 6)).toEqual({ a: [], c: [] });
   });
 
-  test('a policy rule is rated `late` if it is evaluated only every 5 s, but not if it is evaluated every second @prove', () => {
+  test('a policy that checks its rules only every 5 s is rated as reacting late, but one that checks every second is not @prove', () => {
     const rules = [{ ...LATE, hosts: ['c'] }];
     expect(verdicts({ rules }, [muteC(1500)])).toEqual({ a: [], c: [] });
     expect(verdicts({ rules, every: ms(5000) }, [muteC(1500)])).toEqual({ a: [], c: ['late'] });
   });
 
-  test('a policy rule change counts as an oscillation if the replica made two others in the previous 10 s', () => {
+  test('a replica’s third change of policy rule within 10 s counts as an oscillation', () => {
     const faults = [isolateC(500), rejoinC(1500), isolateC(2500), rejoinC(3500), isolateC(15_500)];
     const run = until(17, runWith({ rules: [SILENT] }, faults));
     expect(evaluate({ measure: 'policyChanges', host: 'c' }, run).value).toBe(5);
@@ -375,14 +375,17 @@ describe('validation of adaptive policy settings', () => {
     [{ id: 'x', takeover: true }, 'tunable', 'takeover', { parameters: { how: 'no-voters' } }],
     [{ id: 'x', delay: 5 }, 'cp', 'takeover', { kind: 'missing' }],
     [ALONE, 'cp', 'id', { kind: 'duplicate' }],
-  ])('rejects the policy rule %j in the mode %s', (rule, mode, field, problem) => {
-    expect(problemOf(runWith({ rules: [ALONE, rule] }, [], mode))).toMatchObject({
-      path: `services.main.policy.rules.1.${field}`,
-      ...problem,
-    });
-  });
+  ])(
+    'validation rejects an invalid policy rule and names the field at fault: %j in %s mode',
+    (rule, mode, field, problem) => {
+      expect(problemOf(runWith({ rules: [ALONE, rule] }, [], mode))).toMatchObject({
+        path: `services.main.policy.rules.1.${field}`,
+        ...problem,
+      });
+    },
+  );
 
-  test('rejects a switch to Raft during a run if a policy rule sets consistency levels', () => {
+  test('a mid-run switch to Raft is invalid if a policy rule overrides consistency levels', () => {
     const toRaft: Intervention = { kind: 'switch', at: ms(500), service: 'main', mode: 'cp' };
     expect(problemOf(runWith({ rules: [SILENT] }, [toRaft]))?.parameters['how']).toBe('no-levels');
     expect(createSimulation(runWith({ rules: [SILENT] })).intervene(toRaft)).not.toBeNull();

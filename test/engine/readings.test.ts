@@ -60,10 +60,13 @@ describe('metrics computed from a run with a partition', () => {
     [{ change: 'pay' }, (one) => paid(one) > 0],
     [{ minority: true }, (one) => isInCut(one) && smallSide.includes(hostOf(one))],
     [{ above: 20 }, (one) => paid(one) > 20],
-  ])('the filter %j selects exactly the matching requests', (filter, holds) => {
-    expect(closed.every(holds)).toBe(false);
-    expectCount(run, { measure: 'requests', ...filter }, closed.filter(holds));
-  });
+  ])(
+    'a filtered `requests` metric counts exactly the requests that match the filter: %j',
+    (filter, holds) => {
+      expect(closed.every(holds)).toBe(false);
+      expectCount(run, { measure: 'requests', ...filter }, closed.filter(holds));
+    },
+  );
 
   test('the outcome counts, availability and total amount paid match values computed directly from the operations', () => {
     const unanswered = closed.filter(({ outcome }) => /failed|unknown/.test(outcome!));
@@ -157,7 +160,7 @@ describe('consistency metrics', () => {
     writes.find(({ id, finishedAt }) => id > read.seen!.id && finishedAt < read.invokedAt);
   const stale = reads.filter(firstMissed);
 
-  test('the stale read count, worst staleness and worst reported age match values recomputed from the history', () => {
+  test('the metrics for the number of stale reads and their worst staleness match values recomputed from the history', () => {
     const behind = stale.map((read) => read.invokedAt - firstMissed(read)!.finishedAt);
     expectCount(run, { measure: 'staleReads' }, stale);
     expect(value({ measure: 'staleness' })).toBe(Math.max(...behind) / 1000);
@@ -171,7 +174,7 @@ describe('consistency metrics', () => {
     expectCount(lying, { measure: 'ageViolations' }, stale);
   });
 
-  test('the earlier of two concurrent writes is counted as lost', () => {
+  test('when two writes conflict across a partition, the earlier one is counted as lost', () => {
     const [four] = run.history.filter(({ op }) => op.key === 'platform');
     expectCount(run, { measure: 'lostWrites', key: 'platform' }, [four!]);
     const holding = (platform: number, of: Simulation) =>
@@ -192,7 +195,7 @@ describe('consistency metrics', () => {
     expect(versions(moment + 1)).toBe(1);
   });
 
-  test('a metric that asks for another settings preset is measured in a separate run with the same seed', () => {
+  test('a metric can report what the run would have measured with another settings preset and the same seed', () => {
     const hash = run.traceHash();
     const other = at(45, runOf(TRAINS, { variant: 'cut', strategy: 'wait' }, 2));
     const refused = other.history.filter(({ outcome }) => /failed|unknown/.test(outcome ?? ''));
@@ -237,7 +240,7 @@ describe('metrics of consistency anomalies', () => {
     expectCount(ap, { measure: 'regressions' }, reads.filter(isLower));
   });
 
-  test('a metric that names another mode is measured by replaying the same run in that mode', () => {
+  test('a metric with a `mode` option is measured by replaying the run in that mode', () => {
     const violations = { measure: 'violations' } as const;
     expect(evaluate({ ...violations, mode: 'ap' }, cp)).toEqual(evaluate(violations, ap));
     expect(valueIn(ap)({ ...violations, mode: 'cp' })).toBe(0);
@@ -325,7 +328,7 @@ describe('metrics of multi-step payments', () => {
     return { ...run, interventions: [heal] };
   }
 
-  test('a payment counts as in progress and as pending during the partition, and as paid after it heals @prove', () => {
+  test('a payment blocked by a partition counts as pending until the partition heals, and then as paid @prove', () => {
     const [during, after] = [at(24, payment()), at(60, payment())];
     const readings: Reading[] = [
       { measure: 'inProgress' },
@@ -355,7 +358,7 @@ describe('metrics of multi-step payments', () => {
     expect([pending(knownAt - 0.001), pending(knownAt + 0.001)]).toEqual([1, 0]);
   });
 
-  test('under two-phase commit, the `prepared` metric is 1 at the reachable bank and 0 at the bank that is cut off', () => {
+  test('under two-phase commit, the `prepared` metric counts a payment only at the bank that the coordinator can reach', () => {
     const value = valueIn(at(5, payment('two-phase')));
     const prepared = (participant: string) => value({ measure: 'prepared', participant });
     expect(['bank-mumbai', 'bank-bengaluru'].map(prepared)).toEqual([1, 0]);
@@ -374,7 +377,7 @@ describe('metrics of multi-step payments', () => {
 describe('metrics that reconcile payments with balances', () => {
   const of = (run: Simulation, key: string) => run.history.filter(({ op }) => op.key === key);
 
-  test('the discrepancy metrics report an overdraft and an offline sale that is declined later @prove', () => {
+  test('the metrics identify the payments that overdrew a wallet, and an offline card payment that was later declined @prove', () => {
     const run = at(70, runOf(PAYTM, {}, 1));
     const value = valueIn(run);
     const overdraft = { measure: 'discrepancyAmount', kind: 'overdraft', key: 'wallet' } as const;

@@ -89,7 +89,7 @@ const cases = [1, 2, 3].flatMap((centres) =>
 );
 
 test.each(cases)(
-  'cutting off 1 of $centres datacentres ($machines hosts, $copies replicas each) gives the predicted availability',
+  'in a partition, availability follows the consistency level ($centres regions, each $machines hosts, $copies replicas)',
   ({ centres, copies, machines }) => {
     for (const level of LEVELS) {
       const simulation = simulationOf({

@@ -41,15 +41,18 @@ test.each([
     'Dynamo',
     { ...COMMON, mode: 'tunable', dynamo: { n: 1, coordinator: 'member', antiEntropyInterval: 0 } },
   ],
-] as const)('%s: a forwarded request that is reported as failed is never applied', (_, main) => {
-  const outcomes = new Set<unknown>();
-  for (let seed = 1; seed <= 20; seed++) {
-    const scenario = { ...SCENARIO, services: { main: main as Scenario['services'][string] } };
-    const simulation = simulated({ scenario, seed }, ms(2000));
-    const [far, near, seen] = simulation.history;
-    const paid = (far!.outcome === 'ok' ? 100 : 0) + (near!.outcome === 'ok' ? 1 : 0);
-    expect([seed, seen!.seen?.data]).toEqual([seed, 600 - paid]);
-    outcomes.add(far!.outcome);
-  }
-  expect(outcomes).toEqual(new Set(['ok', 'failed']));
-});
+] as const)(
+  'a request forwarded to another replica is never applied if the client is told that it failed (%s)',
+  (_, main) => {
+    const outcomes = new Set<unknown>();
+    for (let seed = 1; seed <= 20; seed++) {
+      const scenario = { ...SCENARIO, services: { main: main as Scenario['services'][string] } };
+      const simulation = simulated({ scenario, seed }, ms(2000));
+      const [far, near, seen] = simulation.history;
+      const paid = (far!.outcome === 'ok' ? 100 : 0) + (near!.outcome === 'ok' ? 1 : 0);
+      expect([seed, seen!.seen?.data]).toEqual([seed, 600 - paid]);
+      outcomes.add(far!.outcome);
+    }
+    expect(outcomes).toEqual(new Set(['ok', 'failed']));
+  },
+);

@@ -163,7 +163,7 @@ describe.each([
   }, 600_000);
 
   test.each(Object.entries(wrong))(
-    'with the faulty design %s, some random fault schedule causes this inconsistency: %s',
+    'under some random faults, the flawed saga design `%s` ends in an inconsistent state: %s',
     (strategy, symptom) => {
       const seeds = Array.from({ length: SEARCHED }, (_, i) => i + 1);
       expect(seeds.some((seed) => disagreements(settled(seed, strategy)).includes(symptom))).toBe(

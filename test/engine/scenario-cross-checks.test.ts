@@ -69,7 +69,7 @@ const CASES = Object.entries(EDITS).flatMap(([kind, edits]) =>
 );
 
 test.each(CASES)(
-  'scenario validation reports the cross-field problem %s at %s',
+  'scenario validation reports fields that are inconsistent with each other: error %s at %s',
   (kind, path, change) => {
     const draft = structuredClone(builtIn('mumbai')!);
     expect(parseScenario(draft)).toMatchObject({ ok: true });

@@ -50,9 +50,12 @@ describe('the encoding and formatting of a scenario file', () => {
     ['with only a closing code fence', utf8(`${CLEAN}\n\`\`\``)],
     ['with a field repeated with the same value', utf8(CLEAN.replace('{', '{"version":1,'))],
     ['with a `$schema` field', utf8(CLEAN.replace('{', '{"$schema":"x.json",'))],
-  ])('the scenario is the same when the file is written %s', (_, bytes) => {
-    expect(scenarioIn(bytes)).toEqual(NOTED);
-  });
+  ])(
+    'the parsed scenario does not depend on how the file is encoded or formatted: %s',
+    (_, bytes) => {
+      expect(scenarioIn(bytes)).toEqual(NOTED);
+    },
+  );
 });
 
 const FLAWED: readonly (readonly [text: string, why: string, line: number, column: number])[] = [
@@ -201,7 +204,7 @@ describe('scenario times written with a unit, such as “15 ms”', () => {
     ['500\u00a0μs', 500],
     ['0.5 min', 30_000_000],
     ['0.001 h', 3_600_000],
-  ])('parses %s to microseconds', (text, micros) => {
+  ])('a time with a unit is converted to microseconds: %s', (text, micros) => {
     expect(within(text)).toBe(micros);
   });
 
@@ -216,7 +219,7 @@ describe('scenario times written with a unit, such as “15 ms”', () => {
     ['0.0001 ms', 'out-of-range'],
     ['2 h', 'out-of-range'],
     ['-1 ms', 'out-of-range'],
-  ])('the invalid time “%s” is rejected', (text, kind) => {
+  ])('the scenario parser rejects a malformed or out-of-range time: “%s”', (text, kind) => {
     expect(within(text)).toBe(kind);
   });
 
@@ -260,7 +263,7 @@ describe('scenario times written with a unit, such as “15 ms”', () => {
   });
 });
 
-test('a latency given as just a time is accepted as a constant latency', () => {
+test('a scenario may give a constant latency as a plain duration, such as “12 ms”', () => {
   const written = (latency: unknown): unknown => {
     const [first, ...others] = NOTED.fibres;
     return { ...NOTED, fibres: [{ ...first, latency }, ...others] };

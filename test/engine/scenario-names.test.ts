@@ -6,7 +6,7 @@ import { withName } from '../../src/store/editor/names.ts';
 import { simulated } from './runs.ts';
 
 test.each(['Head Office', 'मुंबई सेंट्रल', 'Café 2', 'bkc', 'worli-2_a', 'क्\u200dष'])(
-  'scenario validation accepts the name %s',
+  'scenario validation allows spaces, hyphens and letters of any script in a name: %s',
   (text) => expect(nameProblem(text, 'id')).toBeNull(),
 );
 
@@ -23,8 +23,9 @@ test.each([
   '<b>',
   '=1',
   'x'.repeat(41),
-])('scenario validation rejects the name %j', (text) =>
-  expect(nameProblem(text, 'id')).not.toBeNull(),
+])(
+  'scenario validation rejects a name that is empty, too long or has a misplaced or forbidden character: %j',
+  (text) => expect(nameProblem(text, 'id')).not.toBeNull(),
 );
 
 test('giving sites and clients names with Unicode or spaces keeps a scenario shareable and its trace hash unchanged', () => {

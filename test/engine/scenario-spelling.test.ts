@@ -53,10 +53,10 @@ const VARIANTS: Readonly<Record<string, Retype>> = {
 };
 
 describe.each([...BUILT_IN, RICH])(
-  'the scenario $name written with different but equivalent spellings',
+  'equivalent ways of writing the scenario $name in a file',
   (scenario) => {
     test.each(Object.entries(VARIANTS))(
-      'the scenario parses the same when its file is rewritten with %s @prove',
+      'parses to the same scenario as the original file: %s @prove',
       (_, retype) => {
         expect(opened(retyped(scenario, retype))).toEqual(opened(scenario));
       },
@@ -74,7 +74,7 @@ test('a scenario file’s field names and units are case-insensitive', () => {
   expect(opened(typed)).toEqual(opened(mumbai));
 });
 
-test('opening a run file corrects the letter case of its names and converts quoted numbers and booleans', () => {
+test('opening a run file corrects identifiers in the wrong letter case, and numbers or booleans written as strings', () => {
   const clean = runOf({
     mode: 'tunable',
     settings: [
@@ -117,13 +117,13 @@ test.each(['Two cities', 'दो शहर', 'Café <b>&</b> 🌧', '東京/大�
 
 describe('scenario input that is still invalid after its spelling is normalized', () => {
   test.each(['1,500', '', '0x10', '12 apples', 'Infinity'])(
-    '"%s" is not accepted as a number',
+    'validation rejects a malformed number in a numeric field: "%s"',
     (duration) => {
       expect(refusal({ ...mumbai, duration })).toMatchObject({ path: 'duration' });
     },
   );
 
-  test('rejects a reference that matches two names', () => {
+  test('validation rejects a site name that matches two sites when letter case is ignored', () => {
     const sites = [...mumbai.sites, { id: 'BKC', lon: 72.9, lat: 19.1 }];
     const hosts = [...mumbai.hosts, { id: 'spare', site: 'Bkc' }];
     expect(refusal({ ...mumbai, sites, hosts })).toMatchObject({
@@ -139,7 +139,7 @@ describe('scenario input that is still invalid after its spelling is normalized'
     });
   });
 
-  test('a negative `DetectionDelay` is rejected, and the error gives the line number and the allowed range', () => {
+  test('validation rejects a negative `DetectionDelay`, giving the line number and the allowed range', () => {
     const { version, detectionDelay: _, ...rest } = mumbai;
     expect(refusal({ version, DetectionDelay: '-4', ...rest })).toMatchObject({
       path: 'detectionDelay',
@@ -148,7 +148,7 @@ describe('scenario input that is still invalid after its spelling is normalized'
   });
 
   test.each(['', 'bell\u0007', 'x'.repeat(61)])(
-    'the invalid scenario name %j is rejected',
+    'the parser rejects a scenario name that is empty, too long or has a control character: %j',
     (name) => {
       expect(refusal({ ...mumbai, name })).toMatchObject({ path: 'name' });
     },

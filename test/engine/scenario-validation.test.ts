@@ -93,7 +93,7 @@ describe('the built-in scenarios', () => {
     }
   });
 
-  test('mumbai-island-cut has two clients per site and five wallets, each used on both sides of its partition', () => {
+  test('in the `mumbai-island-cut` scenario, every wallet has clients on both sides of the partition', () => {
     expect(crowd.clients).toHaveLength(10);
     for (const site of crowd.sites) {
       expect(crowd.clients.filter((client) => client.site === site.id)).toHaveLength(2);
@@ -286,10 +286,13 @@ describe('resolving a run’s mode and settings', () => {
       'dynamo',
       { read: 'QUORUM', write: 'QUORUM', quorum: 'strict', readRepair: 'blocking' },
     ],
-  ] as const)('mode %s resolves to its preset protocol and settings', (mode, protocol, preset) => {
-    const [service] = services(runOf({ mode }));
-    expect(service).toMatchObject({ mode, protocol, ...preset });
-  });
+  ] as const)(
+    'each mode selects a replication protocol and its default settings: %s',
+    (mode, protocol, preset) => {
+      const [service] = services(runOf({ mode }));
+      expect(service).toMatchObject({ mode, protocol, ...preset });
+    },
+  );
 
   test('explicit service settings override the mode’s preset', () => {
     const settings = [
@@ -318,7 +321,7 @@ describe('resolving a run’s mode and settings', () => {
     expect(services(runOf({ scenario, mode: 'ap' }))[0]!.mode).toBe('cp');
   });
 
-  test('a setting’s path can address a list item by id or index, and can create a missing optional object', () => {
+  test('a setting’s path can point into a list (by id or index) or into an optional object that does not exist yet', () => {
     const settings = [
       { path: 'fibres.harbour.loss', value: 0.25 },
       { path: 'clients.1.deadline', value: 500_000 },
@@ -344,13 +347,16 @@ describe('resolving a run’s mode and settings', () => {
     ['duration', 'long', 'wrong-type'],
     ['fibres.harbour.loss', 2, 'out-of-range'],
     ['clients.asha.host', 'pune', 'unknown-reference'],
-  ])('the setting %s=%s is refused with the error %s', (path, value, kind) => {
-    const resolved = resolveScenario(runOf({ settings: [{ path, value }] }));
-    expect(resolved).toMatchObject({ ok: false, problem: { kind } });
-    expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
-  });
+  ])(
+    'validation rejects a setting with an invalid path or value: %s=%s gives the error %s',
+    (path, value, kind) => {
+      const resolved = resolveScenario(runOf({ settings: [{ path, value }] }));
+      expect(resolved).toMatchObject({ ok: false, problem: { kind } });
+      expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
+    },
+  );
 
-  test('a run with an unknown scenario, network link or mode is rejected', () => {
+  test('validation rejects a run that names an unknown scenario, network link or mode', () => {
     expect(resolveScenario(runOf({ scenario: 'pune' }))).toMatchObject({
       problem: { kind: 'unknown-reference', path: 'scenario' },
     });
@@ -374,9 +380,9 @@ describe('resolving a run’s mode and settings', () => {
 
 const services = (run: Run) => resolveServices(resolved(run));
 
-describe('resolving the guided intro’s scenario without the validation schema', () => {
+describe('the shortcut that builds the guided intro’s scenario without schema validation', () => {
   const modes: readonly (Mode | undefined)[] = [undefined, 'cp', 'ap', 'tunable'];
-  test.each(modes)('gives the same result as the schema when the mode is %s', (mode) => {
+  test.each(modes)('gives the same scenario as resolving it with validation (mode: %s)', (mode) => {
     const plain = runOf({ scenario: mumbai.name, ...(mode && { mode }) });
     expect(resolveScenario(plain)).toEqual({ ok: true, value: plainScenario(plain) });
   });

@@ -101,7 +101,7 @@ test.each<[string, (draft: Scenario) => void]>([
   expect(scenarioWarnings(cities(change)).map((doubt) => doubt.path)).toEqual([path]);
 });
 
-test('the check for faster-than-light links accounts for `remoteExtra` and for latencies set per pair of sites', () => {
+test('a link gets no faster-than-light warning if inter-region or site-to-site latency makes it slow enough', () => {
   const regions = cities((draft) => {
     draft.fibres[0]!.latency = constant(15);
     draft.sites.forEach((site) => (site.region = site.id));
@@ -116,7 +116,7 @@ test('the check for faster-than-light links accounts for `remoteExtra` and for l
   expect(scenarioWarnings(own)).toEqual([]);
 });
 
-test('the warning about an impossibly low latency is calculated correctly for sites on opposite sides of the earth', () => {
+test('the warning about an impossibly low latency uses the great-circle distance for sites on opposite sides of the earth', () => {
   const far = structuredClone(builtIn('mumbai')!);
   Object.assign(far.sites[0]!, { lon: 0, lat: 0 });
   Object.assign(far.sites[1]!, { lon: 180, lat: 0 });

@@ -38,7 +38,7 @@ const isUnanswered = ({ outcome }: OperationRecord) =>
 const paid = ({ op, outcome }: OperationRecord): number =>
   outcome === 'ok' && op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
 
-it('the `money-created` metric and its per-payment breakdown both match the rise in total bank balances @prove', () => {
+it('the `money-created` metric equals the increase in the sum of all bank balances @prove', () => {
   const setup = { variant: 'answers-lost', strategy: 'hasty' };
   const { run, value, cases, casesAmount, count } = play('upi-evening', setup, 170);
   const atFirst = 3 * 5000 + 240 * 10_000;
@@ -94,7 +94,7 @@ it('the Paytm case study’s metrics for overdrafts and lost debits match the wa
   ]);
 });
 
-it('the metrics for card sales and bank transfers agree with the account balances @prove', () => {
+it('the metrics for declined card sales and unposted bank transfers equal the amounts approved but not debited @prove', () => {
   const { run, value } = play('paytm', {}, 45);
   const owed = (asked: string, service: string): number =>
     sum(run.history.filter((one) => one.service.startsWith(asked)).map(paid)) -

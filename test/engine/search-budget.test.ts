@@ -48,7 +48,7 @@ test('the search step limit also stops a linearizability search that mostly revi
   expect(judged.verdict).toBe('unknown');
 });
 
-test('a key whose history is too hard to search does not hide a violation on another key', () => {
+test('the checker finds a violation on one key even if another key’s history would exhaust the search budget', () => {
   const wrong = whole(1, 'dequeue', null, 7, 'b');
   const events = [...whole(2, 'dequeue', null, null, 'a'), ...wrong, ...hopeless('a')];
   const judged = judgeLinearizable(queues(events), { maxSteps: 10_000 });
@@ -94,7 +94,7 @@ test('a violation’s proof includes the writes whose values were read', () => {
   expect(proofOf({ id: 'texts', model: 'kv-append', init: '', events })).toEqual([0, 1, 2]);
 });
 
-test('when a stale `get` misses an append, the violation proof names the full value that it should have returned', () => {
+test('when a read misses an append, the checker reports the whole string that the read should have returned', () => {
   const asked = [...whole(1, 'append', 'a', 'a', 'k'), ...whole(1, 'append', 'b', 'b', 'k')];
   const events = [...asked, ...whole(2, 'get', null, 'a', 'k')];
   const judged = judgeLinearizable({ id: 'texts', model: 'kv-append', init: '', events });

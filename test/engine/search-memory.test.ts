@@ -10,7 +10,7 @@ test('the linearizability search’s cache recognizes every search state added t
   expect(known.compared).toBeGreaterThanOrEqual(before + all.length);
 });
 
-test('the linearizability search revisits a state only if it used fewer indeterminate operations of some kind to get there', () => {
+test('the linearizability search skips a state that it already reached using a subset of the same indeterminate operations', () => {
   const known = new Configurations();
   expect(known.add([5, 3], [1, 2])).toBe(true);
   expect(known.add([5, 3], [1, 3])).toBe(false);

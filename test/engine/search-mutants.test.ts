@@ -151,7 +151,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
 
 describe('deliberately faulty linearizability checkers', () => {
   test.each(Object.entries(MUTANTS))(
-    'a fixed example history exposes a checker that %s',
+    'each faulty checker gives the wrong verdict on an example history (fault: %s)',
     (_, { says, caughtBy, truth }) => {
       expect(holds(caughtBy)).toBe(truth);
       expect(says(caughtBy)).toBe(!truth);

@@ -22,7 +22,7 @@ describe.runIf(isThere)(
   'the linearizability search on recorded histories with known verdicts',
   () => {
     test.each(FILES)(
-      'every history in %s gets its recorded verdict and first violating event',
+      'finds the recorded verdict and first violating event of every history in the file %s',
       (file) => {
         const lines = readFileSync(new URL(`${file}.jsonl`, FOLDER), 'utf8')
           .trim()

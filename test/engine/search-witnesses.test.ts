@@ -47,7 +47,7 @@ const LINEARIZABLE: readonly Drawing[] = [
   ],
 ];
 
-test('in a keyed history, a scalar or array initial value applies to every key', () => {
+test('in a key-value history, a single initial value applies to every key, even if that value is an array', () => {
   for (const value of [7, [1]]) {
     const { events } = litmus('A r x 0');
     const expected = events.map((event) => (event.type === 'ok' ? { ...event, value } : event));
@@ -298,7 +298,7 @@ const NOT_LINEARIZABLE: readonly (readonly [...Drawing, ExpectedWitness])[] = [
 ];
 
 test.each(NOT_LINEARIZABLE)(
-  'the checker finds the expected witness (the operations that show non-linearizability): %s',
+  'the checker identifies the operations that make a history non-linearizable: %s',
   (_, history, expected) => {
     const { witness } = judgeLinearizable(history);
     const { operations, blame, fine, edges } = witness!;

@@ -30,7 +30,7 @@ test.each([
   [{ 'dynamo.age': true }, 'serial-age'],
   [{ 'dynamo.darkAfter': ms(1000) }, 'serial-age'],
 ])(
-  'validation rejects the SERIAL level combined with %j, reporting the conflict %s',
+  'validation rejects a setting that conflicts with the SERIAL consistency level: %j (error: %s)',
   (fields, how) => {
     expect(resolveScenario(serialRun(fields))).toMatchObject({ problem: { parameters: { how } } });
   },
@@ -47,7 +47,7 @@ test('validation rejects SERIAL for a CRDT key', () => {
   expect(resolved).toMatchObject({ problem: { parameters: { how: 'serial-merging' } } });
 });
 
-test('switching mid-run to a mode that uses the SERIAL consistency level is rejected', () => {
+test('validation rejects a mid-run switch to a mode that uses the SERIAL consistency level', () => {
   const run = serialRun({}, switchTo('ap', ms(1000)), switchTo('tunable', ms(2000)));
   const { scenario } = createSimulation(serialRun());
   expect(checkRunReferences(run, scenario)?.problem).toMatchObject({

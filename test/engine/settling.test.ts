@@ -69,7 +69,7 @@ describe('cases in which the check for eventual consistency gives no verdict', (
       'a link drops every message',
       { kind: 'set', at: HEAL + 1, path: 'fibres.harbour.loss', value: 1 },
     ],
-  ])('gives no verdict if, at the end of the run, %s', (_, fault) => {
+  ])('there is no verdict if a fault is still active when the run ends: %s', (_, fault) => {
     const timeline = [...during, heal, fault];
     expect(eventually({ at: ms(60_000), dynamo: NO_REPAIR, timeline })).toBe(NOT_YET);
   });

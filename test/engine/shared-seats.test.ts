@@ -134,11 +134,11 @@ test.each<[string, Kind]>([
         HOSTS.map((_, replica) => move!(content, { ...moving, replica })).reduce(join!),
     },
   ],
-])('seats are oversold with an injected bug: %s', (_, buggy) => {
+])('an injected bug causes seats to be oversold: %s', (_, buggy) => {
   expect(oversold(buggy)).not.toBeNull();
 });
 
-test('after a switch to CP during a partition, the majority can sell all seats except those allotted to the isolated city', () => {
+test('with seats split among cities, a mid-partition switch to CP lets the majority sell all but the isolated city’s share', () => {
   const run = started(runWith('ap', 5), KINDS.shares);
   const go = (at: number, act: UntimedAction) => run.replay({ ...act, at: ms(at) });
   const [, , around] = AROUND;

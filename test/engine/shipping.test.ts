@@ -69,7 +69,7 @@ describe('a Raft learner that receives log entries at fixed intervals', () => {
     },
   );
 
-  test('receives log entries immediately if it is configured as a voter instead', () => {
+  test('a replica configured as a voter, unlike a learner, receives log entries immediately', () => {
     const simulation = played({ ...ASYNC, members: ['a', 'b'] }, []);
     expect(value(simulation, 'latency', { percentile: 100 })).toBeLessThan(100);
   });
@@ -124,7 +124,7 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
     expect(value(simulation, 'lostWrites', { host: 'b' })).toBeGreaterThan(20);
   });
 
-  test('the current leader can use it to drop an unreachable voter, so that waiting writes are acknowledged', () => {
+  test('a leader can force a takeover to drop an unreachable voter and so acknowledge waiting writes', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     const simulation = played(raft, [cut(3 * S), takeover(3040 * MS, 'a'), heal(8 * S)]);
     expect(value(simulation, 'unanswered', { host: 'a' })).toBe(0);
@@ -132,13 +132,13 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
     expect(simulation.measures().agree).toBe(true);
   });
 
-  test('a takeover by the current leader completes the reads that were waiting for an unreachable follower', () => {
+  test('a read that is blocked on an unreachable follower completes once the leader itself forces a takeover', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     const timeline = [cut(3 * S), asks(3010 * MS, 'a'), takeover(3040 * MS, 'a')];
     expect(outcomes(played(raft, timeline, 4 * S, QUIET))).toEqual(['ok']);
   });
 
-  test('requests queued during a stalled leadership transfer are served after the leader itself forces a takeover', () => {
+  test('a leader that forces a takeover serves the requests that a stalled leadership transfer had held up', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     // The transfer stalls: its target, `b`, is cut off before the first payment is replicated to it.
     const timeline = [
@@ -241,7 +241,7 @@ describe('failover and replication metrics', () => {
   });
 
   test.each([100_000, 2])(
-    'a follower’s replication lag is measured correctly when a snapshot is taken every %i log entries',
+    'a follower’s replication lag is the age of the oldest write that it lacks (snapshot every %i log entries)',
     (snapshotAfter) => {
       const simulation = played({ ...ASYNC, snapshotAfter }, [cut(3500 * MS)], 7 * S);
       const seen = simulation.held(1, 'x')!.data!;
@@ -343,7 +343,7 @@ describe('session consistency for reads that Raft replicas serve locally', () =>
     expect(outcomes(played(raft, timeline, 8 * S, QUIET))).toEqual(['ok', 'too-old']);
   });
 
-  test('reads are still served after the Raft log has been replaced by a switch to AP and back', () => {
+  test('reads are still served after a switch to AP mode and back, which replaces the Raft log', () => {
     const timeline = [
       takeover(2 * S, 'a'),
       asks(3 * S, 'a', 'pay'),
@@ -356,7 +356,7 @@ describe('session consistency for reads that Raft replicas serve locally', () =>
   });
 });
 
-test('a scripted move of a client is skipped if, under the chosen preset, the target host does not run the client’s service', () => {
+test('a client’s scripted move is skipped if a preset gives the client a service that the target host does not run', () => {
   const scenario = sites({}, [{ kind: 'move', at: S, client: 'client-0', host: 'b' }]);
   const run = runOf({
     ...scenario,
@@ -373,7 +373,7 @@ test('a scripted move of a client is skipped if, under the chosen preset, the ta
   expect(timelineUnder('other')).toEqual([]);
 });
 
-test('a client reading another client’s writes from a Raft learner can get stale values unless session guarantees are on', () => {
+test('session guarantees prevent stale reads from a Raft learner when one client reads after another client’s write', () => {
   const { clients } = sites({}, []);
   const { workload: _, ...traveller } = {
     ...clients[1],
@@ -408,10 +408,13 @@ test.each([
   ['maxAge', S],
   ['session', true],
   ['whenStale', 'refuse'],
-])('the Raft setting %s is rejected unless `reads` is `local`', (field, setting) => {
-  for (const reads of [{}, { reads: 'follower' }])
-    expect(() => played({ ...reads, [field]: setting }, [], 1)).toThrow(
-      `"services.main.raft.${field}","parameters":{"how":"not-local"`,
-    );
-  expect(() => played({ reads: 'local', [field]: setting }, [], 1)).not.toThrow();
-});
+])(
+  'validation rejects a Raft setting for local reads unless `reads` is `local`: %s',
+  (field, setting) => {
+    for (const reads of [{}, { reads: 'follower' }])
+      expect(() => played({ ...reads, [field]: setting }, [], 1)).toThrow(
+        `"services.main.raft.${field}","parameters":{"how":"not-local"`,
+      );
+    expect(() => played({ reads: 'local', [field]: setting }, [], 1)).not.toThrow();
+  },
+);

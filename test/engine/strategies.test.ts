@@ -44,7 +44,7 @@ test('every strategy (named preset of settings) of the trains scenario is valid'
     expect(writtenScenario(runWith([choose(name)])).ok).toBe(true);
 });
 
-test('selecting an unknown or invalid strategy (a named preset of settings) is rejected', () => {
+test('a run fails validation if it selects an unknown or invalid preset of settings (a `strategy`)', () => {
   expect(resolveScenario(runWith([choose('hope')]))).toMatchObject({
     ok: false,
     problem: { kind: 'unknown-reference', path: 'strategy', parameters: { id: 'hope' } },
@@ -97,7 +97,7 @@ test.each<[string, Setting[], { kind: string; path: string }]>([
     { kind: 'unknown-reference', path: 'strategies.odd.0.value' },
   ],
 ])(
-  'if a scenario’s strategy (a named preset of settings) sets %s, validation fails and reports the field’s path',
+  'scenario validation reports the path of an invalid setting in a preset: the preset sets %s',
   (_, odd, problem) => {
     const scenario = { ...trains, strategies: { ...trains.strategies, odd } };
     expect(parseScenario(scenario)).toMatchObject({ ok: false, problem });
@@ -105,7 +105,7 @@ test.each<[string, Setting[], { kind: string; path: string }]>([
   },
 );
 
-test('a strategy (a named preset of settings) is accepted if its settings are valid only in combination', () => {
+test('validation accepts a preset whose settings are valid together, even if one of them alone would be invalid', () => {
   const elsewhere = [
     { path: 'clients.imran.service', value: 'likes' },
     { path: 'clients.imran.key', value: 'likes' },
@@ -114,7 +114,7 @@ test('a strategy (a named preset of settings) is accepted if its settings are va
   expect(parseScenario(scenario).ok).toBe(true);
 });
 
-test('a scenario is rejected if an invariant refers to a settings preset that it does not define', () => {
+test('validation rejects a scenario whose invariant refers to an undefined preset of settings', () => {
   const { strategies: _, ...without } = trains;
   expect(parseScenario(trains).ok).toBe(true);
   expect(parseScenario(without)).toMatchObject({

@@ -23,7 +23,7 @@ const triesOf = (action: (step: number) => object) =>
   }));
 const switching = triesOf((step) => ({ kind: 'mode', mode: step % 2 ? 'cp' : 'ap' }));
 
-test('validating a case study builds each distinct scenario only once, however many demo steps use it', () => {
+test('validating a case study resolves each distinct configuration only once, however many demo steps use it', () => {
   expect(systemOf({ ...mumbai, system: { tries: switching } })?.record.tries).toHaveLength(16);
   expect(resolutions()).toBe(3);
 });
@@ -34,7 +34,7 @@ test('validating a case study builds each distinct scenario only once, even when
   expect(resolutions()).toBe(3);
 });
 
-test('a case study with more than 128 distinct configurations is rejected, and only the first 128 are resolved', () => {
+test('validation rejects a case study with more than 128 distinct configurations, and resolves only the first 128', () => {
   const tries = triesOf((step) => ({
     kind: 'settings',
     settings: [{ path: 'detectionDelay', value: 1000 * (step + 1) }],

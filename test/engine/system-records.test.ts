@@ -172,7 +172,7 @@ describe('the message shown at the end of a case study’s run', () => {
     [null, ['none']],
     [1, ['some']],
     [2, ['many', 'some']],
-  ])('depends on which conditions the run’s metric meets (metric value: %s)', (n, keys) => {
+  ])('the message is chosen by the value of a metric of the run (value: %s)', (n, keys) => {
     expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
   });
 

@@ -6,7 +6,7 @@ import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
 import { simulated } from './runs.ts';
 
-test('an expected range tolerates 3 outliers in 100 runs, but an expected exact value tolerates none', () => {
+test('a case study’s claim that a metric is in a range may fail in 3 of 100 runs, but a claim of an exact value may not', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
   expect(borneOut({ range: [0, 10] }, nearly)).toMatchObject({ holds: true, within: 97 });
   expect(borneOut({ range: [0, 10] }, [...nearly.slice(1), 11]).holds).toBe(false);
@@ -49,7 +49,7 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
 describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
   const { scenario, claims, preview = {} } = system;
 
-  test('has a valid scenario for each variant and preset of settings that it uses', () => {
+  test('every configuration used by its claims or its preview yields a valid scenario', () => {
     for (const setup of distinct([...claims, preview])) {
       expect(resolveScenario(runOf(system, setup, 1)).ok).toBe(true);
     }
@@ -73,7 +73,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
   );
 });
 
-test('a case study’s expected result is not met if the fault that it depends on is never triggered', () => {
+test('the check of a case study’s expected result fails if the fault behind that result is never triggered', () => {
   // The fault is triggered by a two-phase commit prepare, so it never fires without that preset (`strategy`).
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };

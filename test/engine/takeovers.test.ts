@@ -53,13 +53,13 @@ describe.each([
       [S, 2 * S],
       [2 * S, S],
     ])(
-      'if two hosts take over automatically without knowing of each other, the one listed later wins (case %#)',
+      'if two hosts take over automatically while cut off from each other, the later one in `hosts` wins (case %#)',
       (b, c) => {
         expect(leaders(under([failover('b', b), failover('c', c)], apart))).toEqual(['c']);
       },
     );
 
-    test('an automatic takeover overrides an earlier manual one that it knows about', () => {
+    test('a replica that knows of an earlier manual takeover can still take over automatically and become the only leader', () => {
       const crash = { kind: 'crash', at: 2 * S, host: 'a' };
       expect(leaders(under([failover('b', S)], [takeover(S, 'c'), crash]))).toEqual(['b']);
     });
@@ -73,7 +73,7 @@ describe.each([
       expect(leaders(under([failover('b', S)], [...apart, transfer]))).toEqual(['a']);
     });
 
-    test('a policy can change the set of voting replicas after a manual takeover', () => {
+    test('after a manual takeover, an automatic rule can still change which replicas vote', () => {
       const rule = { id: 'both', hosts: ['b'], when: { silent: ['c'] }, members: ['a', 'b'] };
       const simulation = under([rule], [takeover(S, 'b'), { kind: 'crash', at: 2 * S, host: 'c' }]);
       expect(simulation.deciders('main', 'x', ['a', 'b'])).toEqual([['a', 'b']]);
@@ -123,7 +123,7 @@ describe('a multi-step payment during the failover of a service that it calls', 
   }
 
   test.each([100_000, 4])(
-    'is reported as lost if its debit is missing from the new primary (snapshot every %i log entries) @prove',
+    'is reported as lost if the new primary has no record of its debit (snapshot every %i log entries) @prove',
     (snapshotAfter) => {
       const simulation = played(shop(snapshotAfter), 2900 * MS);
       expect(simulation.measures().lostWrites).toEqual([]);

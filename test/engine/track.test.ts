@@ -10,7 +10,7 @@ import { SECOND } from './runs.ts';
 const { scenario } = DELIVERY;
 const track = DELIVERY.track!;
 
-describe('metrics of the values that clients read over time', () => {
+describe('metrics computed from the sequence of values that each client reads', () => {
   const run = createSimulation(runOf(DELIVERY, { variant: 'partition' }, 1), { chronicle: false });
   run.runUntil(115 * SECOND);
   const client = track.watcher;
@@ -24,7 +24,7 @@ describe('metrics of the values that clients read over time', () => {
     ['largestRise', 1],
     ['largestDrop', -1],
   ] as const)(
-    'the metric %s reports the largest jump between a client’s consecutive reads, and the read that saw it',
+    'the largest rise or drop between a client’s consecutive reads is reported with the read that saw it: %s',
     (measure, sign) => {
       const value = Math.max(...steps.map((step) => sign * step));
       expect(value).toBeGreaterThan(10_000);
@@ -42,7 +42,7 @@ describe('metrics of the values that clients read over time', () => {
   });
 
   test.each([50, 100])(
-    '`valueAge` at percentile %i measures the time from a write’s start until a read returns its value',
+    'the `valueAge` metric is the time from a write’s start until a read returns its value (percentile %i)',
     (percentile) => {
       const writtenAt = (data: number): number =>
         run.history.find(({ op }) => op.f === 'write' && op.key === 'ride-0' && op.data === data)
@@ -83,7 +83,7 @@ describe('a track: the route along which a client moves', () => {
     [{ toSite: 'bkc' }, ['track.toSite duplicate']],
     [{ speed: 0 }, ['track.speed out-of-range']],
   ])(
-    'when the track’s fields are set to %j, validation reports the problems %j',
+    'validation reports each invalid track field with its kind of problem (fields: %j, problems: %j)',
     (change, expected) => {
       const file = writtenSystem({ ...DELIVERY, track: { ...track, ...change } });
       const { problems } = judgeSystem(file, false);

@@ -29,23 +29,26 @@ test('a node cut off from only the leader cannot force an election, because the 
 test.each([
   [3000, 1],
   [600, 0],
-])('when a leader’s disk syncs take %i ms, the leader changes %i times', (sync, replaced) => {
-  const slow: Intervention = {
-    kind: 'set',
-    at: ms(2500),
-    path: 'hosts.north.disk',
-    value: ms(sync),
-  };
-  const { metrics, consistency } = reported(raft(), [slow, ...steadily('east')], SHIPPED).report;
-  expect(metrics['raft.leaderChanges']).toBe(replaced);
-  expect(metrics['raft.leaderlessMs']).toBeGreaterThanOrEqual(replaced * 1000);
-  expect(metrics['raft.leaderlessMs']).toBeLessThanOrEqual(replaced * 2100);
-  expect(consistency.linearizable).toBe('ok');
-});
+])(
+  'a leader with a slow disk is replaced only if its syncs take seconds (sync: %i ms, leader changes: %i)',
+  (sync, replaced) => {
+    const slow: Intervention = {
+      kind: 'set',
+      at: ms(2500),
+      path: 'hosts.north.disk',
+      value: ms(sync),
+    };
+    const { metrics, consistency } = reported(raft(), [slow, ...steadily('east')], SHIPPED).report;
+    expect(metrics['raft.leaderChanges']).toBe(replaced);
+    expect(metrics['raft.leaderlessMs']).toBeGreaterThanOrEqual(replaced * 1000);
+    expect(metrics['raft.leaderlessMs']).toBeLessThanOrEqual(replaced * 2100);
+    expect(consistency.linearizable).toBe('ok');
+  },
+);
 
 describe('with etcd’s defaults, a request sent to a replica that is cut off from its peers', () => {
   test.each(['west', 'north'])(
-    'waits 7 s at host %s before giving up, whether or not it had been forwarded to the old leader',
+    'the request times out after 7 s, whether or not it was forwarded to the old leader (host: %s)',
     (host) => {
       const acts = [isolation('block', 3000, host), pays(3100, host, 5), reads(11_000, host)];
       const run = reported(raft(), acts, SHIPPED);
@@ -111,7 +114,7 @@ describe('leadership metrics', () => {
     { kind: 'pause', at: ms(4000), host: 'north' },
     isolation('block', 4000, 'north'),
   ])(
-    'when the leader suffers a fault ($kind), the metrics report the time without a leader until the next election',
+    'the time without a leader is measured from the leader’s fault until a new leader is elected: $kind',
     (fault) => {
       const { simulation, report } = reported(raft(), [fault]);
       const elected = simulation.notes.findLast(({ note }) => note.kind === 'became-leader')!.time;
@@ -122,7 +125,7 @@ describe('leadership metrics', () => {
     },
   );
 
-  test('the time without a leader is counted until the run ends or switches to AP', () => {
+  test('a leaderless period stops being counted when the run ends or when the mode switches to AP', () => {
     const apart = [isolation('block', 4000, 'north'), isolation('block', 4000, 'east')];
     expect(metricsOf(apart)).toMatchObject({
       'raft.leaderChanges': 0,

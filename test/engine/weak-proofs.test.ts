@@ -128,7 +128,7 @@ const CASES: readonly (readonly [
 ];
 
 test.each(CASES)(
-  'the proof of a violation is the expected dependency cycle: %s',
+  'a violation’s proof is a cycle of dependencies between operations: %s',
   (_, history, model, blame, cycle, support) => {
     const proof = modelReportOfRecorded(history)!.rungs[model].proof!;
     expect(proof).toMatchObject({ kind: 'cycle', blame });
@@ -170,7 +170,7 @@ test('reading the value of a failed write is reported as a `thin-air` read', () 
   expect(old['monotonic-reads'].proof).toMatchObject({ ...flaw, blame: 0 });
 });
 
-test('the proof of a thin-air, future or intermediate read names the reader, and the writer if there is one', () => {
+test('a thin-air, future or intermediate read is reported with the reading transaction and the writing one, if any', () => {
   const flaw = (...sessions: Parameters<typeof transactionsOf>[0]) => {
     const { kind, operations, blame } = judgeTransactions(transactionsOf(sessions)).rc.proof!;
     return [kind, operations, blame];

@@ -34,7 +34,7 @@ test.runIf(existsSync(file)).each([
   // Values repeat in this file, so a read's writer is often ambiguous.
   'fuzz-cas',
 ])(
-  'on the dataset %s, the linearizability verdict is as expected and the weaker models’ verdicts are consistent with it',
+  'a recorded history gets its known linearizability verdict, and no verdict on a weaker model contradicts it: %s',
   (name) => {
     const lines = readFileSync(recorded(name), 'utf8').trim().split('\n');
     let unknown = 0;
@@ -61,7 +61,7 @@ test.runIf(existsSync(file)).each([
 );
 
 test.runIf(existsSync(file))(
-  'the read committed, read atomic and causal checkers give the expected verdicts for the histories in causal.jsonl',
+  'the read committed, read atomic and causal checkers agree with the reference verdicts in causal.jsonl',
   () => {
     const lines = readFileSync(file, 'utf8')
       .trim()

@@ -10,7 +10,7 @@ import { litmus } from '../property/litmus.ts';
 const { records } = imported(litmus('A w x 1\nB r x 1\nC u x 1 2'))!;
 const [write, read, update] = records as [OperationRecord, OperationRecord, OperationRecord];
 
-test('the reads and writes derived from an operation record depend on its kind and outcome', () => {
+test('an operation is converted to a transaction of its known reads and its possible writes', () => {
   const accessesOf = (record: OperationRecord, outcome: OperationRecord['outcome'] = 'ok') =>
     transactionsOfRecords([{ ...record, outcome }])[0]!.accesses.map(({ f, value }) => [f, value]);
   const [saw, made] = [

@@ -128,19 +128,22 @@ const problemOf = (record: ReadRecord | undefined) => {
 };
 
 describe('an invalid history file is rejected with a line number and a reason', () => {
-  test.each(BAD)('%s', (_, text, message) => {
-    for (const piece of [text.length, Math.ceil(text.length / 50)]) {
-      const records = read(text, {}, piece);
-      expect(records).toHaveLength(1);
-      const problem = problemOf(records[0]);
-      expect(recordProblemText(en, problem)).toContain(message);
-      for (const words of [hiLatn, hi]) {
-        const sentence = recordProblemText(words, problem);
-        expect(sentence).toMatch(/[.।]$/);
-        expect(sentence).not.toMatch(/undefined|NaN|object Object/);
+  test.each(BAD)(
+    'the importer reports where and why the file is invalid: %s',
+    (_, text, message) => {
+      for (const piece of [text.length, Math.ceil(text.length / 50)]) {
+        const records = read(text, {}, piece);
+        expect(records).toHaveLength(1);
+        const problem = problemOf(records[0]);
+        expect(recordProblemText(en, problem)).toContain(message);
+        for (const words of [hiLatn, hi]) {
+          const sentence = recordProblemText(words, problem);
+          expect(sentence).toMatch(/[.।]$/);
+          expect(sentence).not.toMatch(/undefined|NaN|object Object/);
+        }
       }
-    }
-  });
+    },
+  );
 });
 
 describe('an unreadable line in a history file', () => {
@@ -155,7 +158,7 @@ describe('an unreadable line in a history file', () => {
   });
 
   test.each([0, 1, 2])(
-    'in a file with one event per line, a bad line at index %i invalidates the whole history',
+    'in a file with one event per line, a single bad line invalidates the whole history (line index: %i)',
     (damaged) => {
       const lines = [
         '{"process":0,"type":"invoke","f":"write","value":1}',
@@ -186,11 +189,14 @@ describe('the streaming history reader, given oversized input', () => {
     ['an unclosed 100 MB string', '[{:f "', 'read ', 100 * MB, 'too-long'],
     ['a 100 MB comment line', ';', 'read ', 100 * MB, 'too-long'],
     ['1 MB of bad events', '', '{:process :a, :type :fail, :f :read}', MB, 'completes-nothing'],
-  ] as const)('reports a single problem for %s', (_, first, piece, length, kind) => {
-    const records = readLong(first, piece, length);
-    expect(records).toHaveLength(1);
-    expect(problemOf(records[0])).toMatchObject({ kind, line: 1 });
-  });
+  ] as const)(
+    'reports just one problem, however large the bad input is: %s',
+    (_, first, piece, length, kind) => {
+      const records = readLong(first, piece, length);
+      expect(records).toHaveLength(1);
+      expect(problemOf(records[0])).toMatchObject({ kind, line: 1 });
+    },
+  );
 
   test('rejects a history that has more events than the limit allows @prove', () => {
     const event = '[0 :invoke :read nil]\n[0 :ok :read 1]\n';

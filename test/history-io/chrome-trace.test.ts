@@ -117,7 +117,7 @@ describe('the validator of Chrome’s Trace Event Format', () => {
     ['a flow arrow that ends after its duration event', [slice, arrow, { ...tip, ts: 20 }]],
     ['a flow arrow whose end lacks `bp: "e"`', [slice, arrow, { ...tip, bp: undefined }]],
     ['an event without a thread id', [{ ...slice, tid: undefined }]],
-  ])('rejects %s', (_, events) => {
+  ])('reports an error for a malformed trace: %s', (_, events) => {
     expect(actual(...events)).not.toEqual([]);
   });
 

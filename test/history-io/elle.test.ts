@@ -42,7 +42,7 @@ describe('importing the abbreviated transaction syntax of Jepsen’s Elle checke
     },
   );
 
-  test('a history that starts with a completion is rejected if it contains invocations later', () => {
+  test('the importer rejects a history that starts with a completion but has invocations later', () => {
     const text = edn('0 ok txn [[:w 1 1]]', '0 invoke txn [[:w 1 2]]');
     expect(read(text)).toMatchObject([{ problem: { kind: 'completes-nothing', line: 1 } }]);
   });
@@ -55,7 +55,7 @@ test.each([
   ['fewer micro-operations', '[:r 1 nil]'],
   ['a write in place of a read', '[:w 1 4] [:w 2 5]'],
 ])(
-  'a transaction is rejected, with its line number, if its completion differs from its invocation (%s)',
+  'the parser rejects a transaction whose completion lists different operations from its invocation: %s',
   (_, steps) => {
     const text = edn('0 invoke txn [[:r 1 nil] [:w 2 5]]', `0 ok txn [${steps}]`);
     expect(read(text)).toMatchObject([{ problem: { kind: 'other-operation', line: 2 } }]);

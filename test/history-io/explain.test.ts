@@ -93,7 +93,7 @@ describe('the explanation of a violation without a cycle', () => {
     return explanationSentences(words, judged.explanation).join(' ');
   };
 
-  it('says that a read saw a failed write', () => {
+  it('identifies a read that returned the value of a failed write', () => {
     expect(
       explanationOf([0, 'invoke', 'write', 3], ...didRead(1, 3), [0, 'fail', 'write', 3]),
     ).toContain('A saw what B would have written, but B was refused.');
@@ -139,9 +139,12 @@ describe('the causal consistency check', () => {
       null,
       [reads(1, 0), write(0, 1), write(0, 0), reads(1, 0)],
     ],
-  ])('gives the expected verdict for the case “%s”', (_, verdict, firstBad, rows) => {
-    expect(causal(...rows)).toMatchObject({ model: 'causal', verdict, firstBad });
-  });
+  ])(
+    'reports a violation only for a read that provably breaks causal order: %s',
+    (_, verdict, firstBad, rows) => {
+      expect(causal(...rows)).toMatchObject({ model: 'causal', verdict, firstBad });
+    },
+  );
 
   it('rejects a queue history as unsupported', () => {
     expect(causal('[0,"invoke","enqueue",1]')).toMatchObject({ problem: { kind: 'not-causal' } });

@@ -63,7 +63,7 @@ const inAllForms = (verdict: string, unchecked: number) =>
 const live = new Set<string>();
 
 test.each(CASES)(
-  'the exported history of the run “%s” gets the same verdict as the check during that run @prove',
+  'checking a run’s exported history gives the same verdict as checking the run live: %s @prove',
   (_, run, { fibres }) => {
     const faults = fc.record({
       seed: fc.nat(1_000_000),
@@ -110,7 +110,7 @@ test('when UPI payments are made one after another, checking their exported hist
   expect(checked(simulation)).toEqual(inAllForms('ok', 3));
 });
 
-test('a read is not reported as returning a never-written value if the service, not a client, wrote that value @prove', () => {
+test('reading a value that a service wrote internally, with no client write, is not reported as a violation @prove', () => {
   const simulation = createSimulation({ ...PLAIN, scenario: 'paytm' });
   simulation.runUntil(40 * SECOND);
   const { history, scenario } = simulation;
@@ -127,7 +127,7 @@ test('a read is not reported as returning a never-written value if the service, 
 });
 
 test.each(BUILT_IN.map(({ name }) => name))(
-  '%s: the export of a run without operations can be imported',
+  'a run without operations can be exported and imported again (scenario %s)',
   (scenario) => {
     const simulation = createSimulation({ ...PLAIN, scenario });
     expect(checked(simulation)).toEqual(inAllForms('ok', 0));

@@ -86,7 +86,7 @@ describe('inference of a key’s initial value from a history', () => {
   const writes = (key: string, value: number): string[] =>
     ['invoke', 'ok'].map((type) => `8 ${type} write ["${key}" ${value}]`);
 
-  test('a value that was already written to another key is not inferred as this key’s initial value', () => {
+  test('a value already written to one key is not inferred to be the initial value of another key', () => {
     expect(verdictOf(...writes('tea', 9), ...reads('rice', '9'))).toBe('violated');
     const cas = ['invoke', 'ok'].map((type) => `7 ${type} cas ["rice" [9 1]]`);
     expect(verdictOf(...writes('tea', 9), ...cas)).toBe('violated');
@@ -95,7 +95,7 @@ describe('inference of a key’s initial value from a history', () => {
     expect(verdictOf(...table)).toBe('violated');
   });
 
-  test('all keys may start with the same value, even if that value is later also written to one of them', () => {
+  test('two keys can share an initial value, even if a client later writes that value to one of them', () => {
     expect(verdictOf(...reads('tea', '0'), ...writes('tea', 0), ...reads('rice', '0'))).toBe('ok');
   });
 
@@ -111,7 +111,7 @@ describe('inference of a key’s initial value from a history', () => {
     expect(verdictAndWarnings(asTable('[:read "rice" 6]', '[:write "tea" 6]'))).toEqual(['ok']);
   });
 
-  test('reading a value that was written only to another key is a violation, and raises an initial-value warning', () => {
+  test('reading a value that was written only to another key is a violation, with a warning about the initial value', () => {
     const mixed = [...writes('tea', 6), ...reads('rice', '6')];
     expect(verdictAndWarnings(mixed)).toEqual(['violated', 'initial-rejected']);
     expect(verdictAndWarnings(mixed, { init: 6 })).toEqual(['ok']);
@@ -144,7 +144,7 @@ describe('inference of a key’s initial value from a history', () => {
       ['7 invoke read ["tea" nil]', `7 fail read ["tea" nil], :error ${error}`],
     ]),
   ] as [string, string[]][])(
-    'no initial value is inferred for a key that was first reported as absent (by %s)',
+    'no initial value is inferred for a key whose first read found it absent: %s',
     (_, absent) => {
       expect(verdictOf(...reads('tea', '4'))).toBe('ok');
       expect(verdictOf(...absent, ...reads('tea', '4'))).toBe('violated');

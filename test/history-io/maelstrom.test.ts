@@ -33,7 +33,7 @@ test.each([
   ],
   ['other-value', ['1 invoke write [8 1]', '1 ok write [8 2]']],
 ])(
-  'an anomaly that Jepsen would ignore raises the warning %s without failing the check',
+  'an anomaly that Jepsen would ignore produces a warning but does not fail the check: %s',
   (kind, events) => {
     const text = edn(
       ...done(0, 'write', '[8 1]'),
@@ -136,19 +136,22 @@ describe.each([
   ['eventual-set', SETS],
   ['eventual-counter', COUNTERS],
 ] as const)('checking Maelstrom histories against the model %s', (model, cases) => {
-  test.each(cases)('gives the expected verdict and warnings: %s', (_, events, expected) => {
-    const record = judged(edn(...events.flat()), { model });
-    const { judgement, explanation, warnings } = record;
-    const kinds = warnings.map(({ kind }) => kind);
-    expect([judgement.verdict, ...(explanation ? [explanation.flaw] : []), ...kinds]).toEqual(
-      expected,
-    );
-    for (const words of [en, hiLatn, hi]) {
-      expect(checkedText([record], words, says.rules)).not.toMatch(/undefined|NaN/);
-    }
-  });
+  test.each(cases)(
+    'reports a violation only if the reads contradict eventual consistency: %s',
+    (_, events, expected) => {
+      const record = judged(edn(...events.flat()), { model });
+      const { judgement, explanation, warnings } = record;
+      const kinds = warnings.map(({ kind }) => kind);
+      expect([judgement.verdict, ...(explanation ? [explanation.flaw] : []), ...kinds]).toEqual(
+        expected,
+      );
+      for (const words of [en, hiLatn, hi]) {
+        expect(checkedText([record], words, says.rules)).not.toMatch(/undefined|NaN/);
+      }
+    },
+  );
 
-  test('if a history is not linearizable but converges, its report suggests checking it against this model', () => {
+  test('the report on a history that converges but is not linearizable suggests the matching `--model` option', () => {
     const converging = judged(edn(...cases[0]![1].flat()));
     expect(converging.judgement.verdict).toBe('violated');
     expect(checkedText([converging], en, says.rules)).toContain(`--model ${model}`);
@@ -161,7 +164,7 @@ test.each([
   ['a set', [add(4), add(5), reads(1, '[5]'), reads(2, '[4 5]')]],
   ['a counter', [add(4), add(5), reads(1, 5), reads(2, 9)]],
   ['a counter with an unacknowledged add', [add(4), add(5, 'info'), reads(1, 9), reads(2, 4)]],
-])('when the final reads of %s differ, the history is not reported as converging', (_, events) => {
+])('a history is not reported as converging if its final reads differ: %s', (_, events) => {
   const { judgement, converges } = judged(edn(...events.flat()));
   expect([judgement.verdict, converges]).toEqual(['violated', null]);
 });

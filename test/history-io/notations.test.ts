@@ -34,7 +34,7 @@ describe('reading histories in Jepsen’s EDN format', () => {
        [0 :ok :write 3]
        [1 :info :cas [3 4] :conn-lost]`,
     ],
-  ])('parses %s', (_, text) => {
+  ])('the parsed history does not depend on how the file is written: %s', (_, text) => {
     const history = readOne(text);
     expect(history).toEqual({ id: 'file', model: 'cas-jepsen', init: null, events: EVENTS });
   });
@@ -170,7 +170,10 @@ describe('inferring the model and initial value from a history’s operations', 
       `${whole('read', null, { a: 5 })},${whole('transfer', { from: 'a', to: 'b', amount: 1 })}`,
     ],
     ['multi-register', { x: 0 }, whole('txn', [['read', 'x', null]], [['read', 'x', 0]])],
-  ])('the reader infers the model %s and the initial value %j', (model, init, rows) => {
-    expect(readOne(`[${rows}]`)).toMatchObject({ model, init });
-  });
+  ])(
+    'the model and initial value are inferred when the file declares neither: model %s, initial value %j',
+    (model, init, rows) => {
+      expect(readOne(`[${rows}]`)).toMatchObject({ model, init });
+    },
+  );
 });

@@ -33,7 +33,7 @@ test.runIf(isThere).each([
   ['knossos-even.jsonl', asEdn],
   ['kv-c10.jsonl', asEdn],
 ])(
-  'each history in %s has the same first violating event when imported in its original file format',
+  'converting a history back to its original file format does not change its first violating event: %s',
   (name, write) => {
     const lines = readFileSync(new URL(name, folder), 'utf8').trim().split('\n');
     const verdicts = lines.map((line) => {

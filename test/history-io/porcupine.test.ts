@@ -51,7 +51,7 @@ describe.each([
     [{ Err: 'ErrMaybe' }, 'ok', 'ok'],
     [{ Ok: false, Error: 'context deadline exceeded' }, 'ok', 'ok'],
   ])(
-    'a put that returns %j gives the verdict %s if a later read misses it, and %s if that read sees it',
+    'a put’s output (%j) means success, failure or unknown: verdict %s if a later read misses the put, %s if it sees it',
     (output, old, fresh) => {
       const reading = (Value: string) =>
         verdictAndWarnings(write(put('a'), put('b', output), get({ Value })));
@@ -86,16 +86,19 @@ describe.each([
     { Status: 'failed', Error: 'no route to host' },
     { Ok: false, Status: 'lost' },
     { Status: 502 },
-  ])('a put that returns %j has an unknown outcome', (output) => {
-    for (const Value of ['a', 'b']) {
-      expect(verdictAndWarnings(write(put('a'), put('b', output), get({ Value })))).toEqual([
-        'ok',
-        'unread-status',
-      ]);
-    }
-  });
+  ])(
+    'a put whose reply has an unrecognized error or status has an unknown outcome: %j',
+    (output) => {
+      for (const Value of ['a', 'b']) {
+        expect(verdictAndWarnings(write(put('a'), put('b', output), get({ Value })))).toEqual([
+          'ok',
+          'unread-status',
+        ]);
+      }
+    },
+  );
 
-  test('a get that finds nothing and reports an unrecognized error is treated as unanswered', () => {
+  test('a get with no value and an unrecognized error is treated as having an unknown outcome, not as a read of nothing', () => {
     const lost = get({ Found: false, Err: 'broken pipe' });
     expect(verdictAndWarnings(write(put('a'), get({ Value: 'a' }), lost))).toEqual([
       'ok',
@@ -104,7 +107,7 @@ describe.each([
   });
 
   test.each([[{ Ok: false }], [null], [undefined], [{ Value: '', Status: 'served' }]])(
-    'a get with the ambiguous output %j gives the verdict unknown only if the verdict depends on that get',
+    'a get with ambiguous output makes the verdict `unknown` only if it could change the verdict (output: %j)',
     (output) => {
       const [doubtful, fresh, stale] = [get(output), get({ Value: 'a' }), get({ Value: 'z' })];
       expect(verdictAndWarnings(write(doubtful, put('a'), fresh))).toEqual(['ok', 'unread-status']);
@@ -150,7 +153,7 @@ test.each([
   ['ErrVersion on an unversioned put', operations(put('a', { Err: 'ErrVersion' })), 'This status'],
   ['a return without a call', '{"Kind":true,"Value":{},"Id":4}', 'Id 4 must have one call'],
   ['a return before its call', '{"Input":{"Op":"get"},"Call":5,"Return":4}', 'Return is earlier'],
-])('rejects a Porcupine history with %s', (_, text, message) => {
+])('the parser rejects an invalid Porcupine history and says why: %s', (_, text, message) => {
   const [record] = read(text);
   expect(record?.kind === 'broken' && recordProblemText(en, record.problem)).toContain(message);
 });
@@ -200,7 +203,7 @@ test('the checker agrees with a brute-force search on histories of MIT course 6.
   expect(verdicts.size).toBe(2);
 });
 
-test('a stale get after 300 versioned puts is explained with only three operations', () => {
+test('the explanation of a stale get cites only three operations, even in a history with hundreds of puts', () => {
   const puts = Array.from({ length: 300 }, (_, Version): Exchange => [
     { Op: 1, Key: 'k', Value: `v${Version}`, Version },
     { Err: 'OK' },

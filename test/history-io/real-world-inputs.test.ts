@@ -19,7 +19,7 @@ test('each key of an imported history can have a different inferred initial valu
 
 describe('a history that reads a value whose only write failed', () => {
   const text = edn('0 invoke write 3', '0 fail write 3', '1 invoke read nil', '1 ok read 3');
-  test('is a violation if no initial value is declared, since null is then assumed', () => {
+  test('is a violation if no initial value is declared, because the checker then assumes that the initial value is null', () => {
     const { judgement, assumed } = judged(text);
     expect([judgement.verdict, assumed]).toEqual(['violated', { value: null }]);
   });
@@ -41,17 +41,23 @@ test.each([
   ['write skew', ['G2-item'], 'snapshot-isolation', ['[:r 1 nil] [:w 2 5]', '[:r 2 nil] [:w 1 6]']],
   ['a thin-air read', ['thin-air'], null, ['[:r 1 nil] [:r 2 9]', '[:r 2 nil]']],
   ['a non-repeatable read', ['internal'], 'read-committed', ['[:r 1 nil] [:r 1 6]', '[:w 1 6]']],
-])('the checker detects %s in register transactions', (_, names, holds, [first, second]) => {
-  const text = edn(
-    `0 invoke txn [${first}]`,
-    `1 invoke txn [${second}]`,
-    `0 ok txn [${first}]`,
-    `1 ok txn [${second}]`,
-  );
-  const { judgement, isolation } = judged(text);
-  expect(judgement).toMatchObject({ model: 'rw-register', verdict: 'violated' });
-  expect([isolation?.anomalies.map((each) => each.name), isolation?.holds]).toEqual([names, holds]);
-});
+])(
+  'the checker detects and names an anomaly in transactions on read-write registers: %s',
+  (_, names, holds, [first, second]) => {
+    const text = edn(
+      `0 invoke txn [${first}]`,
+      `1 invoke txn [${second}]`,
+      `0 ok txn [${first}]`,
+      `1 ok txn [${second}]`,
+    );
+    const { judgement, isolation } = judged(text);
+    expect(judgement).toMatchObject({ model: 'rw-register', verdict: 'violated' });
+    expect([isolation?.anomalies.map((each) => each.name), isolation?.holds]).toEqual([
+      names,
+      holds,
+    ]);
+  },
+);
 
 test('a read of nil after a completed write is a G-single-realtime anomaly', () => {
   const text = edn(
@@ -113,7 +119,7 @@ test.each([
   ['starts before the transfer', '0 invoke read nil', '1 invoke transfer'],
   ['starts during the transfer', '1 invoke transfer', '0 invoke read nil'],
 ])(
-  'a bank history’s initial balances are inferred when a read overlapping a transfer %s',
+  'a bank history’s initial balances are inferred even if the first read overlaps a transfer (the read %s)',
   (_, first, second) => {
     const transfer = '{:from :a, :to :b, :amount 10}';
     const spelled = (event: string): string =>
@@ -133,7 +139,7 @@ test.each([
   },
 );
 
-test('a keyed CAS may be written as [key old new]', () => {
+test('an imported compare-and-set may give its arguments as [key old new]', () => {
   const text = edn(
     '0 invoke write ["k" 1]',
     '0 ok write ["k" 1]',
@@ -163,10 +169,13 @@ describe('the unordered-queue model', () => {
     ['lost', text.replace('["a"]', '[]')],
     ['duplicated', text.replace('["a"]', '["a" "b"]')],
     ['unexpected', text.replace('["a"]', '["a" "c"]')],
-  ])('detects a queue element that is %s', (kind, broken) => {
-    const { judgement, breaches } = judged(broken, { model: 'unordered-queue' });
-    expect([judgement.verdict, breaches.map((each) => each.kind)]).toEqual(['violated', [kind]]);
-  });
+  ])(
+    'reports a violation if the dequeued elements differ from the enqueued ones: %s element',
+    (kind, broken) => {
+      const { judgement, breaches } = judged(broken, { model: 'unordered-queue' });
+      expect([judgement.verdict, breaches.map((each) => each.kind)]).toEqual(['violated', [kind]]);
+    },
+  );
 });
 
 describe('JSON history input', () => {
@@ -231,7 +240,7 @@ describe('history import edge cases', () => {
     expect(judged(text).isolation?.anomalies[0]?.name).toBe('incompatible-order');
   });
 
-  test('a transaction’s register starts as nil unless an initial value is given', () => {
+  test('in a history of transactions, every register starts as nil unless an initial value is given', () => {
     const text = txn('[:r 1 0]', '[:r 1 0] [:w 1 5]', '[:r 1 5]');
     expect(judged(text).isolation?.anomalies.map(({ name }) => name)).toEqual(['thin-air']);
     expect(judged(text, { init: 0 }).judgement.verdict).toBe('ok');
@@ -244,7 +253,7 @@ describe('history import edge cases', () => {
     });
   });
 
-  test('lists with the same name are checked separately if they belong to different independent keys', () => {
+  test('when a history is split into independent keys, each key has its own lists, even if their names are the same', () => {
     const rows = ['A', 'B'].flatMap((key) =>
       [
         ['append', 'x', 1],
@@ -288,7 +297,7 @@ describe('history import edge cases', () => {
   });
 });
 
-test('if two keys are each double-booked by conflicting CAS operations, the earlier violation is reported', () => {
+test('when conflicting CAS operations both succeed on each of two keys, the earlier conflict is reported', () => {
   const cas = (key: string, made: number): string[] =>
     ['invoke', 'ok'].map((type) => `0 ${type} cas ["${key}" [0 ${made}]]`);
   const text = edn(...cas('a', 1), ...cas('b', 1), ...cas('b', 2), ...cas('a', 2));

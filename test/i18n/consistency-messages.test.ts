@@ -53,7 +53,7 @@ describe.each(all)(
       }
     });
 
-    it('the headline for a checked file reports the worst verdict among its histories', () => {
+    it('the summary line for a file of several histories reports the worst of their verdicts', () => {
       const none = { ok: 0, violated: 0, unknown: 0, broken: 0 };
       const lines = [
         messages.headline({ ...none, ok: 3 }),

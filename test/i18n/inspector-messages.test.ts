@@ -176,7 +176,7 @@ function linesOf(
 
 describe('the comparison of the simulator’s default settings with those of the real systems that it models', () => {
   it.each(contexts)(
-    'in the language %s, the simulator’s default and the real system’s are shown as different text if they differ',
+    'two defaults that differ are never displayed as the same text (language %s)',
     (_, { inside }) => {
       for (const mode of ['cp', 'ap', 'tunable'] as const) {
         const [beside] = compareDefaults(runOf({ mode }));

@@ -100,7 +100,7 @@ describe.each(all)(
       );
     });
 
-    it('the explanation of a violation names the link if one is cut, and gives just a count if many are', () => {
+    it('the explanation of a violation names the network link if one is cut, and gives only a count if many are', () => {
       const fibres = ['one', 'two', 'three', 'four'];
       const missed = { who: 'Asha', amount: 400, reader: 'Ravi', holder: 'Worli', place: 'BKC' };
       expect(catalogue.cause.unsent({ ...missed, fibres })).toMatch(/^4 /);

@@ -108,7 +108,7 @@ test.each([
   ['hi-Latn', '2 logon ne like kiya, count 1 hi badha.'],
   ['hi', '2 लोगों ने लाइक किया, गिनती 1 ही बढ़ी।'],
 ] as const)(
-  'a lost update on a like counter is described in likes, not rupees, in %s',
+  'a lost update on a like counter is described in likes, not rupees (language %s)',
   async (id, text) => {
     const { verdict } = await wordsAbout(await loadWords(id), id, 'likes');
     expect(verdict.paidFrom({ paid: 2, had: 1 })).toBe(text);

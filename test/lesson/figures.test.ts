@@ -49,7 +49,7 @@ describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
     expect(drawn('boxes', likes, 2).rows[0]!.boxes.map(numberOf)).toEqual([...apart!, sum]);
   });
 
-  test('the latency figure shows CP as slower than AP but free of violations', () => {
+  test('the latency diagram shows that CP is slower than AP, and that only AP has violations', () => {
     const sunny = withSeed(lessonOf('sunny'), seed);
     const [ap, cp] = drawn('bars', sunny, 2).rows;
     expect(ap!.p50).toBeLessThan(5000);
@@ -141,12 +141,15 @@ describe('figures in a lesson file', () => {
       'steps.0.figure',
       { figure: { kind: 'sum', say: 'title' }, exercise: { goal: [['paid', 'is', 1]] } },
     ],
-  ])('an invalid figure is rejected with an error at the path %s', (path, step) => {
-    expect(parseLesson(written(step as LessonStep))).toMatchObject({
-      ok: false,
-      problem: { path },
-    });
-  });
+  ])(
+    'the lesson parser rejects an invalid figure and reports where the error is: %s',
+    (path, step) => {
+      expect(parseLesson(written(step as LessonStep))).toMatchObject({
+        ok: false,
+        problem: { path },
+      });
+    },
+  );
 });
 
 test.each(['en', 'hi-Latn', 'hi'] as const)(
@@ -167,7 +170,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
 );
 
 test.each(['reach', 'quorums'] as const)(
-  'under CP, the lesson figure of kind %s does not count crashed replicas',
+  'in CP mode, a lesson figure does not count crashed replicas as reachable (figure kind %s)',
   (kind) => {
     const refuse = lessonOf('refuse');
     const crashes = ['worli', 'andheri', 'vashi'].map((host) => ({

@@ -19,7 +19,7 @@ const example = lessonOf(EXAMPLE);
 const rightIn = (lesson: Lesson) => [...walkLesson(lesson)][2]!.right;
 
 describe('the lesson documentation', () => {
-  test('has an example lesson whose assertions (`holds`) are all true when it is played', () => {
+  test('contains an example lesson that passes all its own assertions when played', () => {
     expect([...walkLesson(example)].map(({ holds }) => holds)).not.toContain(false);
     expect(rightIn(example)).toEqual([1]);
   });
@@ -98,13 +98,16 @@ describe('lesson validation', () => {
       'steps.4.acts',
     ],
     ['"Pending"', JSON.stringify('x'.repeat(241)), 'too-large', 'words.en.title'],
-  ])('names the bad field when %s in a lesson file is replaced by %s', (from, to, kind, path) => {
-    expect(EXAMPLE).toContain(from);
-    expect(readLessonText(EXAMPLE.replace(from, to))).toMatchObject({
-      ok: false,
-      problem: { kind, path },
-    });
-  });
+  ])(
+    'an error in a lesson file names the invalid field (%s replaced by %s)',
+    (from, to, kind, path) => {
+      expect(EXAMPLE).toContain(from);
+      expect(readLessonText(EXAMPLE.replace(from, to))).toMatchObject({
+        ok: false,
+        problem: { kind, path },
+      });
+    },
+  );
 
   test('rejects too many steps, and data that is not an object', () => {
     const steps = Array.from({ length: 25 }, () => ({}));
@@ -128,7 +131,7 @@ describe('share links for lessons', () => {
     expect(fragment.length).toBeLessThan(1500);
   });
 
-  test('rejects a lesson link whose step index is invalid', () => {
+  test('decoding reports a share link as damaged if its lesson step is negative', () => {
     const link = encodeLink({
       run: runOf({}),
       playhead: 0,
@@ -149,9 +152,12 @@ test.each<[Condition, boolean]>([
   [['asha.sees', '<=', 5], false],
   [['asha.sees', 'is', null], true],
   [['asha.says', 'in', ['failed', 'unknown']], false],
-])('for a fixed set of run metrics, the lesson condition %j evaluates to %s', (condition, met) => {
-  expect(isMet(condition, { lost: 2, stale: 3, 'asha.says': 'ok', 'asha.sees': null })).toBe(met);
-});
+])(
+  'a lesson’s condition compares a metric with constants or with another metric: %j is %s',
+  (condition, met) => {
+    expect(isMet(condition, { lost: 2, stale: 3, 'asha.says': 'ok', 'asha.sees': null })).toBe(met);
+  },
+);
 
 describe('the metrics that a lesson reads from its run', () => {
   const cut = (millis: number): Intervention => ({ kind: 'cut', at: ms(millis), fibres: ISLAND });
@@ -186,7 +192,7 @@ describe('the metrics that a lesson reads from its run', () => {
       [0, 400, 0, 0],
     ],
   ])(
-    'each client’s acknowledged and debited totals are reported when an unanswered payment %s',
+    'an unanswered payment counts as debited only if it was applied (case: the payment %s)',
     (_, interventions, books) => {
       expect(read(BOOKS, { mode: 'cp', interventions })).toEqual(books);
     },
@@ -208,7 +214,7 @@ describe('the metrics that a lesson reads from its run', () => {
     ]);
   });
 
-  test('reusing a lesson evaluator across runs and times gives the same trace hash as a fresh evaluator', () => {
+  test('a `LessonEvaluator` that is reused for another run or time gives the same trace hash as a new one', () => {
     const reader = new LessonEvaluator();
     const first = runOf({ mode: 'cp', interventions: [hers] });
     const changed = { ...first, interventions: [hers, cut(1035)] };
@@ -252,7 +258,10 @@ describe('a learner’s attempt at a lesson exercise', () => {
       { settings: [{ path: 'services.main.initial.wallet', value: 9 }] },
       'not-free',
     ],
-  ])('is accepted only if it stays within what the exercise allows: %s', (_, change, foul) => {
-    expect(conductIn(exercise, set, { ...set, ...change }).foul).toBe(foul);
-  });
+  ])(
+    'is checked against the exercise’s limits on what the learner may change: %s',
+    (_, change, foul) => {
+      expect(conductIn(exercise, set, { ...set, ...change }).foul).toBe(foul);
+    },
+  );
 });

@@ -141,7 +141,7 @@ describe('the exercises of the built-in lessons', () => {
 describe('the lesson that challenges the learner to beat the CAP theorem', () => {
   const beat = builtInLesson('beat')!;
 
-  test('shows which guarantee is lost for each way of answering the writer and the reader', () => {
+  test('shows that every possible pair of replies to a write and a read loses consistency or availability', () => {
     const { judged } = [...walkLesson(beat)].find(({ desk }) => desk)!.desk!;
     const lost = judged.map(({ answers, worlds }) => [
       answers.confirms,
@@ -158,7 +158,7 @@ describe('the lesson that challenges the learner to beat the CAP theorem', () =>
     ]);
   });
 
-  test('its quiz’s correct answer changes if the partition is removed from the lesson', () => {
+  test('the quiz’s answer comes from the simulation, so it changes when the partition is removed', () => {
     const steps = beat.steps.map((step) => ({
       ...step,
       acts: step.acts?.filter(({ kind }) => kind !== 'cut') ?? [],

@@ -56,7 +56,7 @@ test.each<[string, Partial<Run>, object]>([
     { scenario: { ...SHARES, strategies: { other: [set('kind', 'wallet')] } }, settings: CHOSEN },
     { kind: 'wallet', join: 'last-writer' },
   ],
-])('outdated settings are migrated in a run from an old engine revision, but rejected in a current run (%s)', (_, written, stock) => {
+])('an outdated data type is migrated only if the run comes from an older engine revision: %s', (_, written, stock) => {
   const run = old(written);
   const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
   const stored = openSavedRun(JSON.stringify(run), 0);
@@ -67,7 +67,7 @@ test.each<[string, Partial<Run>, object]>([
   expect([decodeLink(asLink(fresh)).ok, openSavedRun(JSON.stringify(fresh), 0)]).toEqual([false, null]);
 });
 
-test('a scenario file that uses the data type `shares` without `join: merge` is rejected rather than migrated', () => {
+test('a scenario file with an outdated setting fails validation instead of being migrated', () => {
   expect(readRunFile(JSON.stringify(SHARES))).toMatchObject({ problem: { path: `${STOCK}.join` } });
 });
 

@@ -93,7 +93,7 @@ test('when replicas suspect a leader that is only slow, the suspicion is reporte
   expect(suspicions.filter(({ faultSince }) => faultSince !== null)).toEqual([]);
 });
 
-test('a leader that crashes and restarts at once causes no false alarm', () => {
+test('suspecting a leader that crashed does not count as a false alarm, even if the leader restarts at once', () => {
   const before = simulated(runOf({ mode: 'cp' }), 3 * SECOND);
   const leader = before.replicas.find(({ slot }) => before.facts(slot)!.role === 'leader')!;
   const host = before.scenario.hosts[leader.host]!.id;
@@ -105,7 +105,7 @@ test('a leader that crashes and restarts at once causes no false alarm', () => {
   expect(alerts).toMatchObject([{ name: 'suspicion', isTrue: true }]);
 });
 
-test('the incident report does not mistake a scheduled takeover by a follower for a suspected leader failure', () => {
+test('the incident report does not list a scheduled failover as a suspected leader failure', () => {
   const before = simulated(runOf({ mode: 'cp' }), 2 * SECOND);
   const follower = before.replicas.find(({ slot }) => before.facts(slot)!.role === 'follower')!;
   const host = before.scenario.hosts[follower.host]!.id;

@@ -53,7 +53,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     }
   });
 
-  test('reports that AP with a periodic commit log fails the checklist items on conflicts and crash recovery @prove', () => {
+  test('in AP mode with a periodically synced commit log, the system fails the checks on conflicts and crash recovery @prove', () => {
     const settings = [{ path: 'services.main.dynamo.commitLog', value: 'periodic' }];
     const { verdicts, answers } = batteryOf(runOf({ mode: 'ap', settings }));
     expect(verdicts).toEqual(everyTest('not-promised'));

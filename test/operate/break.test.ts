@@ -40,7 +40,7 @@ describe(
   { timeout: 600_000 },
   () => {
     test.each(['mumbai', 'india'])(
-      'in scenario %s, finds a violation caused by two concurrent QUORUM payments without any fault @prove',
+      'finds that two concurrent QUORUM payments violate linearizability even without a fault (scenario: %s) @prove',
       (scenario) => {
         const { found } = search(
           { scenario, mode: 'tunable', settings: [{ path: 'crowd.size', value: 12 }] },

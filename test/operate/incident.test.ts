@@ -148,7 +148,7 @@ describe('the root-cause analysis in the incident report', () => {
       'mode-switch',
     ],
   ])(
-    'attributes every request harmed by “%s” to a single category of cause',
+    'when a run’s only problem is %s, all affected requests are attributed to one category of cause',
     (_, run, kind, reason) => {
       const { classes, wrong, causes } = incidentOf(run);
       expect(causes.map((cause) => cause.reason)).toContain(reason);
@@ -160,7 +160,7 @@ describe('the root-cause analysis in the incident report', () => {
     ['majority-of-reachable', 'linearizable'],
     ['quorum-of-reachable', 'quorum-reads-are-fresh'],
   ])(
-    'with the injected bug %s, the report blames a bug and lists the guarantee %s as violated',
+    'the report blames a software bug and names the violated guarantee (injected bug %s, guarantee %s)',
     (name, guarantee) => {
       const { profile } = BUGS.find((bug) => bug.name === name)!;
       let found = null;

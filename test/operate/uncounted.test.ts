@@ -25,7 +25,7 @@ test('the incident report counts the requests that are still waiting in the admi
   expectStated(crowded([{ kind: 'set', at: 0, path: 'waitingRoom.rate', value: 1 }]), 'waiting');
 });
 
-test('the incident report counts the requests that were skipped because their client was retrying', () => {
+test('the incident report counts the requests that a client never sent because it was busy retrying an earlier one', () => {
   const run = crowded([{ kind: 'cut', at: 2 * SECOND, fibres: ISLAND }]);
   const scenario = structuredClone(simulated(runOf({ mode: 'cp' }), 0).scenario);
   scenario.services['main']!.retry = { backoff: [SECOND, 2 * SECOND], id: 'same' };

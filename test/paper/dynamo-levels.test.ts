@@ -109,7 +109,7 @@ test.each([
   ['EACH_QUORUM', 'failed'],
   ['ALL', 'failed'],
 ] as const)(
-  'when two datacentres of three replicas each are partitioned, a request at consistency level %s has the outcome `%s`',
+  'with two datacentres partitioned, a request succeeds only if its consistency level can be met locally (%s: %s)',
   (level, outcome) => {
     const regions = ['mumbai', 'mumbai', 'mumbai', 'delhi', 'delhi', 'delhi'];
     const nodes = new Cluster(6, { read: level, write: level, regions });

@@ -252,7 +252,7 @@ function minorityRefuses(given: Given): boolean {
 }
 
 test.each(DYNAMO_BUGS)(
-  'the check for the injected Dynamo bug %s passes without that bug and fails with it',
+  'each injectable Dynamo bug has a check that passes without the bug and fails with it: %s',
   (bug) => {
     expect(CHECKS[bug]({})).toBe(true);
     expect(CHECKS[bug]({ bug })).toBe(false);

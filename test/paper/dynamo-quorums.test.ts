@@ -39,7 +39,7 @@ test('Dynamo §4.3 a key is stored on exactly the first n replicas of its prefer
   expect(holders).toEqual([...owners].sort((x, y) => x - y));
 });
 
-test('Dynamo §4.4 in the paper’s vector clock example, version D5 reconciles the concurrent versions D3 and D4', () => {
+test('Dynamo §4.4: in the paper’s vector clock example, version D5 reconciles the concurrent versions D3 and D4', () => {
   const [Sx, Sy, Sz] = [0, 1, 2];
   const d1 = advanceVector([], Sx, 1);
   const d2 = advanceVector(d1, Sx, 2);
@@ -52,7 +52,7 @@ test('Dynamo §4.4 in the paper’s vector clock example, version D5 reconciles 
   expect([compare(d5, d3), compare(d5, d4)]).toEqual(['after', 'after']);
 });
 
-test('Dynamo §4.5 any replica can coordinate a key, even one that does not store it', () => {
+test('Dynamo §4.5 any node can coordinate a request, even for a key that it does not store', () => {
   const nodes = new Cluster(5, { n: 2 });
   const outsider = preferenceOrder(nodes.state(0).ring, 'wallet')[4]!;
   const paid = nodes.perform(outsider, pay(100));

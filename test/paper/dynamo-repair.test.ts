@@ -20,21 +20,24 @@ const ISLAND = groups([0, 1], [2, 3, 4]);
 test.each([
   ['hints alone', { antiEntropyInterval: 0, readRepair: 'off' }],
   ['anti-entropy alone', { hintedHandoff: false, readRepair: 'off' }],
-] as const)('Dynamo §4.6, §4.7 replicas converge after a partition heals, by %s', (_, repairs) => {
-  const nodes = new Cluster(5, { ...ALWAYS_AN_ANSWER, ...repairs });
-  nodes.run(SECOND, ISLAND);
-  nodes.invoke(0, pay(400));
-  nodes.invoke(4, pay(300));
-  nodes.invoke(1, write(7, 'bonus'));
-  nodes.run(3 * SECOND, ISLAND);
-  expect(new Set(nodes.held()).size).toBe(2);
-  nodes.run(5 * SECOND);
-  expect(new Set(nodes.held()).size).toBe(1);
-  expect(nodes.held('bonus')).toEqual([7, 7, 7, 7, 7]);
-  expect([0, 1, 2, 3, 4].map((replica) => nodes.hintsAt(replica))).toEqual([0, 0, 0, 0, 0]);
-});
+] as const)(
+  'Dynamo §4.6, §4.7 one repair mechanism is enough for replicas to converge after a partition heals: %s',
+  (_, repairs) => {
+    const nodes = new Cluster(5, { ...ALWAYS_AN_ANSWER, ...repairs });
+    nodes.run(SECOND, ISLAND);
+    nodes.invoke(0, pay(400));
+    nodes.invoke(4, pay(300));
+    nodes.invoke(1, write(7, 'bonus'));
+    nodes.run(3 * SECOND, ISLAND);
+    expect(new Set(nodes.held()).size).toBe(2);
+    nodes.run(5 * SECOND);
+    expect(new Set(nodes.held()).size).toBe(1);
+    expect(nodes.held('bonus')).toEqual([7, 7, 7, 7, 7]);
+    expect([0, 1, 2, 3, 4].map((replica) => nodes.hintsAt(replica))).toEqual([0, 0, 0, 0, 0]);
+  },
+);
 
-test('hints repair a write whose messages were lost, even if no replica was ever suspected', () => {
+test('hinted handoff delivers a write whose messages were lost, even if no replica was suspected of being down', () => {
   const nodes = new Cluster(3, { ...ALWAYS_AN_ANSWER, antiEntropyInterval: 0 });
   nodes.invoke(0, write(500));
   nodes.drop(0, 1);

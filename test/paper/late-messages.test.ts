@@ -76,7 +76,7 @@ test('a Raft replica that is configured to start with a term and a log still has
   expect(raft.boot(0, config, journal)).toMatchObject({ term: 1, log: { length: 2 } });
 });
 
-test('a retried Dynamo read gets a second reply, even if the first attempt is still waiting for some replicas', () => {
+test('Dynamo answers a retried read even while the first attempt is still waiting for some replicas', () => {
   const nodes = new dynamo.Cluster(3, { read: 'ONE', readFanout: 'all' });
   const id = nodes.invoke(0, dynamo.read());
   const answers = (): number => nodes.log.filter((line) => line.includes('  answer')).length;

@@ -74,7 +74,7 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
   }
 
   test(
-    `over ${RUNS} races, the 10 % miner catches up with the other as often as the exact formula predicts @prove`,
+    `the weaker miner catches up as often as probability theory predicts (${RUNS} races) @prove`,
     { timeout: 600_000 },
     () => {
       const lasts = Array.from({ length: RUNS }, (_, index) => lastLevel(index + 1));
@@ -155,7 +155,7 @@ describe('Nakamoto consensus after a partition', () => {
     expect([lostIn(run), run.held(1, 'wallet')?.data]).toEqual([[], 100]);
   });
 
-  test('a payment on a discarded fork is not reported as lost while a crashed replica’s chain still has it', () => {
+  test('a payment on an abandoned fork is reported as lost only after the crashed replica that holds it restarts', () => {
     const crash = { kind: 'crash', at: 90 * SECOND, host: 'small' } as const;
     const run = apart(pay(SECOND, 'small', 400), pay(SECOND, 'large', 300), crash);
     run.runUntil(110 * SECOND);
@@ -168,7 +168,7 @@ describe('Nakamoto consensus after a partition', () => {
   test.each([
     ['does not revive a dropped payment, even if a later deposit covers it', 400, 110, 700],
     ['keeps a payment from the discarded fork if the balance still covers it', 100, 101.1, 600],
-  ])('restarting a miner %s', (_, amount, crashesAt, balance) => {
+  ])('after a restart, a miner %s', (_, amount, crashesAt, balance) => {
     const change = { kind: 'add', amount: 500 } as const;
     const run = apart(pay(SECOND, 'small', amount), pay(SECOND, 'large', 300));
     const at = Math.round(crashesAt * SECOND);
@@ -191,7 +191,7 @@ describe('Nakamoto consensus after a partition', () => {
   });
 });
 
-test('the rolled-back blockchain payments are exactly those that were confirmed but are missing from the final balances @prove', () => {
+test('a blockchain payment counts as rolled back exactly when it was confirmed but is missing from the final balances @prove', () => {
   let total = 0;
   for (let seed = 1; seed <= (PROVE ? 100 : 5); seed++) {
     const run = simulated(ledgersRun(LEDGERS, { strategy: 'chain' }, seed));

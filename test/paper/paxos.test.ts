@@ -179,7 +179,7 @@ describe('a Paxos proposer', () => {
     expect(balanceAt(nodes, 0, groups([0, 2]))).toBe(300);
   });
 
-  test('computes a payment from what a majority returns, not from its own stale version', () => {
+  test('applies a payment to the balance read from a majority, not to its own stale copy', () => {
     const nodes = serial(3, { hintedHandoff: false });
     nodes.perform(1, pay(400), WITHOUT_N0);
     nodes.now += MS;
@@ -255,7 +255,7 @@ describe('a Paxos operation that writes nothing (regression tests for Cassandraâ
     ['a declined payment', pay(700), 'declined'],
     ['a failed compare-and-set', cas(INITIAL + 1, 5), 'failed'],
   ])(
-    'once %s has completed without seeing an earlier proposal, that proposal can no longer be committed',
+    'prevents an earlier proposal that it did not see from being committed later: %s',
     (_, op, outcome) => {
       const nodes = serial();
       proposePayment(nodes, 0, 400);

@@ -107,7 +107,7 @@ describe.each(SELECTED.map((experiment) => [experiment.id, experiment] as const)
       expect(names.flatMap((name) => contradicted(part(experiment, name), few))).toEqual([]);
     });
 
-    test('a deliberately wrong scenario contradicts the published results within a few runs @prove', () => {
+    test('the comparison with the published results fails within a few runs if the scenario has a deliberate mistake @prove', () => {
       const [name, change] = few.mistake;
       const right = part(experiment, name);
       const wrong = { ...right, scenarios: { [name]: change(right.scenarios[name]!) } };
@@ -126,7 +126,7 @@ test.each([
   ['open', 100, 90, 112],
   ['open', 100, 98, Infinity],
 ] as const)(
-  'for a published value of 100 ± 5 %%, the fit is rated "%s" when the estimate is %f with a confidence interval of %f to %f',
+  'against a published value of 100 ± 5 %%, the rating is "%s" for an estimate of %f with confidence interval %f to %f',
   (fit, value, low, high) => {
     const row = { ...EXPERIMENTS[0]!.published[0]!, value: 100, tolerance: 0.05 };
     expect(fitOf(row, { row: row.row, estimate: { value, low, high, count: 9 } })).toBe(fit);

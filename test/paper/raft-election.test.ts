@@ -110,7 +110,7 @@ test('Raft §5.2 a candidate refuses AppendEntries of a lower term and stays a c
   expect(cluster.state(0)).toMatchObject({ term: 2, leader: null, role: { kind: 'candidate' } });
 });
 
-test('Raft §5.2 after a split vote a candidate times out and starts a new term', () => {
+test('Raft §5.2: after a split vote, a candidate times out and starts a new term', () => {
   const cluster = new Cluster({ size: 4, settings: plain });
   cluster.timeout(0);
   cluster.timeout(1);
@@ -198,7 +198,7 @@ test('Raft dissertation 4.2.3: a follower with a live leader rejects pre-votes',
   expect(() => cluster.take(1, 2)).toThrow();
 });
 
-test('Raft dissertation 4.2.3: a follower that no longer has a leader grants pre-votes', () => {
+test('Raft dissertation 4.2.3: a follower grants pre-votes once a higher term has made it forget its leader', () => {
   const cluster = elected({ size: 3 });
   cluster.inject(2, 1, { kind: 'request-vote', term: 5, lastLogIndex: 0, lastLogTerm: 0 });
   expect(cluster.take(1, 2).message).toMatchObject({ term: 5, granted: false });
@@ -235,7 +235,7 @@ test('Raft dissertation 6.2 (CheckQuorum): a leader steps down after an election
   expect(cluster.seats[0]!.timers.has('heartbeat')).toBe(false);
 });
 
-test('Raft dissertation 6.2 (CheckQuorum): the step-down timeout counts from when a heartbeat was sent, not acknowledged', () => {
+test('Raft dissertation 6.2 (CheckQuorum): the step-down timeout starts when a heartbeat is sent, not when it is acknowledged', () => {
   const cluster = elected({ size: 5 });
   cluster.now = 1_000_000;
   cluster.timeout(0, 'heartbeat');

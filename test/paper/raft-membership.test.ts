@@ -30,7 +30,7 @@ describe('Raft membership changes by joint consensus (§6)', () => {
     ['a majority of only the old configuration', [0, 1], false],
     ['majorities of both configurations', [0, 1, 3], true],
   ])(
-    'can a leader that reaches %s (replicas %s) commit and be re-elected? %s',
+    'commits and re-election need the old and the new majority: the leader reaches %s (replicas %s; succeeds: %s)',
     (_, reached, decides) => {
       const cluster = three();
       cluster.cut(
@@ -108,7 +108,7 @@ test('a committed membership change stays in force under a new leader that was n
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('a membership change that looks like a no-op to a stale leader is still applied when that leader is re-elected', () => {
+test('a stale leader keeps a membership request that matches its outdated configuration, and applies it once re-elected', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;
@@ -163,7 +163,7 @@ test('a non-voting Raft replica does not start an election', () => {
 });
 
 test.each([1, 2])(
-  'when a leader is the only voter among %i replicas, it passes CheckQuorum without hearing from any peer',
+  'a leader that is the only voter passes CheckQuorum without hearing from any peer (cluster size %i)',
   (size) => {
     const cluster = elected({ size, settings: { voters: [0] } });
     cluster.seats[0]!.timers.delete('election');

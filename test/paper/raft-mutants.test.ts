@@ -245,7 +245,7 @@ test.each(RAFT_BUGS)('Raft’s safety checks detect the injected bug %s', (bug) 
 });
 
 test.each(RAFT_BUGS)(
-  'when the bug %s is off, Raft stays safe through the sequence of events that would expose it',
+  'without the injected bug, Raft stays safe through the schedule that exposes that bug: %s',
   (bug) => {
     const { options, run } = SCHEDULES[bug];
     const cluster = new Cluster(options);

@@ -21,7 +21,7 @@ test('§5.3 a command is applied and answered once a majority has stored it, and
   expect(cluster.value(0)).toBe(7);
 });
 
-test('§5.3 a follower applies an entry once it learns that it is committed', () => {
+test('§5.3 a follower applies an entry only after learning that the entry is committed', () => {
   const cluster = elected({ size: 3 });
   cluster.invoke(0, write(7));
   cluster.deliver(0, 1);

@@ -27,7 +27,7 @@ function snapshotOf(index: number, term: number): RaftMessage {
   return { kind: 'install-snapshot', term: 5, round: 1, snapshot, ids: [9], serves: 0 };
 }
 
-test('§7 log compaction keeps the newest entries (half a snapshot interval) for lagging followers', () => {
+test('§7 log compaction keeps half a snapshot interval’s worth of recent entries, for followers that lag behind', () => {
   const cluster = ahead(8);
   expect(retained(cluster, 0)).toEqual([6, [1, 1, 1, 1]]);
   expect(retained(cluster, 1)).toEqual([6, [1, 1, 1, 1]]);

@@ -143,7 +143,7 @@ test.each([
   ['prevotes for it when it is proposed again', A, 'prevote 1 1'],
   ['prevotes nil when another block is proposed', B, 'prevote 1 nil'],
 ])(
-  'Algorithm 1, line 23: even after a restart, a replica locked on a block %s',
+  'Algorithm 1, line 23: a replica prevotes only for the block it is locked on, even after a restart (%s)',
   (_, proposed, vote) => {
     for (const restarts of [false, true]) {
       const one = replica().lockA();
@@ -215,7 +215,7 @@ test('Algorithm 1, lines 34, 44, 47, 57: vote timeouts start only after 2f + 1 v
   expect([...one.timers]).toEqual([['propose', 400]]);
 });
 
-test('Algorithm 1, line 49: precommits from an earlier round decide a block once its proposal arrives', () => {
+test('Algorithm 1, line 49: a replica decides on a block precommitted in an earlier round once it receives the proposal', () => {
   const one = replica().lockA();
   one.votes('precommit', 0, B, [0, 1, 2]);
   expect(one.state().block.height).toBe(0);
@@ -261,7 +261,7 @@ test.each([
   ['has the wrong height', block(1, { height: 2 })],
   ['has the wrong parent', block(1, { parent: 5 })],
 ])(
-  'Algorithm 1, lines 23, 49: a block that %s gets a nil prevote and is never decided',
+  'Algorithm 1, lines 23, 49: an invalid block gets a nil prevote and is never decided (it %s)',
   (_, invalid) => {
     const one = replica();
     one.proposal(0, invalid);
@@ -299,7 +299,7 @@ test('a block whose prevote quorum arrives late is proposed again in a later rou
   });
 });
 
-test('a commit message commits all of its blocks, even if the replica already has the precommits for one of them', () => {
+test('a replica catches up on every block in a commit message, even if it already has the precommits for one of them', () => {
   const one = replica();
   const chain = [A];
   for (const height of [2, 3, 4]) chain.push(block(height, { height, parent: chain.at(-1)!.id }));
@@ -333,7 +333,7 @@ test('one sender cannot flood the message log with votes for later rounds or the
   expect(one.state()).toMatchObject({ round: 0, log: [{ round: 49 }], early: [] });
 });
 
-test('a full mempool refuses new requests but accepts a retry', () => {
+test('a full mempool refuses new requests, but not a retry of a request that is already in the mempool', () => {
   const one = replica();
   for (let client = 0; client <= MEMPOOL_MAX; client++)
     one.step({ kind: 'invoke', request: payment(client) });

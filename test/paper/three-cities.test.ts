@@ -226,7 +226,7 @@ test.each(failures)(
 );
 
 test.each(failures)(
-  'under the network partition “%s”, Raft with its initial leader in Mumbai has the calculated latencies',
+  'Raft’s simulated latency in each city matches the calculated value (initial leader in Mumbai; partition: %s)',
   (failure) => {
     const { check, payment } = measured(ledFrom('mumbai'), FAILURES[failure]);
     const calculated =

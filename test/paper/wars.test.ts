@@ -178,7 +178,7 @@ test('the simulator matches the WARS model of quorum staleness across three data
   expect(differing(scenario.value, rowsOf(predicted, [0]))).toEqual([]);
 });
 
-test('the CLI and `runExperiment` report the same share of fresh reads and the same write latency for one run', () => {
+test('the CLI and `runExperiment` agree on a run’s fraction of non-stale reads and on its write latency', () => {
   const scenario = quorumSystem({
     name: 'told',
     copies: 3,

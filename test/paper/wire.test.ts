@@ -48,7 +48,7 @@ test('a Raft message grows with each log entry or snapshot item that it carries'
 
 const HEARTBEAT: DynamoMessage = { kind: 'heartbeat', sentAt: 1000, echo: null, held: 0 };
 
-test('Dynamo: each kind of message declares how a busy host treats it, such as its processing time and overload reply', () => {
+test('Dynamo: a message’s kind determines its processing time and the reply, if any, that an overloaded host sends', () => {
   const on: DynamoMessage = { kind: 'pass-on', request };
   const back: DynamoMessage = { kind: 'pass-back', id: 5, reply };
   const ack: DynamoMessage = { kind: 'copy-ack', operation: 5 };
@@ -83,7 +83,7 @@ test('a Dynamo message’s size grows with the number of versions or Merkle hash
   expect(dynamo.bytes({ kind: 'merkle', depth: 1, nodes }) - empty).toBe(24);
 });
 
-test('`carries` lists the ids of the versions that a message delivers for storage', () => {
+test('`carries` returns the ids of the writes that a Dynamo or Raft message replicates', () => {
   const held = version('a', []);
   expect(dynamo.carries({ kind: 'copy', owner: 0, version: held })).toEqual([5]);
   expect(dynamo.carries({ kind: 'read-reply', operation: 7, version: held })).toEqual([]);

@@ -12,7 +12,7 @@ const brokenIn = ({ rungs }: ModelReport): ConsistencyModel[] =>
 const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
   CONSISTENCY_MODELS.filter((model) => models.includes(model));
 
-test.each(PINNED_RUNS)('a saved run violates exactly the expected consistency models: $what', ({ run, broken }) => {
+test.each(PINNED_RUNS)('a saved run violates exactly the consistency models that are listed with it: $what', ({ run, broken }) => {
   const simulation = createSimulation(run);
   simulation.runUntil(simulation.scenario.duration);
   const { rungs } = modelReportOfRun(simulation);
@@ -24,7 +24,7 @@ test.each(PINNED_RUNS)('a saved run violates exactly the expected consistency mo
   expect(link.ok && decodeLink(link.value)).toMatchObject({ ok: true, value: { run } });
 });
 
-test.each(PINNED_HISTORIES)('a saved history violates exactly the expected consistency models: $what', ({ history, broken }) => {
+test.each(PINNED_HISTORIES)('the checker finds exactly the consistency violations that are recorded with a saved history: $what', ({ history, broken }) => {
   const ladder = modelReportOfRecorded(history)!;
   expect(brokenIn(ladder)).toEqual(ordered(broken));
   for (const model of broken) {

@@ -131,7 +131,7 @@ class CheckerDriver {
   }
 }
 
-test('after a violation, checking resumes with an unknown initial value', () => {
+test('after a violation, the checker treats the register’s value as unknown and goes on checking', () => {
   const told = new CheckerDriver();
   expect(told.run(1, 'update', 0)).toBeUndefined();
   expect(told.run(2, 'update', 0)).toBe('fork');
@@ -145,7 +145,7 @@ test('after a violation, checking resumes with an unknown initial value', () => 
   expect(told.run(9, 'read', 99)).toBe('thin-air');
 });
 
-test('when two updates conflict, the checker does not let operations already in progress decide which one won', () => {
+test('an operation that began before two updates conflicted does not tell the checker which update won', () => {
   const told = new CheckerDriver();
   told.invoke(10, 'read');
   told.invoke(11, 'update');
@@ -159,7 +159,7 @@ test('when two updates conflict, the checker does not let operations already in 
   expect(told.run(5, 'read', 2)).toBe('stale');
 });
 
-test('the checker rejects a read of a version so old that it no longer tracks it', () => {
+test('a read of an overwritten version is reported as stale even after the checker has discarded that version', () => {
   const told = new CheckerDriver();
   // Overwrite the key 3,000 times, with consecutive ids as in a real run, so the checker discards early versions.
   for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
@@ -179,7 +179,7 @@ test.each([5, 200, 500])(
   },
 );
 
-test('a violation’s witness includes every update in the chain between the conflicting versions', () => {
+test('the proof of a linearizability violation includes every update that links the two conflicting versions', () => {
   const told = new CheckerDriver();
   for (const id of [2, 3, 9]) told.invoke(id, 'update');
   told.run(1, 'update', 0);
@@ -196,7 +196,7 @@ test.each([
   ['a read of', true, [1, 2, 3]],
   ['an update based on', false, [1, 3, 4]],
 ])(
-  'if two updates replace a version that the checker discarded, the violation’s proof includes %s the first update',
+  'the checker detects two updates of one version even after discarding that version (evidence: %s the first update)',
   (_, read, proof) => {
     const told = new CheckerDriver();
     told.unanswered(1, 0);

@@ -121,7 +121,7 @@ describe('detecting session guarantee violations', () => {
     expect(driver.kinds).toEqual(['writes-follow-reads']);
   });
 
-  test('an update that sees a stale version violates a session guarantee, even if it is declined', () => {
+  test('a payment that sees a stale balance violates a session guarantee, even if the payment is declined', () => {
     const driver = new SessionDriver();
     const paid = driver.update(0, 'wallet', INITIAL);
     driver.update(0, 'wallet', INITIAL);
@@ -132,7 +132,7 @@ describe('detecting session guarantee violations', () => {
     expect(driver.checker.latest(9)).toEqual(driver.found);
   });
 
-  test('session guarantees that depend on other clients’ writes are checked only for the first 32 clients', () => {
+  test('the monotonic-writes and writes-follow-reads guarantees are checked only for the first 32 clients', () => {
     const kinds = [31, 32].map((client) => {
       const driver = new SessionDriver();
       // The first read returns a version from before checking began, so the checker does not know its dependencies.
@@ -185,7 +185,7 @@ describe('session guarantees with failed or concurrent writes', () => {
     }
   });
 
-  test('a monotonic-reads violation is detected even if the older version’s write completes after the first read', () => {
+  test('reading a new version and then an older one violates monotonic reads, even if the older write completes in between', () => {
     const driver = new SessionDriver();
     const slow = driver.ask(0, { f: 'update', key: 'wallet', change: { kind: 'add', amount: 1 } });
     const next = driver.update(1, 'wallet', slow);

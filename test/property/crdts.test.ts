@@ -119,7 +119,7 @@ test('a merged counter counts each increment exactly once', () => {
   expect(counter.total(all)).toBe(150);
 });
 
-test('in an OR-set, a concurrent add wins over a remove, and a removed item stays removed', () => {
+test('an OR-set keeps a removed item only if another replica added it concurrently', () => {
   const start = set.add(set.add(set.EMPTY, 'diyas', [0, 1]), 'sweets', [0, 2]);
   const mumbai = set.remove(set.remove(start, 'diyas', start), 'sweets', start);
   const delhi = set.add(start, 'diyas', set.nextTag(start, 1));
@@ -153,7 +153,7 @@ describe('three replicas insert text concurrently at the same position', () => {
           .map((sign) => [sign, first] as const),
     ],
   ])(
-    'if the words are typed %s, their letters do not interleave, and every merge order gives the same text',
+    'the merged text keeps each replica’s word intact, in any merge order (typed %s)',
     (_, typed) => {
       const cities = WORDS.map((word, city) =>
         typed(word).reduce<text.TextCharacters>(
@@ -228,7 +228,7 @@ describe('counting how many acknowledged characters a text CRDT has lost', () =>
   const missingCount = (held: Content, ...words: readonly string[]) =>
     missing!(held, words.map(confirmed), initial(0));
 
-  test('an inserted string counts as lost if its letters are reordered or belong to another insertion', () => {
+  test('an inserted string counts as lost if its letters appear only out of order or as part of another insertion', () => {
     expect(missingCount(page('on '), 'on ')).toBe(0);
     expect(missingCount(page('no '), 'on ')).toBe(3);
     expect(missingCount(page('on ', 'no '), 'on ', 'on ', 'no ')).toBe(3);
@@ -236,7 +236,7 @@ describe('counting how many acknowledged characters a text CRDT has lost', () =>
     expect(missingCount(page('once '), 'on', 'once ')).toBe(2);
   });
 
-  test('a replica lacks only characters typed at other replicas, and lacks none after a full merge', () => {
+  test('no characters count as lost once all replicas have merged', () => {
     const word = fc.constantFrom('a', 'b', 'ab', 'ba', 'aba');
     const places = fc.tuple(fc.nat(CITIES - 1), word, fc.nat(20));
     forAll(fc.array(places, { minLength: 1, maxLength: 20 }), (steps) => {

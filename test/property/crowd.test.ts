@@ -74,7 +74,7 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
 });
 
 describe('generated background clients (a `crowd`)', () => {
-  test('each of their wallets is used from both the southern and the northern sites of the Mumbai scenario', () => {
+  test('in the Mumbai scenario, every background wallet gets requests from both the south and the north', () => {
     const simulation = simulated(crowded(12, { mode: 'ap' }), 30_000_000);
     const { sites, services } = simulation.scenario;
     const sides = new Map<string, Set<boolean>>();
@@ -152,13 +152,16 @@ describe('validation of workload and `crowd` (background client) settings', () =
     [{ skew: 5 }, 'out-of-range', 'crowd.skew'],
     [{ skew: -1 }, 'out-of-range', 'crowd.skew'],
     [{ colour: 'red' }, 'unknown-field', 'crowd.colour'],
-  ])('reports the problem kind and path, if any, for %o', (change, kind, path) => {
-    const parsed = parseScenario({ ...mumbai, crowd: { ...mumbai.crowd!, ...change } });
-    expect(parsed.ok ? ['ok', ''] : [parsed.problem.kind, parsed.problem.path]).toEqual([
-      kind,
-      path,
-    ]);
-  });
+  ])(
+    'validation accepts valid `crowd` settings and names the faulty field in invalid ones: %o',
+    (change, kind, path) => {
+      const parsed = parseScenario({ ...mumbai, crowd: { ...mumbai.crowd!, ...change } });
+      expect(parsed.ok ? ['ok', ''] : [parsed.problem.kind, parsed.problem.path]).toEqual([
+        kind,
+        path,
+      ]);
+    },
+  );
 
   test('rejects a workload that does not give one weight for each of its keys', () => {
     const scenario = structuredClone(builtIn('mumbai-island-cut')!);

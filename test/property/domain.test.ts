@@ -67,7 +67,7 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     expect(judgeBank(init, missing).first).toMatchObject({ kind: 'missing', of: 'c' });
   });
 
-  test('a transfer of unknown outcome is not a violation if a later read finds the correct total', () => {
+  test('a transfer of unknown outcome is not a violation if a later read finds the total unchanged', () => {
     const row: Row = [1, 'invoke', 'transfer', move('a', 'b', 10)];
     expect(judgeBank(init, operationsFrom(row)).verdict).toBe('unknown');
     const later = operationsFrom(
@@ -78,7 +78,7 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     expect(judgeBank(init, later).verdict).toBe('ok');
   });
 
-  test('a wrong total is reported without blaming any transfer when there are too many transfers to search', () => {
+  test('if there are too many transfers to search for a culprit, a wrong total is reported with none blamed', () => {
     const transfers = Array.from({ length: 10_000 }, (_, i) =>
       done(1, 'transfer', i % 2 ? move('a', 'b', 10) : move('b', 'a', 10)),
     );
@@ -104,7 +104,7 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     ).toEqual([3]);
   });
 
-  test('a wrong total is blamed on at least one transfer, but on no more transfers than were half applied', () => {
+  test('when a read’s total is wrong, the checker blames at least one transfer, but no more than the number half applied', () => {
     const names = ['a', 'b', 'c'] as const;
     const transfer = fc.record({
       from: fc.nat(2),
@@ -154,7 +154,7 @@ describe('the set invariant checker', () => {
     expect(judgeSet(operations)).toMatchObject({ verdict: 'ok', stale: 1, neverRead: 0 });
   });
 
-  test('an add of unknown outcome must persist once it has been read', () => {
+  test('an element whose add has an unknown outcome counts as lost if one read sees it and a later read does not', () => {
     const add: Row = [1, 'invoke', 'add', 1];
     expect(judgeSet(operationsFrom(add, ...didRead(2, []))).verdict).toBe('unknown');
     const seen = operationsFrom(add, ...didRead(2, [1]), ...didRead(3, []));
@@ -177,7 +177,7 @@ describe('the set invariant checker', () => {
     expect(judged).toMatchObject({ checked: 1, first: { kind: 'duplicate', at: 1, blame: [0] } });
   });
 
-  test('ignores removed elements and reads that return null', () => {
+  test('does not report an element as lost if it was removed, or if a read returned null', () => {
     const taken = operationsFrom(
       ...done(1, 'add', 1),
       ...done(1, 'remove', 1),
@@ -187,7 +187,7 @@ describe('the set invariant checker', () => {
     expect(judgeSet(taken)).toMatchObject({ verdict: 'unknown', neverRead: 0 });
   });
 
-  test('an element is not reported as lost if one read misses it but a concurrent read that began later sees it', () => {
+  test('an element is not reported as lost if the read that began last sees it, even if an overlapping read misses it', () => {
     const add = done(1, 'add', 1);
     const late: Row = [2, 'ok', 'read', []];
     const slow = operationsFrom(...add, [2, 'invoke', 'read'], ...didRead(3, [1]), late);
@@ -236,7 +236,7 @@ describe('checking reads of a counter against its adds', () => {
     expect([-5000, -1000, 1000, 5000].map(expected)).toEqual([-1996, undefined, undefined, 1282]);
   });
 
-  test('the expected value ignores failed adds and includes negative ones', () => {
+  test('failed adds do not count towards the total, but adds of negative amounts do', () => {
     const failed = operationsFrom([1, 'invoke', 'add', 5], [1, 'fail', 'add'], ...didRead(2, 5));
     expect(judgeCounter(0, failed).verdict).toBe('violated');
     const less = operationsFrom(...done(1, 'add', -2), ...didRead(2, 5));

@@ -51,7 +51,7 @@ test.each(BUILT_IN.map(({ name }) => name))(
   },
 );
 
-test('a scenario editor draft made from a run keeps its mode, settings and interventions, and so its trace hash', () => {
+test('a run keeps its mode, settings and interventions when it is turned into a scenario editor draft', () => {
   const run = runOf({
     mode: 'tunable',
     settings: [{ path: 'services.main.read', value: 'ONE' }],
@@ -175,7 +175,7 @@ test.each(SOUND)(
   },
 );
 
-test('when a host or wallet is removed from a service, the clients that used it are reassigned @prove', () => {
+test('when a host or wallet is removed from a draft scenario, its clients move to another host or wallet @prove', () => {
   for (const scenario of SOUND) {
     const service = Object.keys(scenario.services)[0]!;
     const { hosts } = scenario.services[service]!;
@@ -197,7 +197,7 @@ test('when a host or wallet is removed from a service, the clients that used it 
   expect(moved.timeline).toMatchObject([{ client: 'asha', act: { key: 'purse' } }]);
 });
 
-test('a named partition’s sides keep their names across topology edits', () => {
+test('the sides of a predefined partition keep their names when a host is added to the scenario', () => {
   const names = (draft: Scenario, id: string): unknown => {
     const cut = draft.cuts.find((each) => each.id === id)!;
     return cutSides(draft, cut).map(({ hosts, group }) => [

@@ -108,7 +108,7 @@ describe.each(contexts)(
 const somePairs = fc.subarray(PAIRS);
 
 describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
-  it('grouping blocked pairs includes each pair exactly once', () => {
+  it('when blocked pairs are grouped for display, each pair appears exactly once', () => {
     forAll(somePairs, (pairs) => {
       const key = ([a, b]: DirectedHostPair): string => `${a} ${b}`;
       const found = groupHostPairs(pairs, HOSTS).flat().map(key);
@@ -116,7 +116,7 @@ describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
     });
   });
 
-  it('a set of blocks is classified by its shape, such as two-way or all from one host', () => {
+  it('blocked pairs are classified by their pattern, such as “both directions” or “everything from one host”', () => {
     const name = (host: string): string => host;
     expect(PAIR_SETS.map((pairs) => describeHostPairs(pairs, HOSTS, name).kind)).toEqual([
       'one',
@@ -128,7 +128,7 @@ describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
     expect(groupHostPairs(PAIR_SETS[2]!, HOSTS)).toHaveLength(1);
   });
 
-  it('a host is classed as unable to send (or receive) exactly when all its outgoing (or incoming) traffic is blocked', () => {
+  it('a host is classed as unable to send exactly when all its outgoing traffic is blocked, and likewise for receiving', () => {
     forAll(somePairs, fc.constantFrom(...HOSTS), (blocked, host) => {
       const faults = { blocked, held: [], fibres: {}, hosts: {}, moved: {} };
       const network = { faults, groups: [] };
@@ -145,7 +145,7 @@ describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
   });
 });
 
-it('a `set` intervention’s path parses back to its setting and target', () => {
+it('`settingOf` parses a `set` intervention’s path into the setting and the link or host that it applies to', () => {
   const fraction = fc.double({ min: 0, max: 1, noNaN: true });
   forAll(fc.constantFrom('loss', 'extra', 'disk'), fraction, (what, value) => {
     const intervention = setIntervention(what, 'harbour', value);

@@ -74,7 +74,7 @@ test('a `hold` fault delays messages without losing any, and releases them in ar
   expect(held.filter((line) => line.startsWith('300 1 gets'))).toHaveLength(3);
 });
 
-test('a held message is dropped on release if its direction has been blocked meanwhile', () => {
+test('a held message is dropped on release if traffic from its sender to its receiver has since been blocked', () => {
   const lines = eventLines(two([10], [pair('hold', 5), pair('block', 200), pair('release', 300)]));
   expect(lines).toEqual(['300 m10 dies of block on -1 at -1']);
 });
@@ -98,7 +98,7 @@ test('a paused host defers messages and timers, and handles them in order on res
   expect(kernel.flights(0).map(({ fate }) => fate)).toEqual(['waiting', 'waiting']);
 });
 
-test('when a paused replica resumes, handling a message can reset or cancel timers that expired in the pause', () => {
+test('a timer that expired during a pause can still be reset or cancelled by a message handled first on resume', () => {
   const patient: ReplicaScript = (_state, input, out) => {
     if (input.kind === 'started') {
       out.setTimer('set anew', 150, 150);

@@ -65,7 +65,7 @@ test('two lost messages are both retransmitted and delivered in order', () => {
   ]);
 });
 
-test('a lost message stops blocking later messages once its retransmission is dropped at a cut link', () => {
+test('messages queued behind a lost message are delivered once a cut link drops its retransmission', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), cut(6500, 0), heal(300_000, 0)];
   expect(eventLines({ acts, interventions }).slice(-4)).toEqual([
@@ -76,7 +76,7 @@ test('a lost message stops blocking later messages once its retransmission is dr
   ]);
 });
 
-test('after a retransmission is dropped at a cut link, a message sent once the link has healed is delivered normally', () => {
+test('a retransmission lost during a partition does not block messages sent after the partition heals', () => {
   const acts = [sender(1, 1000, 400_000), idle];
   const seen = eventLines({
     sites: 3,
@@ -101,7 +101,7 @@ test('a crashed sender does not retransmit, even after a restart', () => {
   expect(seen.filter((line) => line.includes('gets'))).toEqual(['6000 1 gets m1000 from 0']);
 });
 
-test('a receiver’s crash drops the messages buffered behind a lost one, but the lost one is still resent', () => {
+test('when a receiver crashes, it loses its buffered out-of-order messages but still gets an earlier one that is resent', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), crash(6500, 1), restart(6600, 1)];
   const seen = eventLines({ acts, interventions });
@@ -157,13 +157,13 @@ test('datagrams are not retransmitted', () => {
   expect(one!.traceHash()).toBe(other!.traceHash());
 });
 
-test('a message lost after its sender crashed is not retransmitted', () => {
+test('a lost message is not retransmitted if its sender has crashed', () => {
   const acts = [sender(1, 1000), idle];
   const seen = eventLines({ acts, interventions: [...lossy(2000), crash(1001, 0)] });
   expect(seen.at(-1)).toContain('m1000 dies of loss on 0');
 });
 
-test('a receiver’s crash drops all of its buffered messages', () => {
+test('when a receiver crashes, it drops the messages that it had buffered while waiting for a retransmission', () => {
   const acts = [sender(1, 1000, 5000, 5300, 5400), idle];
   const interventions = [...lossy(2000), crash(6600, 1), restart(6700, 1)];
   const seen = eventLines({ acts, interventions });

@@ -97,7 +97,7 @@ test('one disk sync covers all journal records appended before it started', () =
   expect(sends).toEqual(['600 0 sends a to 1', '1100 0 sends b to 1', '1100 0 sends c to 1']);
 });
 
-test('a journal write with `wait` off does not delay sends, and is lost in a crash before its sync', () => {
+test('a replica can send messages without waiting for a journal write to sync, but a crash may then lose that write', () => {
   const act = at({
     100: (_state, _input, out) => {
       out.persist(record('r'), false);
@@ -216,7 +216,7 @@ test('a snapshot truncates the journal only after the snapshot has been synced t
   expect(journal(2400)).toEqual(['snapshot', 'c']);
 });
 
-test('a message is sent only once the preceding journal record is on disk, even after a snapshot truncated the journal', () => {
+test('after a snapshot truncates the journal, a message still waits for the preceding write to reach the disk', () => {
   const act = at({
     100: (_state, _input, out) =>
       ['a', 'b', 'snapshot'].forEach((name) => out.persist(record(name))),
@@ -364,7 +364,7 @@ test('interventions run in list order, before other events of the same microseco
   ]);
 });
 
-test('the kernel throws if an intervention is in the past, or if it is started twice', () => {
+test('the simulation kernel throws when given an intervention in the past, and when started a second time', () => {
   const { kernel } = runKernel(100, { acts: [idle] });
   expect(() => kernel.intervene(crash(100, 0))).toThrow(RangeError);
   expect(() => kernel.start()).toThrow('started already');

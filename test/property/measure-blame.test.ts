@@ -80,7 +80,7 @@ function oneCrash(n: number, seed: number, host: string, at: number): Run {
   return runOf({ scenario: 'mumbai-island-cut', mode: 'ap', settings, seed, interventions });
 }
 
-test('a write stored only on a fallback replica is reported as lost to a concurrent write, not to clock skew', () => {
+test('the loss of a write stored only on a fallback replica is attributed to a concurrent write, not to clock skew', () => {
   const simulation = simulated(oneCrash(4, 40_974, 'vashi', 7_133_673), 11 * SECOND);
   const lost = simulation.measures().lostWrites.find(({ at }) => at === 10_192_923);
   expect(lost).toMatchObject({ key: 'wallet-2', data: 19_728, cause: 'concurrent-lww' });

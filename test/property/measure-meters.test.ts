@@ -218,7 +218,7 @@ test.each(['cp', 'ap'] as const)(
   },
 );
 
-test('metric samples stay bounded in number and evenly spaced, even after cloning @prove', () => {
+test('the metrics sampler keeps a bounded number of evenly spaced samples, and so does its clone @prove', () => {
   const counters = { sent: 0, serving: 0, lost: 0, behind: 0, keys: 0 };
   forAll(60, fc.nat(3000), fc.nat(300), (first, more) => {
     const sampler = new Sampler();
@@ -237,7 +237,7 @@ test('metric samples stay bounded in number and evenly spaced, even after clonin
   });
 });
 
-test('the first session guarantee violation is retained as evidence', () => {
+test('when a client’s read-your-writes guarantee is violated twice, its session status keeps the first violation', () => {
   // A client pays, then moves to a replica that cannot receive the payment.
   const run = runOf({
     mode: 'ap' as const,
@@ -262,7 +262,7 @@ test('the first session guarantee violation is retained as evidence', () => {
   expect(sessions.latest).toContainEqual(status.first);
 });
 
-test('running a cloned simulation does not change the per-operation flags (`marks`) of the original', () => {
+test('advancing a cloned simulation does not change the measurements recorded for the original’s operations', () => {
   const { simulation } = watched('ap');
   const anyOpen = (): boolean => simulation.history.some(({ outcome }) => outcome === null);
   for (let at = 13 * SECOND; !anyOpen(); at += 1000) simulation.runUntil(at);

@@ -117,7 +117,7 @@ test('the linearizability verdict, violations and stale read count match values 
   expect(violated).toBeGreaterThan(100);
 });
 
-test('the share of fresh reads covers the last ten seconds, while the count of stale reads covers the whole run', () => {
+test('the freshness metric covers only the last ten seconds, but the stale read count covers the whole run', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.check(1);

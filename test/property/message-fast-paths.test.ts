@@ -74,6 +74,6 @@ test.each([
   },
 );
 
-test('the `protocol.numbers` fast path returns the right numeric fields for all seven message kinds in random runs @prove', () => {
+test('in random runs, `protocol.numbers` returns the same numeric fields as a generic scan of each message @prove', () => {
   expect(new Set(RUNS.flatMap((run) => checkNumbers(run, UNTIL))).size).toBe(7);
 });

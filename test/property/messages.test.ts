@@ -333,7 +333,7 @@ describe('formatting of numbers, amounts and other values in UI text', () => {
 });
 
 describe('the display names of places, clients and partition sides', () => {
-  it('a name is translated, or falls back to its id, even if that id is `constructor`', async () => {
+  it('a name without a translation is shown as its id, even for an `Object.prototype` key such as `constructor`', async () => {
     const words = await loadWords('hi');
     expect(placeName(words, 'worli')).toBe('वर्ली');
     expect(placeName(words, 'pune')).toBe('pune');

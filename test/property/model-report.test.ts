@@ -41,7 +41,7 @@ describe('the hierarchy of consistency models', () => {
     expect(rungs['read-your-writes'].verdict).toBe('violated');
   });
 
-  test('a weaker model is listed after a stronger one, and is at least as available under a partition', () => {
+  test('each model is listed after the models stronger than it, and is at least as available as they are under a partition', () => {
     const ranks = { unavailable: 0, sticky: 1, total: 2 };
     for (const model of CONSISTENCY_MODELS) {
       for (const weaker of WEAKER[model]) {

@@ -88,7 +88,7 @@ test('cutting a link drops its in-flight messages at their current position', ()
   expect(fates(line([100], [cut(1100, 0)]))).toEqual({ m100: '2100 delivered over 0 1' });
 });
 
-test('a message’s drop position is measured from the link’s endpoint `a`, whichever way it travels', () => {
+test('the point where a message is dropped is measured from the same end of the link for both directions of travel', () => {
   const back: KernelSetup = { ...line([], [cut(300, 0)]), acts: [idle, sender(0, 100), idle] };
   expect(fates(back)).toEqual({ m100: '300 cut on 0 at 800' });
 });
@@ -183,7 +183,7 @@ test('a message within one site, or to the sender itself, takes 50 µs', () => {
   expect(fates(setup)).toEqual({ m100: '150 delivered over ', m200: '250 delivered over ' });
 });
 
-test('each link drops messages at its loss rate, at uniformly random positions', () => {
+test('each network link drops messages at its loss rate, at uniformly random points along its length', () => {
   const instants = Array.from({ length: 2000 }, (_, i) => 100 + i * 10);
   const setup: KernelSetup = {
     ...line(instants, []),

@@ -66,7 +66,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'if write timestamps become known %s a stale read is checked, the read-your-writes verdict is %s',
+  'checking read-your-writes on blind writes needs their timestamps: if they arrive %s the check, the verdict is %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
@@ -100,7 +100,7 @@ test('`operationAt` returns an operation’s state as it was at an earlier point
   expect(then).toEqual([undefined, open, history.operation(id)]);
 });
 
-test('the deduplication table remembers each client’s 16 latest writes, and a retry does not replace the original', () => {
+test('the deduplication table keeps each client’s 16 latest writes, and a retry does not overwrite the original', () => {
   const kind = fc.oneof({ arbitrary: fc.constant('put'), weight: 30 }, KIND);
   const command = fc.record({ kind, on: fc.nat(1), id: idOf(1, 40) });
   forAll(50, fc.array(command, { maxLength: 200, size: 'max' }), (commands) => {
@@ -121,12 +121,12 @@ test('the deduplication table remembers each client’s 16 latest writes, and a 
   });
 });
 
-test('`timerOf` returns the right timer name for each operation id, even when ids share a slot in its cache', () => {
+test('`timerOf` names each timer after its own operation id, even when ids collide in its cache', () => {
   const ids = [operationId(0, 0), operationId(0, 1), operationId(256, 1), operationId(0, 1)];
   expect(ids.map(timerOf)).toEqual(ids.map((id) => `operation/${id}`));
 });
 
-test('the cached result of a log entry is reused only by replicas that apply it to the same value', () => {
+test('replicas share the cached result of applying a log entry only if they held the same value before it', () => {
   const machine = createRegisters({ a: 100 });
   const paying = (ordinal: number, amount: number) => {
     const op = { f: 'update', key: 'a', change: { kind: 'pay', amount } } as const;
@@ -148,7 +148,7 @@ test('the cached result of a log entry is reused only by replicas that apply it 
   expect(machine.versions(later)[0]!.stamp[0]).toBe(130);
 });
 
-test('a clone of the per-operation flags and its original can be changed independently', () => {
+test('changing a clone of `OperationMarks` does not affect the original, and vice versa', () => {
   const marks = new OperationMarks();
   for (let i = 0; i < 5000; i++) marks.began();
   marks.add(0, 1);

@@ -35,7 +35,7 @@ const RUN = runIn(openText(FILE));
 const RECORD = recordIn(openText(FILE))!;
 const DRAFT = draftFromRun(RUN)!;
 
-test('the example case study file is unchanged by a round trip through a run file, an editor draft or a share link', () => {
+test('a case study is unchanged after it is saved and reopened as a run file, an editor draft or a share link', () => {
   expect(openText(FILE)).not.toHaveProperty('doubt');
   expect(RECORD.text?.en?.['name']).toBe('Cricket score');
   expect(recordIn(openText(runFileText(RUN, 1)))).toEqual(RECORD);
@@ -120,7 +120,7 @@ test.each([
   ['"stage.payed": "Done"', 'unused-text', 'stage.payed'],
   ['"stage.paid": "$payer paid $payeee"', 'unknown-name', '$payeee'],
 ])(
-  'a case study file with the faulty text entry %s opens with a warning that gives its line number',
+  'a case study file with a misspelt name in its texts opens with a warning that gives the line number: %s',
   (entry, kind, name) => {
     const file = FILE.replace('"name": "Cricket score",', (first) => `${first}\n${entry},`);
     const line = file.split('\n').indexOf(`${entry},`) + 1;
@@ -139,7 +139,7 @@ test.each(BUILT_IN_SYSTEMS)(
   },
 );
 
-test('the base scenario can be recovered from a share link to a case study’s variant', () => {
+test('a share link to a variant of a case study also preserves the case study’s original scenario', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
   const cell = gridRun(record, RUN, 'wait', 'whole');
   const opened = openText(runFileText(cell));

@@ -25,7 +25,7 @@ const last = (f: string, asked: unknown, answered: unknown): RecordedEvent[] => 
   { process: 'last', type: 'ok', f, value: answered, key: null },
 ];
 
-test('accepts a correct bank history and detects an injected wrong total', () => {
+test('the checker accepts a valid bank history, and reports a violation once a read with a wrong total is added', () => {
   let seen = 0;
   forAll(60, numbers, fc.integer({ min: 1, max: 50 }), (ns, made) => {
     const { events, init } = recordedFrom('bank', ns, { lies: 0, losses: 0 });
@@ -49,7 +49,7 @@ test('accepts a correct bank history and detects an injected wrong total', () =>
   expect(seen).toBeGreaterThan(20);
 });
 
-test('accepts a correct queue history and detects an injected duplicate or unexpected dequeue', () => {
+test('the checker accepts a valid queue history, but rejects it once a duplicate or never-enqueued item is dequeued', () => {
   forAll(300, numbers, (ns) => {
     const { events } = recordedFrom('queue', ns, { lies: 0, losses: 0 });
     const found = judged({ events });

@@ -45,7 +45,7 @@ test.each(CASES)(
 );
 
 test.each(CASES.slice(0, 2))(
-  'for %s, a history with 20 clients is checked for linearizability in under 100 search steps',
+  'the linearizability check takes under 100 search steps on a history with 20 clients: %s',
   (_, model, asks) => {
     const ns = Array.from({ length: 20_000 }, (__, i) => Math.imul(i + 1, 0x9e3779b1) >>> 12);
     const shape = { processes: 20, operations: 1000, lies: 0, asks };
@@ -57,7 +57,7 @@ test.each(CASES.slice(0, 2))(
   },
 );
 
-test('under any limit on search steps, the checker’s result is either correct or unknown', () => {
+test('with a limit on search steps, the checker gives either the same verdict as without the limit or `unknown`', () => {
   const seen = { exact: 0, unnamed: 0 };
   const plainModel = fc.constantFrom(...MODELS.filter((model) => !isTransactional(model)));
   forAll(RUNS, numbers, plainModel, fc.integer({ min: 1, max: 60 }), (ns, model, maxSteps) => {

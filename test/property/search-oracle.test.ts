@@ -146,7 +146,7 @@ test('a register counterexample is minimal: removing a read, or a write along wi
 const made = ({ f, asked }: RecordedOperation): unknown =>
   f === 'cas' ? (asked as unknown[])[1] : asked;
 
-test('a counterexample states only true orderings, and suggests only alternative results that are linearizable', () => {
+test('each edge in a counterexample’s cycle holds in the history, and each suggested result would remove the violation', () => {
   let cycles = 0;
   const anyModel = fc.constantFrom('register', 'update-register', 'kv-append');
   forAll(10 * RUNS, numbers, shapes, anyModel, (ns, shape, model) => {

@@ -281,13 +281,16 @@ describe('share links from earlier releases', () => {
   test('at least two links from earlier releases are kept as fixtures', () =>
     expect(names.length).toBeGreaterThanOrEqual(2));
 
-  test.each(names)('%s still decodes to its recorded content', (name) => {
-    const fragment = readFileSync(new URL(name, folder), 'utf8');
-    const recorded = JSON.parse(
-      readFileSync(new URL(name.replace('.link', '.json'), folder), 'utf8'),
-    ) as LinkContent;
-    expect(decodeLink(fragment)).toEqual({ ok: true, value: { ...LINK_DEFAULTS, ...recorded } });
-  });
+  test.each(names)(
+    'an old share link still decodes to the content saved in its JSON fixture: %s',
+    (name) => {
+      const fragment = readFileSync(new URL(name, folder), 'utf8');
+      const recorded = JSON.parse(
+        readFileSync(new URL(name.replace('.link', '.json'), folder), 'utf8'),
+      ) as LinkContent;
+      expect(decodeLink(fragment)).toEqual({ ok: true, value: { ...LINK_DEFAULTS, ...recorded } });
+    },
+  );
 });
 
 describe('decoding a corrupt share link', () => {
@@ -349,7 +352,7 @@ describe('decoding a corrupt share link', () => {
     [wrap(`[0,1,0,1,0,0,1,0,0,0,0,0,0,0,0,"${'x'.repeat(81)}"]`), 'too-large', 'title'],
     [wrap('[0,1,0,1,0,0,1,0,0,0,0,0,0,0,0,0,2]'), 'out-of-range', 'playing'],
   ])(
-    'the text “%s” is rejected with the error kind “%s” and the field “%s”',
+    'the decoder rejects a corrupt link and reports the kind of error and its field: “%s” (kind “%s”, field “%s”)',
     (text, kind, field) => {
       expect(decodeLink(text)).toMatchObject({ ok: false, problem: { kind, field } });
     },

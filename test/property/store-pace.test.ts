@@ -50,7 +50,7 @@ test('while a user’s operation is in flight, playback drops to 1/25 speed at o
   expect(pace.speed.because).toBe('hand');
 });
 
-test('amid background traffic, playback slows for a user’s request, unless the scenario’s requests take seconds', () => {
+test('with background traffic, playback slows for a user’s request, except in scenarios where requests take seconds', () => {
   const waiting = { outlook: { ...QUIET, userOperationOpen: true }, busy: true };
   expect(play(STANDING, 1000, () => waiting).pace.factor).toBe(1 / 25);
   expect(play(STANDING, 1000, () => ({ ...waiting, patient: true })).pace.factor).toBe(1);
@@ -70,7 +70,7 @@ test('playback returns from slow motion to normal speed gradually, over 300 ms',
   expect(play(slow, 320, () => ({})).pace.factor).toBe(1);
 });
 
-test('playback reaches the next known event within 2.5 s of wall-clock time', () => {
+test('playback takes at most about 2.5 s of real time to reach the next scheduled event', () => {
   forAll(
     fc.integer({ min: 1000, max: 5_000_000 }),
     fc.boolean(),
@@ -85,7 +85,7 @@ test('playback reaches the next known event within 2.5 s of wall-clock time', ()
   );
 });
 
-test('playback slows down before the next network hop of an operation that the user issued', () => {
+test('playback slows down as it approaches the next event of a request that the user made', () => {
   const moment = 1_200_000;
   const { pace, playhead } = play(STANDING, 1600, (now) => ({
     outlook: { ...QUIET, nextMoment: moment, nextUserMoment: now < moment ? moment : null },
@@ -125,7 +125,7 @@ test('playback fast-forwards through idle periods only when there is no backgrou
   expect(play(STANDING, 1000, () => ({ outlook: far, busy: true })).pace.factor).toBe(1);
 });
 
-test('while a client waits a long time and no event is due, playback runs at double speed instead of in slow motion', () => {
+test('during a client’s long wait with no event due, playback runs at double speed rather than in slow motion', () => {
   const outlook = { ...QUIET, userOperationOpen: true };
   expect(play(STANDING, 1000, () => ({ outlook, patient: true })).pace.factor).toBe(2);
 });

@@ -76,7 +76,7 @@ describe.each(VIEWPORTS)(
       expect(Math.max(...ys) - Math.min(...ys)).toBeGreaterThan(0.55 * Math.min(width, height));
     });
 
-    test('replica labels, leader badges and map controls hide no node, client or other label', () => {
+    test('replica labels, leader badges and map controls do not cover any node, client or other label', () => {
       for (const { host, rect, flag } of layout.signs) {
         for (const part of [rect, flag]) {
           const hidden = [...signs, ...nodes, ...pins, ...overlays].filter(
@@ -130,7 +130,7 @@ describe.each(VIEWPORTS)(
         },
       );
 
-      test('dragging across a link inside a city cuts that link if the drag crosses no other', () => {
+      test('dragging across the link between a city and one of its racks cuts it, provided the drag crosses no other link', () => {
         const marks = [{ fibre: 'delhi-1-link', where: 500 }];
         expect(sparingRacks(marks, layout.cables, layout.racks)).toEqual(marks);
       });

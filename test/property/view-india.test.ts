@@ -73,7 +73,7 @@ describe.each(VIEWPORTS)(
       }
     });
 
-    test('all racks and clients are in the viewport, and no client overlaps a node', () => {
+    test('every host and client is inside the viewport, and no client overlaps a network node', () => {
       for (const host of INDIA_HOSTS) {
         const at = layout.nodes[host]!;
         expect(at.x > 0 && at.x < width && at.y > 0 && at.y < height).toBe(true);
@@ -142,7 +142,7 @@ test('the India map draws exactly the India scenario’s network links, and they
   expect(atlas.cables.map(({ fibre }) => fibre)).toEqual(INDIA_FIBRES.map(({ id }) => id));
 });
 
-test('India’s outline contains the expected cities, and the map has islands and states', () => {
+test('the map’s outline of India includes border regions such as Aksai Chin and excludes cities of neighbouring countries', () => {
   const [mainland, ...islands] = COUNTRY;
   const inside = (lon: number, lat: number): boolean =>
     insidePolygon(

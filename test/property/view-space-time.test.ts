@@ -28,7 +28,7 @@ describe('the space-time diagram’s time axis', () => {
     expect(scale.folds).toEqual([{ x1: 250, x2: 300, lasts: 60_000_000 }]);
   });
 
-  test('maps time to position monotonically, and back again to within a pixel', () => {
+  test('later times are never drawn further left, and converting a position back to a time is accurate to one pixel', () => {
     forAll(fc.integer({ min: 900_000, max: 61_400_000 }), fc.nat(1_000_000), (at, later) => {
       expect(scale.x(at + later)).toBeGreaterThanOrEqual(scale.x(at));
       if (at < 1_000_000 || at > 61_300_000) return;
@@ -38,13 +38,13 @@ describe('the space-time diagram’s time axis', () => {
     });
   });
 
-  test('if no tick at a round time fits within a burst of events, a tick marks the start of the burst', () => {
+  test('a burst of events gets a tick at its start if it has no room for a tick at a round-number time', () => {
     const late = [{ from: 15_897_000, to: 16_020_000, width: 123_000 }];
     const { ticks } = timeScale(late, SPAN, { left: 100, right: 325, label: 70 });
     expect(ticks.map(({ time }) => time)).toEqual([15_897_000]);
   });
 
-  test('only idle gaps of 1 s or more get a label, and the labels stay within the axis and do not overlap', () => {
+  test('the labels of long idle periods stay within the axis and do not overlap', () => {
     const fold = fc.record({ at: fc.integer({ min: 60, max: 540 }), lasts: fc.nat(9_000_000) });
     forAll(fc.array(fold), fc.integer({ min: 10, max: 150 }), (found, wide) => {
       const folds = found

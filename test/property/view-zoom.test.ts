@@ -234,7 +234,7 @@ describe('dragging across a zoomed map to cut links', () => {
 
 describe('the map’s shading of each side of a partition', () => {
   test.each([ISLAND, WEST])(
-    'covers the same land and sites at any zoom, after cutting links such as %s @prove',
+    'covers the same area of the map at every zoom level (cut links include %s) @prove',
     (...fibres) => {
       const cut = new Set(fibres);
       const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
@@ -292,7 +292,7 @@ describe('the labels of a partition’s sides on the zoomable map', () => {
     return one;
   };
 
-  test('the labels keep their size and follow their sites while the view moves @prove', () => {
+  test('keep their size and stay near their sites when the map is zoomed or panned @prove', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const { whole, plates } = platesAt(index);
       const closer = zoomedLayout(whole, view);
@@ -371,7 +371,7 @@ describe('keyboard focus on a zoomed map', () => {
     });
   });
 
-  test('a focused link’s action button is anchored on the visible part of the link @prove', () => {
+  test('a focused network link’s action button is placed on the part of the link that is in view @prove', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const whole = layoutAt(index);
       const layout = zoomedLayout(whole, view);

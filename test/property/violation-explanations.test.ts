@@ -132,7 +132,7 @@ test('for random histories, every statement in the explanation of a violation is
   expect(Math.min(...Object.values(told))).toBeGreaterThan(5);
 });
 
-test('every reads-from edge in a reported violation starts at a version that the reading operation returned', () => {
+test('in a reported violation, each reads-from edge links an operation to a version that it actually saw', () => {
   let edges = 0;
   for (let seed = 1; seed <= 60; seed++) {
     const ns = Array.from(
@@ -152,7 +152,7 @@ test('every reads-from edge in a reported violation starts at a version that the
   expect(edges).toBeGreaterThan(100);
 });
 
-test('a violation is explained even if the checker reports only the first and last of a chain of updates', () => {
+test('a violation is explained even if the checker’s report omits intermediate updates that the explanation needs', () => {
   const ns = Array.from({ length: 700 }, (_, at) => (475_140 * (at + 1) * (at + 3)) % 1_000_003);
   const history = historyOf(ns, 7);
   const recordOf = history.operation.bind(history);
@@ -194,7 +194,7 @@ test('the explanation of a linearizability violation begins with the operation t
   expect(explained(declined).contradiction).not.toBeNull();
 });
 
-test('when a violation has several ordering cycles, its explanation uses the one through the given operation', () => {
+test('if there are several ordering cycles, `contradictionOf` picks the one that contains the given operation', () => {
   const step = (from: number, to: number, why: Because['why']): Because => ({ from, to, why });
   const [past, old, seen] = [
     step(0, 1, 'real-time'),
@@ -220,7 +220,7 @@ test.each<[string, Mode]>([
   ['mumbai-island-cut', 'tunable'],
   ['india-dc-cut', 'ap'],
 ])(
-  'every violation in a run with background traffic has a true explanation (scenario %s, mode %s) @prove',
+  'the explanation of every violation agrees with the recorded operations (scenario %s, mode %s) @prove',
   (scenario, mode) => {
     const simulation: Simulation = simulated({ scenario, mode, seed: 3 }, 20_000_000);
     const { violations } = simulation.measures();

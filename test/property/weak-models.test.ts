@@ -148,7 +148,7 @@ describe('a history that is not sequentially consistent, although no single depe
   });
 });
 
-test('the verdict is unknown if the value that a read returned has more than one possible source', () => {
+test('the verdict is `unknown` if the checker cannot tell which write a read saw', () => {
   const undecided = { verdict: 'unknown', why: 'undecided', proof: null };
   for (const value of [1, null]) {
     const [write, read] = (['write', 'read'] as const).map((f): TransactionAccess => ({

@@ -89,7 +89,7 @@ const cases = Object.entries(MUTANTS).flatMap(([name, [mutant, models]]) =>
 );
 
 test.each(cases)(
-  'a brute-force search exposes a faulty checker that %s (consistency model: %s)',
+  'a faulty checker disagrees with brute force on some random history (fault: %s; consistency model: %s)',
   (_, model, mutant) => {
     const caught = histories.find(
       (records) => mutant(model, records) !== oracleHolds(model, transactionsOfRecords(records)),

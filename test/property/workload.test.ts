@@ -143,7 +143,7 @@ test('a client’s request intervals, fraction of reads, keys and amounts follow
 
 // In the 450 ms case, the client has already begun its next operation when the reply arrives.
 test.each([260_000, 450_000])(
-  'a reply that misses the deadline (arriving after %i µs) leaves the outcome unknown',
+  'an operation’s outcome stays unknown if its reply arrives after the deadline (reply delay: %i µs)',
   (after) => {
     const harness = new ClientHarness([{ ...CLIENT, workload: CROWD }], ok(after));
     const records = harness.runUntil(3_000_000);
@@ -180,7 +180,7 @@ test('a client retries a failed request under the same id, and the history recor
   expect(records[0]?.why).toBeUndefined();
 });
 
-test('when a client runs out of retries or time, the operation’s outcome is its last failure', () => {
+test('when a client stops retrying, the operation fails with the error of its last attempt', () => {
   const refusal = (after: number) => () => ({
     after,
     reply: { outcome: 'failed', why: 'no-quorum', answeredBy: [] } satisfies Reply,
@@ -227,7 +227,7 @@ test('a request’s outcome is `unknown`, not `failed`, if any of its attempts g
   expect(late.runUntil(1_000_000)).toMatchObject([{ outcome: 'ok', finishedAt: 115_000 }]);
 });
 
-test('a client configured to follow another reads each key that the other wrote successfully, after a set delay', () => {
+test('a client with the `follows` setting reads a key a fixed delay after another client has written it successfully', () => {
   const workload = { ...CROWD, readShare: 0.3, blind: true, removeShare: 0.25 };
   const answer = ({ op }: Request) => ({
     after: 10_000,

@@ -167,7 +167,7 @@ describe.each(VIEWPORTS)(
       },
     );
 
-    test('the pointer’s tooltip stays in the viewport and clear of the finger', () => {
+    test('the tooltip for a touch stays inside the viewport and does not cover the touched point', () => {
       const size = { width: 180, height: 34 };
       for (const share of [0, 0.25, 0.5, 0.75, 1]) {
         const tip: Point = { x: share * width, y: (1 - share) * height };
@@ -219,7 +219,7 @@ test('no area of the map is shaded when there is no partition', () => {
   expect(washesOf(layout, all, new Map())).toEqual({ areas: [], seams: [] });
 });
 
-test('`clockwise` makes a polygon’s points run clockwise, and smoothing keeps most of its area', () => {
+test('a polygon keeps most of its area when it is ordered clockwise and smoothed', () => {
   const square = [
     { x: 0, y: 0 },
     { x: 0, y: 10 },
@@ -242,7 +242,7 @@ test.each([
   [248, false],
   [236, false],
 ])(
-  'on a phone map %i px high, each partition label is placed on the side that it describes (both sides available: %s)',
+  'on a phone, each side of a partition has its label nearby (map height %i px, both sides answer requests: %s)',
   (height, alone) => {
     const texts = Object.entries(NAMES['English'] ?? {}).map(([host, [name, shortName]]) => ({
       host,
@@ -296,7 +296,7 @@ test.each(
     [389, 434, 474, 483, 533, 578].map((height) => [language, height] as const),
   ),
 )(
-  'in %s, on a phone map %i px high, the partition label “South” is below the label “North”',
+  'on a phone, the southern side of a partition has its label below the northern side’s (language %s, map height %i px)',
   (language, height) => {
     const texts = Object.entries(NAMES[language] ?? {}).map(([host, [name, shortName]]) => ({
       host,
@@ -336,7 +336,7 @@ describe.each([1, 1.1, 1.2, 1.28])(
     afterAll(() => void fitTo(() => 0));
 
     test.each(MUMBAI_CUTS)(
-      'the label of each side of the partition $id has room for that side’s replica count',
+      'on a phone, the label of each partition side has room for its replica count (partition $id)',
       ({ groups }) => {
         const { statements, statementsBrief, ofCopies } = en.map;
         const chips = groups.map(({ name, hosts }) => {

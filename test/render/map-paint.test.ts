@@ -57,7 +57,7 @@ const recorder = (): { ctx: CanvasRenderingContext2D; calls: Call[] } => {
 const named = (calls: readonly Call[], name: string): Call[] =>
   calls.filter(([called]) => called === name);
 
-test('messages on the map are labelled, except when presenter view shows several maps', () => {
+test('messages are drawn without labels on the small side-by-side maps of presenter view', () => {
   const part = layOut(MUMBAI, { width: 427, height: 325 }, signs, undefined, 'part');
   const dots = [dot({ weight: 'hero', label: 'pay ₹300' })];
   const labelled = [layout, part].map((each) => {
@@ -197,7 +197,7 @@ test('each link shows a cross only for its most recently dropped message', () =>
   expect(crosses.map(({ dot: { id } }) => id)).toEqual([2]);
 });
 
-test('the trail of a drag that cuts links tapers towards its start, and looks the same on every redraw', () => {
+test('when the user drags across the map to cut links, the trail tapers towards its start and is the same on every redraw', () => {
   const line = Array.from({ length: 50 }, (_, i) => ({ x: 100 + 6 * i, y: 200 }));
   const draw = (): Call[] => {
     const { ctx, calls } = recorder();

@@ -82,7 +82,7 @@ test('random BFT runs detect double voting by a faulty replica that forgets its 
   );
 });
 
-test('random BFT runs cover both ways of equivocating: mostly `random`, sometimes `split`', () => {
+test('the generator of random BFT runs uses both strategies by which Byzantine replicas send conflicting messages', () => {
   const drawn = seeds(40).map(
     (seed) => drawRun(seed, profileOf('bft')).scenario.services['main']!.tendermint!.equivocation,
   );

@@ -136,7 +136,7 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
         : input;
 
   test(
-    'the lost-write check detects an injected bug in which snapshots omit their operations',
+    'the test’s own count of lost writes exposes an injected bug that strips the operations from snapshots',
     () => {
       const forgets = inSnapshot((snapshot) => ({ ...snapshot, operations: [] }));
       const isWrong = (simulation: Simulation) =>
@@ -147,7 +147,7 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
   );
 
   test(
-    'the convergence check detects an injected bug in which the old primary does not roll back',
+    'the convergence check detects an injected bug in which the old primary keeps its divergent log after a failover',
     () => {
       const ignoresEpochs: Tamper = (input) =>
         input.message?.epoch ? { kind: 'returned', now: input.now } : input;
@@ -270,7 +270,7 @@ describe('Raft reads served from a replica’s local state, in random runs', () 
   });
 
   test(
-    'reads respect their staleness bound and reported age, and are monotonic within a session @prove',
+    'a read is never staler than the configured bound or its reported age, and a session’s reads are monotonic @prove',
     () => {
       const totals = { reads: 0, staleReads: 0, withoutSessionWentBack: 0 };
       for (const seed of SEEDS) {

@@ -89,7 +89,7 @@ test(`${SERIAL} random runs at consistency level SERIAL are linearizable and ans
   }
 });
 
-test('random SERIAL runs are valid, have contention, and keep sending requests after faults heal @prove', () => {
+test('randomly generated runs at consistency level SERIAL are valid and exercise Paxos contention and recovery from faults @prove', () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= 10; seed++) {
     const run = drawRun(seed, SERIAL_PROFILE);
@@ -105,7 +105,7 @@ test('random SERIAL runs are valid, have contention, and keep sending requests a
   );
 });
 
-test('randomly generated runs are valid, and every correctness property applies to at least one of them @prove', () => {
+test('the random run generator makes valid runs that together exercise every correctness property @prove', () => {
   const given = new Set<string>();
   for (let seed = 1; seed <= 1000; seed++) {
     const profile = seed % 10 === 0 ? MERGING : seed % 10 === 5 ? PAYMENT_PROFILE : DEFAULT_PROFILE;

@@ -28,7 +28,7 @@ test.each([
     { modes: ['ap', 'tunable'], dynamo: { bug: 'retry-without-dedupe' } },
   ],
 ] as const)(
-  'without client retries, random runs find the injected bug %s only if single-message faults are enabled @prove',
+  'without client retries, random runs catch a deduplication bug only if they tamper with individual messages: %s @prove',
   (_, promise, knobs) => {
     const profile: Profile = {
       ...DEFAULT_PROFILE,

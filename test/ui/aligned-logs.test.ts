@@ -31,7 +31,7 @@ test('the Raft log view classifies each replica’s entry at each index as commi
   ]);
 });
 
-test('the displayed Raft log range starts where every replica’s log has entries, and ends with the longest log', () => {
+test('the Raft log view runs from the highest index at which any log starts to the end of the longest log', () => {
   const logs = [log([3, 3, 3], 10, 8), log([3, 3], 9, 8), null];
   expect([firstColumn(logs), lastColumn(logs)]).toEqual([8, 10]);
   expect(alignedLogs(logs, 8, 10)[1]?.map(({ entry }) => entry?.index ?? null)).toEqual([

@@ -53,7 +53,7 @@ test('without a partition, the availability table counts each operation at the s
   ]);
 });
 
-test('the availability table counts a client with no local replica under the partition side that serves it', () => {
+test('in the availability table, a client with no local replica counts towards the partition side that answers it', () => {
   const apart = merging.cuts[0]!.fibres;
   const looks = (client: string): Intervention => ({
     kind: 'invoke',

@@ -108,7 +108,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   });
 });
 
-it('a payment on a losing blockchain fork is shown as undone, but survives when the run is replayed under BFT @prove', async () => {
+it('a payment on a discarded blockchain fork is shown as undone, but not when the run is replayed under BFT consensus @prove', async () => {
   const house = await renderApp({ free: true, map: <LiveMap /> });
   const { actions } = house.theatre.app;
   const isAt = (seconds: number): void =>

@@ -28,7 +28,7 @@ async function signsAt(name: string, seconds: number, language: Language = 'en')
 }
 
 test.each(LANGUAGE_CHOICES)(
-  'in $name, a train departure board in CP mode shows “Wait” on the minority side until the partition heals',
+  'in CP mode, a train departure board on the minority side shows “Wait” until the partition heals (language: $name)',
   async ({ id }) => {
     const { borivali, andheri, dadar } = await signsAt('cut-cp', 30, id);
     const wait = { en: 'Wait', 'hi-Latn': 'Rukiye', hi: 'रुकिए' }[id];
@@ -42,7 +42,7 @@ test.each(LANGUAGE_CHOICES)(
   },
 );
 
-test('during a partition, a departure board shows its stale value, with the value’s age under bounded staleness', async () => {
+test('during a partition, a departure board shows a stale value, and under bounded staleness also shows its age', async () => {
   const guess = await signsAt('cut-ap', 30);
   expect(guess['borivali']).toMatchObject({ value: expect.stringMatching(/min$/), stale: true });
   expect(guess['borivali']).not.toHaveProperty('age');

@@ -74,7 +74,7 @@ describe('switching the consistency mode', () => {
     expect(replayNoticeCount(house)).toBe(0);
   });
 
-  it('shows no “replayed” notice if the user has not yet injected a fault or sent a request @prove', async () => {
+  it('does not announce that the run was replayed if the user has not yet injected a fault or sent a request @prove', async () => {
     const fresh = await played('cp', []);
     fireEvent.click(get.radio(/^AP/));
     fresh.settleAfter(({ mode, replaying }) => mode === 'ap' && replaying === null);

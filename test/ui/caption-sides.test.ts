@@ -100,7 +100,7 @@ describe('how the map’s caption names the sides of a partition', () => {
 });
 
 test.each([en, hiLatn, hi])(
-  'during the guided intro, each partition side’s label reserves width for its longest status text (language %#)',
+  'in the guided intro, the label on each side of a partition is wide enough for every status text (language %#)',
   (words) => {
     const { state } = pageOf(mumbai, mumbai.cuts[0]!.fibres);
     for (const { room } of mapModel(words, { ...state, openingStep: 'parted' }, [], false).chips) {

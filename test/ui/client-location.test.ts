@@ -9,7 +9,7 @@ import { en as hands } from '../../src/i18n/faults/en.ts';
 
 const across = { scenario: india };
 
-test('dragging a client onto a city picks a replica there, preferring the client’s original replica', () => {
+test('dragging a client onto a city connects it to a replica in that city, preferring its original replica', () => {
   for (const client of india.clients) {
     const own = india.hosts.find(({ id }) => id === client.host);
     for (const city of ['mumbai', 'delhi', 'bengaluru']) {

@@ -45,7 +45,7 @@ test.each([
   },
 );
 
-test('the comparison headline shows the share of requests answered if no run is fully available', async () => {
+test('if no run in a side-by-side comparison is fully available, the headline gives the percentage of requests answered', async () => {
   const systems = played(['cp', 'cp'], 20, { scenario: 'mumbai-island-cut' });
   expect(await headline(systems)).toMatch(
     /^Answered on the worst side: CP #1 0 %, CP #2 0 % · Linearizable: CP #1, CP #2 · Fastest: CP #1, CP #2 /,

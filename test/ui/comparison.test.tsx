@@ -177,7 +177,7 @@ async function tunedComparison() {
   return house;
 }
 
-test('custom R and W apply only to the Tunable run, not to the compared AP run @prove', async () => {
+test('in a side-by-side comparison, custom R and W apply to the run in Tunable mode, but not to the run in AP mode @prove', async () => {
   const house = await tunedComparison();
   system(1).getByRole('button', { name: /^Settings, system 1: N.5, R.2, W.1/ });
   expect(system(3).getByRole('combobox')).toHaveValue('ap');
@@ -188,7 +188,7 @@ test('custom R and W apply only to the Tunable run, not to the compared AP run @
   });
 });
 
-test('the user’s custom R and W apply to any compared run that is switched to Tunable mode @prove', async () => {
+test('in the side-by-side comparison, a run that is switched to Tunable mode uses the R and W that the user chose @prove', async () => {
   const house = await tunedComparison();
   const expectNumbersBack = (n: number, of: number): void => {
     const modeSelect = system(n, of).getByRole('combobox', { name: says.rule({ n }) });
@@ -218,7 +218,7 @@ test('the comparison flags a run whose explicit R and W settings override its mo
   expect(system(1).queryByText(house.words.tunable.overrides)).toBeNull();
 });
 
-test('“Repair all” heals a fault that exists only in a compared run @prove', async () => {
+test('in a side-by-side comparison, “Repair all” also heals a fault that only the second run has @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   const { run } = house.state();

@@ -67,7 +67,7 @@ test('a list item removed during a partition is removed on all replicas after th
   expect(house.state().run.interventions.some(({ kind }) => kind === 'heal')).toBe(false);
 });
 
-test('in a shared document, a client’s new text is inserted after that client’s previous text @prove', async () => {
+test('in a shared document, successive insertions by one client appear in the order in which they were typed @prove', async () => {
   const house = await lookAt('page');
   const meera = await sheetOf('Meera');
   for (const text of ['दीये', 'and sweets']) {

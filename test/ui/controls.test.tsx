@@ -71,7 +71,7 @@ it('in the wallet case study, clicking the overdrawn amount opens a list of the 
   await house.eventually(() => expect(house.state().playhead).toBe(first!.invokedAt));
 });
 
-it('the dashboard reports an overdraft after payments on both sides of a partition, but not in CP mode @prove', async () => {
+it('after payments on both sides of a partition, the dashboard reports an overdraft in AP mode but not in CP mode @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -88,7 +88,7 @@ it('the dashboard reports an overdraft after payments on both sides of a partiti
   await house.eventually(() => expect(row()).not.toHaveTextContent('Overdrawn'));
 });
 
-it('the M key switches the wallet case study to its next conflict-handling strategy, last-write-wins @prove', async () => {
+it('in the wallet case study, the M key selects the next way of handling conflicts @prove', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -197,7 +197,7 @@ it('the trains case study shows the N, R and W controls only in Tunable mode @pr
   }
 });
 
-it('a custom wallet scenario gets a mode selector and a reconciliation result @prove', async () => {
+it('the page for a custom wallet scenario shows a mode selector and the amount of money to reconcile @prove', async () => {
   const {
     services,
     clients,

@@ -88,7 +88,7 @@ describe.each([
     ['ap', 'cp'],
     ['tunable', 'cp'],
   ] as [Mode, Mode][])(
-    'in mode %s, the figures match the CLI’s, and the dashed comparison lines show mode %s @prove',
+    'its figures in mode %s match the CLI’s, and its dashed lines show mode %s for comparison @prove',
     async (mode, other) => {
       const house = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
       const report = await simulated(house);
@@ -153,7 +153,7 @@ test('after a partition heals, the dashboard restarts its availability count @pr
   ]);
 });
 
-test('the dashboard can label a site unavailable even though it answered some of its requests @prove', async () => {
+test('the dashboard labels a crashed site unavailable even though some of its requests were answered @prove', async () => {
   const interventions: Intervention[] = [{ kind: 'crash', at: ms(2000), host: 'vashi' }];
   await pausedAt(20_000, { mode: 'ap', interventions });
   expect(figures('Availability')[1]).toMatch(/^[1-9]\d?\s% Vashi answered, so unavailable$/);
@@ -195,7 +195,7 @@ test('when writes no longer succeed, the dashboard says that its latency figures
   expect(figures('Availability')[0]).toMatch(/South degraded$/);
 });
 
-test('while a newly opened run is still being simulated, the dashboard names that run’s sites, not the previous run’s', async () => {
+test('while a newly opened run is still being simulated, the dashboard already shows its site names', async () => {
   const house = await renderFreePlay({ lookMs: 2, mailsPerFrame: 4 });
   const run = runOf({ scenario: 'india', settings: TRAFFIC, interventions: [cut(DELHI)] });
   act(() => house.actions.showRun(run, ms(30_000)));
@@ -244,7 +244,7 @@ test('clicking a number on the dashboard lists exactly the operations that it co
   expect(opened(/p50$/)).toBe(count - Math.ceil(count / 2) + 1);
 });
 
-test('the dashboard explains a violation that the user caused in preference to earlier ones from background traffic @prove', async () => {
+test('the dashboard explains the violation that the user caused, even if background traffic caused an earlier one @prove', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
   const house = await pausedAt(6000, { mode: 'ap', interventions });
   expect(house.state().slice.violations[0]!.time).toBeLessThan(ms(4000));
@@ -259,7 +259,7 @@ test.each([
   ['ap', /^No partition, yet new violations: replication lags/],
   ['tunable', /^No partition, yet new violations: a quorum is not a lock/],
 ] as const)(
-  'without a partition, the dashboard’s caption in %s mode matches %s @prove',
+  'without a partition, the dashboard’s caption reports a healthy network or explains the violations: %s mode, %s @prove',
   async (mode, caption) => {
     await pausedAt(8000, { mode });
     expect(document.querySelector('.caption')).toHaveTextContent(caption);
@@ -280,7 +280,7 @@ test('clicking a chart seeks to that time without rescaling the time axis @prove
   }
 });
 
-test('in a CP run, one checkbox hides the AP comparison from both the dashboard’s charts and their table @prove', async () => {
+test('unticking “AP, dashed” hides the AP results that the dashboard’s charts and table show beside a CP run @prove', async () => {
   const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
   click('Table');
   const panel = await find.dialog('The charts as a table');
@@ -315,7 +315,7 @@ test('in Tunable mode, the user can set N, R and W on the dashboard, which shows
   expect(house.state().panel).toBeNull();
 });
 
-test('the dashboard shows no comparison with another mode if the run’s timeline switches modes', () => {
+test('the dashboard does not compare a run with another mode if the run switches mode partway through', () => {
   const otherModeUnder = (value: string) =>
     new Alternatives({
       run: runOf({ scenario: 'monsoon-2023', settings: [{ path: 'strategy', value }] }),

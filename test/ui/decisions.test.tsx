@@ -37,7 +37,7 @@ async function open(system: string, panel: string) {
   return { house, actions, panel: await find.dialog(panel) };
 }
 
-it('disabling one of the operator’s scripted decisions in a case study reruns it and updates the outcome @prove', async () => {
+it('disabling a scripted operator decision reruns the case study and updates the outcome @prove', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   expect(within(panel).getAllByRole('listitem')).toHaveLength(6);
@@ -111,7 +111,7 @@ it('the Decisions panel lists the operator decisions of a scenario file that is 
   await find.button(/^Restore: /);
 });
 
-it('measuring the table of modes and network conditions can be stopped and resumed @prove', async () => {
+it('the simulations that fill the “Compare all” table can be stopped and resumed @prove', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('whatif', 'Compare all');
   const table = within(within(panel).getByRole('table'));
@@ -152,7 +152,7 @@ it('measuring the table of modes and network conditions can be stopped and resum
   await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
-it('the “Compare all” table can check a result against a threshold taken from a metric that it does not show @prove', async () => {
+it('in the “Compare all” table, a result’s target can refer to a metric that the table does not show @prove', async () => {
   const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
   const [shown] = grid!.cell;
   const file = {

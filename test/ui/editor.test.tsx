@@ -34,7 +34,7 @@ it('the editor’s default timeline event of each kind is valid in every scenari
   }
 });
 
-it('the scenario editor alternately suggests a partition and its repair as the next timeline event', () => {
+it('the scenario editor suggests a partition as the next timeline event, or a repair if links are still cut', () => {
   for (const scenario of BUILT_IN) {
     const [cut] = scenario.cuts;
     const first = suggestIntervention({ ...scenario, timeline: [] }, 1_000_000)!;
@@ -70,7 +70,7 @@ it('an event in the scenario editor’s timeline can be changed to any kind @pro
   expect(draft().timeline).toHaveLength(1);
 });
 
-it('changing a timeline event’s kind keeps its id and leaves presets that refer to the event unchanged @prove', async () => {
+it('in the scenario editor, changing a timeline event’s kind keeps the event’s id and any references to it @prove', async () => {
   const { panel, editor, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   click(en.add.act, panel);
@@ -271,7 +271,7 @@ it('removing a site in the scenario editor reports the dependent items that were
   }
 });
 
-it('the editor’s minimap shows all sites and converts between points and coordinates', () => {
+it('the editor’s minimap shows every site, at a position that converts back to the site’s longitude and latitude', () => {
   for (const { sites } of BUILT_IN) {
     const frame = frameAround(sites);
     for (const site of sites) {
@@ -341,7 +341,7 @@ it('the editor for a scripted request offers only the operations and fields that
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('the editor labels counters of likes and seats without wallet or rupee wording @prove', async () => {
+it('the editor does not mention wallets or rupees when a counter holds likes or seats @prove', async () => {
   const { panel, editor, field } = await renderEditor();
   const fan = MERGING.clients.findIndex(({ id }) => id.startsWith('fan'));
   act(() => editor.edit(null, () => ({ ...MERGING, timeline: [] })));

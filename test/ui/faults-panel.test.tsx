@@ -111,7 +111,7 @@ const CASES: readonly Case[] = [
 
 describe('injecting a fault', () => {
   it.each(CASES)(
-    'the fault is announced as $done, and can be undone and redone @prove',
+    'the fault is announced, and can be undone and redone: $done @prove',
     async ({ part, deed: inject, done, nothing, undone }) => {
       const { house, panel } = await opened();
       expect(faults(house)).toEqual(NO_FAULTS);

@@ -143,7 +143,7 @@ it('an open circuit breaker is marked on the map and reported to the payer @prov
 });
 
 it.each(['hi-Latn', 'hi'] as const)(
-  'the payment view names each of a payment’s service calls in %s @prove',
+  'the payment view shows translated names for a payment’s service calls (language %s) @prove',
   async (language) => {
     const house = await open('upi', language);
     press('q');
@@ -156,7 +156,7 @@ it.each(['hi-Latn', 'hi'] as const)(
   },
 );
 
-it('the payment view shows a user-defined multi-step transaction with its own stage and service names @prove', async () => {
+it('the payment view can show a multi-step transaction whose stages and services were defined by the user @prove', async () => {
   const errors = vi.spyOn(console, 'error');
   const flow = {
     request: 'pay',

@@ -17,7 +17,7 @@ const focusedOn = (service: string, key: string): Scenario => ({
   shown: { service, key },
 });
 
-test('the event log shows only the service and key being viewed, plus link events', () => {
+test('the event log hides events of services and keys that are not being viewed, but still shows network cuts', () => {
   const simulation = simulated(runOf({ scenario }), 10.5 * SECOND);
   const visibleEvents = (shown: Scenario) => simulation.chronicle.flatMap(logFocusFilter(shown));
   for (const [service, key] of [

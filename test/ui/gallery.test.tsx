@@ -140,7 +140,7 @@ it('in the trains case study’s AP demo, the minority side answers reads and th
   expect(caption()).toMatch(/^The minority side stayed available: .* [1-9]\d* of them stale\.$/);
 });
 
-it('the bounded-staleness demo reports a read’s age, then refuses reads that are too stale @prove', async () => {
+it('in the bounded-staleness demo, a replica answers reads until its data may be too stale, then refuses them @prove', async () => {
   const house = await opened('trains');
   const { slice } = await show(house, 'say-how-old');
   const [told, silent] = slice.operations.filter(({ byHand }) => byHand);
@@ -205,7 +205,7 @@ it('in the seats demo, three clients buy the same seats, and the caption reports
   expect(caption()).toMatch(/^Oversold: 90 seats, promised to 270 people; 180 have none\.$/);
 });
 
-it('after a demo, a client’s Pay button defaults to the payee used in that demo @prove', async () => {
+it('after a case study’s scripted demo, a client’s Pay button defaults to the payee from that demo @prove', async () => {
   const house = await opened('upi');
   await show(house, 'returned');
   await find.button('Divya: Pay Meera ₹300');

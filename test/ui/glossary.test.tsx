@@ -172,7 +172,7 @@ describe('a glossary term in the UI', () => {
     expect(player.store.getState().step).toBe(stop!.step + 1);
   });
 
-  it('is not linked in a user-authored lesson', async () => {
+  it('does not link to the glossary when it appears in a user-authored lesson', async () => {
     const { run, player } = await openPage();
     const words = { en: { own: 'Each replica has a quorum.' } };
     const lesson = { ...builtInLesson('refuse')!, id: 'own', steps: [{ say: 'own' }], words };
@@ -180,7 +180,7 @@ describe('a glossary term in the UI', () => {
     expect(document.querySelector('.lesson-caption')!.innerHTML).toBe(words.en.own);
   });
 
-  it('is not linked when it is the name of a user-authored scenario', async () => {
+  it('does not link to the glossary when it is the name of a user-authored scenario', async () => {
     const { app, run } = await openPage();
     await run(() => app.actions.showRun(runOf({ scenario: { ...mumbai, name: 'saga' } }), 0));
     await run(() => app.actions.openPanel('model'));

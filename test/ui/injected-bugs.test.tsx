@@ -100,7 +100,7 @@ it('injecting a Paxos bug switches to the SERIAL level, and the UI stops claimin
   await screen.findByText('Paxos: linearizable');
 });
 
-it('the injected-bug banner reports a bug in a run shown side by side, and its button removes that bug @prove', async () => {
+it('a bug injected into one run of a side-by-side comparison can be removed from the banner that reports it @prove', async () => {
   const house = await renderApp({ free: true });
   const { actions, store } = house.theatre.app;
   house.settle();
@@ -144,7 +144,7 @@ it('starting the guided intro clears injected bugs', async () => {
   }
 });
 
-it('searching random runs for an injected bug opens the failing run, paused at its violation @prove', async () => {
+it('when a search of random runs exposes an injected bug, the app plays the failing run and pauses at the violation @prove', async () => {
   const house = await renderApp({ free: true });
   const { app } = house.theatre;
   const heard: FromTrial[] = [];

@@ -41,15 +41,18 @@ describe('the beginner’s sequence of lessons', () => {
   it.each([
     ['Try the interview questions', { panel: 'interview', lesson: { of: 'likes' } }],
     [/^Next lesson/, { panel: null, lesson: { of: 'boards', step: 0 } }],
-  ])('ends with a recap that offers the action %s @prove', async (name, then) => {
-    const { house, settle, start } = await renderLessonApp();
-    await start(third, lastStepOf(third));
-    click('Recap');
-    const recap = within(await find.dialog('Recap'));
-    fireEvent.click(recap.getByRole('button', { name }));
-    await settle();
-    expect(house.state()).toMatchObject(then);
-  });
+  ])(
+    'ends with a recap whose buttons lead on to the next lesson or to interview practice: %s @prove',
+    async (name, then) => {
+      const { house, settle, start } = await renderLessonApp();
+      await start(third, lastStepOf(third));
+      click('Recap');
+      const recap = within(await find.dialog('Recap'));
+      fireEvent.click(recap.getByRole('button', { name }));
+      await settle();
+      expect(house.state()).toMatchObject(then);
+    },
+  );
 });
 
 describe('a short URL of the form #<lesson id>-<step number>', () => {

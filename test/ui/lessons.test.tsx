@@ -31,7 +31,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
   );
 
   it.each(cases)(
-    'shows the right text at every step of the lesson $id in the language $language @prove',
+    'every step shows its text with all placeholders filled in (lesson $id, language $language) @prove',
     async ({ lesson, language }) => {
       const { house, now, settle, skip, start, says } = await renderLessonApp({ language });
       const words = (says.lessons as Record<string, Record<string, string>>)[lesson.id]!;
@@ -71,7 +71,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
 });
 
 describe('a lesson’s prediction question', () => {
-  it('can be answered by keyboard, and the correct answer is rechecked with 20 random seeds @prove', async () => {
+  it('can be answered by keyboard, after which the lesson shows the actual outcome and how many random seeds agree @prove', async () => {
     const { house, now, settle, start } = await renderLessonApp({ seeds: true });
     await start(pending, 2);
     press(' ');
@@ -90,7 +90,7 @@ describe('a lesson’s prediction question', () => {
     );
   });
 
-  it('the user cannot cut links during a lesson @prove', async () => {
+  it('the user cannot cut network links during a scripted step of the lesson @prove', async () => {
     const { house, app, start, says } = await renderLessonApp();
     await start(pending);
     act(() => app.actions.cut(['airoli']));
@@ -156,7 +156,7 @@ describe('a lesson exercise', () => {
     [40, /^₹200 was taken, and she sees Pending/],
     [200, /^She was told Paid/],
   ])(
-    'explains what happened to a payment if a partition begins %i ms after it is sent',
+    'explains a payment’s outcome when a partition begins %i ms after the payment is sent',
     async (after, note) => {
       const cut = { kind: 'cut' as const, at: ms(1100 + after), fibres: ISLAND };
       const run = runOf({ mode: 'cp', interventions: [pay(ms(1100), 'asha', 200), cut] });
@@ -209,7 +209,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
-  it('the “beat the theorem” exercise checks the learner’s replies for linearizability, with and without a payment @prove', async () => {
+  it('in the “beat the theorem” exercise, a read of the reduced balance is linearizable only if the payment was made @prove', async () => {
     const { house, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');
@@ -250,7 +250,7 @@ describe('a share link to a lesson step', () => {
     ],
     [EXAMPLE.replace(/"is", 600\]\],\s+"reply"/, '">=", 1]], "reply"'), /Right in this run: 2/],
   ])(
-    'is rejected if a prediction question does not have exactly one correct option',
+    'shows an error if a multiple-choice question in the lesson has no correct option, or more than one',
     async (text, why) => {
       await renderLessonApp({ fragment: fragmentOf({ lesson: lessonOf(text), step: 0 }) });
       expect(screen.getByRole('alert')).toHaveTextContent(why);

@@ -119,7 +119,7 @@ describe('on the map, a replica', () => {
   });
 
   test.each([{ openingStep: 'ask' }, { openingStep: 'refused', facts: null }, { betting: true }])(
-    'is not marked as refusing while the user is asked to predict the outcome (app state %j)',
+    'is not marked as refusing requests while the user is being asked to predict the outcome (app state: %j)',
     (bet) => {
       const at = appAt('cp', { interventions: [CUT] });
       expect(lamps(at, bet)).toEqual(ALL_RUNNING);
@@ -128,7 +128,7 @@ describe('on the map, a replica', () => {
   );
 });
 
-test('a lesson marks unavailable replicas only after the user has answered its prediction question @prove', async () => {
+test('in a lesson, the map marks replicas as unavailable only after the user has predicted the outcome @prove', async () => {
   const lesson = builtInLesson('pending')!;
   const step = lesson.steps.findIndex(({ bet }) => bet);
   const place = { lesson, step } as unknown as State['lesson'];

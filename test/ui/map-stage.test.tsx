@@ -182,7 +182,7 @@ test('a tap near a network link selects it, and a tap on empty map does not', ()
   expect(onCable).toHaveBeenCalledTimes(1);
 });
 
-test('Enter on a network link shows a button for it, a second Enter presses that button, and Escape hides it', async () => {
+test('a network link on the map can be cut by keyboard: Enter shows its Cut button, and Enter again presses the button', async () => {
   const user = userEvent.setup();
   const act = vi.fn();
   await opened.load();

@@ -216,7 +216,7 @@ test('when the `pointerup` event of a touch is missed, later touches are not mis
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('Shift-drag or middle-drag pans a zoomed map, but on an unzoomed map Shift-drag cuts links @prove', async () => {
+test('Shift-drag pans the map when it is zoomed in, and cuts network links when it is not @prove', async () => {
   const onStrokeStart = vi.fn();
   const { unmount } = render(
     <ControlledMap from={zoomedView(WHOLE, { x: 0.5, y: 0.5 }, 3)} onStrokeStart={onStrokeStart} />,

@@ -56,8 +56,8 @@ describe('total, sticky and majority availability in the Metrics panel', () => {
   });
 });
 
-describe('freshness in the Metrics panel', () => {
-  it('shows how many recent reads were fresh, and how many violations occurred after the replicas converged @prove', async () => {
+describe('the counts of fresh reads and of violations in the Metrics panel', () => {
+  it('the panel counts the recent reads that were not stale, and the violations since the replicas converged @prove', async () => {
     const interventions = [
       CUT,
       pay(ms(2600), 'asha', 400),
@@ -247,7 +247,7 @@ describe('the Metrics panel', () => {
     );
   });
 
-  it('shows exact counts once a run with thousands of requests is paused @prove', async () => {
+  it('shows up-to-date request counts when playback is paused, even after thousands of requests @prove', async () => {
     const house = await renderApp({ free: true });
     const { actions } = house;
     const settings = [{ path: 'crowd.size', value: 200 }];

@@ -36,7 +36,7 @@ describe('jumping back to the moment that caused a violation', () => {
     ).toBeInTheDocument();
   });
 
-  it('the “Back to” button resumes the same run from where the user jumped @prove', async () => {
+  it('the “Back to” button returns to the time that the user jumped from and resumes playback @prove', async () => {
     const { state, settle, left } = await shown();
     const { run } = state();
     click(/^Back to/);
@@ -57,7 +57,7 @@ describe('jumping back to the moment that caused a violation', () => {
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
-  it('the violation is no longer shown once the user sends a request @prove', async () => {
+  it('the app stops highlighting that moment once the user sends a new request @prove', async () => {
     const { state, until } = await shown();
     const phone = get.region(/^Asha/);
     click(/check the balance/, phone);

@@ -39,7 +39,7 @@ function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
 }
 
 describe('the guided intro', () => {
-  it('shows the expected English caption at each step @prove', async () => {
+  it('shows each step’s caption in English @prove', async () => {
     const house = await renderApp();
     const said = captions(house);
     expect(said.get('hello')).toBe(
@@ -99,7 +99,7 @@ describe('the guided intro', () => {
     },
   );
 
-  it('shows the refused payment as failed, and lists the successful operations in a valid order @prove', async () => {
+  it('after CP mode refuses a payment, the intro shows it as failed and lists only the successful operations, in order @prove', async () => {
     const house = await renderApp();
     house.until((state) => {
       if (state.asked !== null && state.openingStep !== 'rule') house.actions.proceed();

@@ -92,7 +92,7 @@ it('the train booking case study lets the user choose which three of its four de
   }
 });
 
-it('in the online sale case study, the results are recomputed when the waiting room is rescheduled or cancelled @prove', async () => {
+it('in the online sale case study, changing when or whether a waiting room opens updates the payment counts @prove', async () => {
   const { house, eventually } = await open('big-billion-days', 38);
   fireEvent.click(await find.button('Decisions'));
   const panel = await find.dialog('Decisions');

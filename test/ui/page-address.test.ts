@@ -22,7 +22,7 @@ test.each([
   ['http://192.0.2.127:4173/', null],
   ['https://localhost.example/', null],
 ])(
-  'the page URL %s is shared unchanged, and its reachability is classified as %s',
+  'the page URL %s is shared unchanged, with its reachability reported as %s',
   async (url, reach) => {
     expect(await findPageAddress(url)).toEqual({ url, reach });
     expect(answer).toHaveBeenCalledTimes(reach === 'loopback' ? 1 : 0);
@@ -38,7 +38,7 @@ test('for sharing, a loopback page URL is replaced by the server’s first netwo
 });
 
 test.each(['<!doctype html>', '{}', '[7]', '["mailto:x"]'])(
-  'the page URL to share stays on loopback if the server’s list of network addresses is invalid (%s)',
+  'share links keep the localhost URL if the server returns an invalid list of its network addresses: %s',
   async (text) => {
     answer.mockResolvedValue(new Response(text));
     expect((await findPageAddress('http://localhost/')).reach).toBe('loopback');

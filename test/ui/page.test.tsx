@@ -292,15 +292,18 @@ describe('the guided intro’s closing screen', () => {
   it.each([
     ['Open the playground', async (house: RenderedApp) => expect(house.state().panel).toBeNull()],
     ['Test my own system', () => expect(find.dialog('Own system')).resolves.toBeVisible()],
-  ])('the button “%s” ends the intro and leaves the user in control @prove', async (door, then) => {
-    const house = await renderApp();
-    playThrough(house);
-    await screen.findByRole('dialog');
-    click(door);
-    house.settle();
-    expect(house.state().openingStep).toBeNull();
-    await then(house);
-  });
+  ])(
+    'a button that opens another part of the app also ends the intro: “%s” @prove',
+    async (door, then) => {
+      const house = await renderApp();
+      playThrough(house);
+      await screen.findByRole('dialog');
+      click(door);
+      house.settle();
+      expect(house.state().openingStep).toBeNull();
+      await then(house);
+    },
+  );
 
   it('“Show it to a room” restarts the guided intro in presenter view @prove', async () => {
     const house = await renderApp();

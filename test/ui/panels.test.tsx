@@ -20,7 +20,7 @@ describe('the panel registry', () => {
   });
 });
 
-it('the side column becomes inert as soon as a non-modal panel covers it', async () => {
+it('the page’s side column gets the `inert` attribute as soon as a non-modal panel covers it', async () => {
   const house = await renderApp({ free: true });
   const { openPanel } = house.actions;
   const column = (): HTMLElement =>

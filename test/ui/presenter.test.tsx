@@ -76,7 +76,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     expect(house.state().playhead).toBe(house.state().run.interventions[0]?.at);
   });
 
-  it('entering presenter view starts the guided intro from the beginning, even when its closing screen is shown @prove', async () => {
+  it('starts the guided intro from the beginning when entered, even if the intro has already finished @prove', async () => {
     const house = await renderApp();
     await enter(house);
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
@@ -126,7 +126,7 @@ const EXPECTED_SUMMARIES: Readonly<Record<string, RegExp>> = {
   control: /^The control room tried /,
 };
 
-it('presenter view steps from the guided intro to a case study’s demos, and then to the next case study @prove', async () => {
+it('in presenter view, PageDown steps through the guided intro and then through the case studies’ demos @prove', async () => {
   const house = await renderApp();
   await enter(house);
   walk(house);
@@ -222,7 +222,7 @@ it('presenter view advances with the Next button and exits on browser Back @prov
   expect(house.state().led).toBe(false);
 });
 
-it('for a view-only shared run, presenter view starts by offering the guided intro @prove', async () => {
+it('when the open run is view-only, advancing in presenter view announces the guided intro and then starts it @prove', async () => {
   const house = await renderApp({ free: true });
   house.theatre.app.store.setState({ lock: 'play' });
   await enter(house);

@@ -130,7 +130,7 @@ function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: 
   return runHistories({ scenario, run, history })[0]!;
 }
 
-it('replacing a violation’s wrong reply with the one that its explanation suggests makes the history linearizable @prove', () => {
+it('a violating history becomes linearizable if the faulty reply is replaced by the value that the explanation suggests @prove', () => {
   let fine = 0;
   for (let seed = 1; seed <= 12; seed++) {
     const run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed });

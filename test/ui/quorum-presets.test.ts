@@ -56,7 +56,7 @@ describe.each([1, 2, 3, 4, 5])('the quorum presets, simulated with seed %i', (se
     expect(alone.outcomes).toEqual(['failed', 'ok']);
   });
 
-  test('with the `logs` preset, an isolated replica still answers during a partition, and a write is lost', () => {
+  test('with the `logs` preset, writes succeed on both sides of a partition, but one of them is later lost', () => {
     const { outcomes, lostWrites } = play(
       'logs',
       { kind: 'crash', at: ms(400), host: 'worli' },

@@ -47,20 +47,20 @@ function pageAfter(...interventions: Intervention[]) {
   return { state, signs, status };
 }
 
-test('a city’s map label says “primary” if the primary is there, and otherwise shows the worst lag of its live followers @prove', () => {
+test('a city’s map label shows the largest lag among its live followers, unless the city holds the primary @prove', () => {
   const { status } = pageAfter(cut('delhi-3-link'), { kind: 'crash', at: 1, host: 'bengaluru-1' });
   expect(status('mumbai')).toEqual(['primary']);
   expect(status('delhi')).toEqual([expect.stringMatching(/^lag [34]\.\d s$/)]);
   expect(status('bengaluru')).toEqual([expect.stringMatching(/^lag 0\.\d s$/)]);
 });
 
-test('on a small map, only the primary, the hosts that serve clients and a crashed host keep their labels', () => {
+test('on a small map, a host is labelled only if it is the primary, serves clients or has crashed', () => {
   const { signs } = pageAfter({ kind: 'crash', at: 1, host: 'goa' });
   expect(signs(false)).toHaveLength(8);
   expect(signs(true).map(({ host }) => host)).toEqual(['ahmedabad', 'goa', 'lucknow', 'mumbai']);
 });
 
-test('a follower’s lag gauge grows with its lag, even if the map is too small to show the follower’s label @prove', () => {
+test('a cut-off follower’s lag gauge shows a large lag even when the map is too small for the follower’s label @prove', () => {
   const { state } = pageAfter(cut('goa-mumbai'));
   const { lags, signs } = mapModel(en, state, [], true, countryAtlasOf(edge));
   expect(signs.map(({ host }) => host)).not.toContain('goa');

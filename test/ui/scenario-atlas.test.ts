@@ -107,7 +107,7 @@ describe('the map geometry of a scenario', () => {
     );
   });
 
-  it('when Mumbai sites are added or removed, no replica’s value label covers a site or another label', () => {
+  it('replica labels cover no site and no other label, even after sites are added to or removed from the Mumbai map', () => {
     const own = mumbai.sites.map(({ id, lon, lat }) => [id, lon, lat] as const);
     const added = [
       ['dadar', 72.8428, 19.0178],
@@ -138,7 +138,7 @@ describe('the map geometry of a scenario', () => {
     }
   });
 
-  it('moves a distant site to the edge and labels its distance, keeping the city readable', () => {
+  it('a site far outside the city is drawn at the map’s edge, so that the city is not shrunk to fit it', () => {
     const pune = { id: 'pune', lon: 73.86, lat: 18.52 };
     const own: Scenario = {
       ...mumbai,

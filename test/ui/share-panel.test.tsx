@@ -130,7 +130,7 @@ it('the share panel shows a QR code, and warns when the link may be too long to 
   expect(dense).toHaveTextContent(/^This link has [\d,]+ characters\. Some phones may fail/);
 });
 
-it('by default, a share link includes the other timeline branches only while the user is comparing one of them @prove', async () => {
+it('a share link omits other timeline branches by default, unless the user is comparing the run with one of them @prove', async () => {
   const house = await playing();
   const { actions } = house;
   actions.cut(ISLAND);

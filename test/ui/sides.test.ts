@@ -37,7 +37,7 @@ describe('the sides of a partition, as labelled in the UI', () => {
   });
 });
 
-it('the table of answered requests still has one row per city during a partition', async () => {
+it('in the India scenario, the availability table keeps its per-city rows during a partition', async () => {
   const house = await renderApp({ free: true });
   house.actions.openStage('india');
   house.until(({ scenario }) => scenario.name === 'india');

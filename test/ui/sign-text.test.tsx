@@ -37,7 +37,7 @@ test('a value too long for a replica’s map label is cut at a word boundary and
   );
 });
 
-test('when a displayed value with a unit gains a digit, only that digit animates', () => {
+test('when a value on the map changes from “1 min” to “12 min”, only the new digit is animated', () => {
   const model = (value: string) => ({
     signs: Object.keys(MUMBAI.hosts).map((host) => ({
       host,

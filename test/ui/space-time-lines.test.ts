@@ -21,7 +21,7 @@ describe('lifelines in the space-time diagram', () => {
     expect(names.slice(1, -1).toSorted()).toEqual(mumbai.hosts.map(({ id }) => id).toSorted());
   });
 
-  test('connected replicas are drawn next to each other, so that a partition is one band between the sides', () => {
+  test('replicas are ordered so that a partition can be drawn as a single band between its two sides', () => {
     const cut = { kind: 'cut', at: ms(1000), fibres: SUBURBS } as const;
     const lines = linesBy([cut, { kind: 'heal', at: ms(3000), fibres: [SUBURBS[0]!] }]);
     const [parting, ...others] = lines.partings;

@@ -139,7 +139,7 @@ describe('message descriptions in the space-time diagram', async () => {
   });
 
   test.each(LANGUAGE_CHOICES.map(({ name }, at) => [name, at] as const))(
-    'are complete sentences for every sampled message in %s',
+    'every kind of message is described in a complete sentence (language: %s)',
     (_, at) => {
       const context = contexts[at]!;
       for (const each of samples) {

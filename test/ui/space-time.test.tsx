@@ -65,7 +65,7 @@ describe('the space-time diagram', () => {
     expect(get.button(/^Worli to BKC \d/, panel)).toBeVisible();
   });
 
-  it('steps through events by keyboard and seeks to one without changing the run @prove', async () => {
+  it('the user can select an event with the slider and jump to its time without changing the run @prove', async () => {
     const { house, panel } = await opened();
     const steps = within(panel).getByRole('slider', { name: 'Space-time diagram' });
     change(steps, '3');

@@ -29,7 +29,7 @@ const selectedMode = (): string | undefined =>
     ?.closest('label')
     ?.textContent?.trim();
 
-it('a mid-run switch from CP to AP takes effect from that time on, is announced, and can be undone @prove', async () => {
+it('the user can switch from CP to AP in the middle of a run, and undo the switch @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   expect(selectedMode()).toMatch(/^CP/);
@@ -69,7 +69,7 @@ it('after a mid-run switch from CP to AP, “About this run” and the exports n
   expect(below(words, house.state()).at(-1)?.text).toMatch(/^AP/);
 });
 
-it('after a mid-run mode switch, opening the side-by-side view still gives each compared run its own mode @prove', async () => {
+it('the side-by-side view compares three different modes even if the run switched mode partway through @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   await switchTo(house, 'AP');

@@ -27,7 +27,7 @@ it('a case study’s text can rename its places, links and clients', async () =>
 });
 
 it.each(['en', 'hi-Latn', 'hi'] as const)(
-  'in the language %s, a case study can define the unit of its values, such as runs in cricket',
+  'a case study can define its own unit for displayed values (language: %s)',
   async (language) => {
     const terms = { value: '# run|# runs', write: 'Score #', read: 'Refresh' };
     const words = await wordsAbout(await loadWords(language), language, 'board', false, terms);

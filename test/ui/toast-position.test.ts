@@ -24,7 +24,7 @@ test('a toast moves sideways or up by the least distance that clears the labels'
   expect(toast.bottom - higher).toBeGreaterThan(line.top - 20);
 });
 
-test('a toast covers as little as possible if there is no free space', () => {
+test('when a toast has no free space to move to, it is placed where it hides the least content', () => {
   const full = [box(0, 0, 700, 300), box(0, 310, 700, 290)];
   const [, up] = toastOffset(toast, area, full);
   const [top, bottom] = [toast.top - up, toast.bottom - up];

@@ -21,7 +21,7 @@ const ENDINGS = import.meta.glob<Readonly<Record<string, RegExp>>>('./endings/*.
 });
 const fileOf = ({ scenario }: SystemRecord): string => `./endings/${scenario.name}.ts`;
 
-it('every file in `endings/`, which lists the expected closing texts of demos, is named after a case study', () => {
+it('every file of expected demo texts in `endings/` is named after a built-in case study', () => {
   expect(BUILT_IN_SYSTEMS.map(fileOf)).toEqual(expect.arrayContaining(Object.keys(ENDINGS)));
 });
 
@@ -69,7 +69,7 @@ function whileLoading() {
 describe('while a case study’s scenario is still loading', () => {
   const edge = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'edge')!;
 
-  it('moving the playhead does not stop the map from switching to the case study’s scenario @prove', () => {
+  it('the case study still opens if the user moves the playhead @prove', () => {
     const theatre = whileLoading();
     theatre.app.actions.look(2_500_000);
     theatre.until(({ slice }) => slice.time === 2_500_000);
@@ -96,7 +96,7 @@ describe('while a case study’s scenario is still loading', () => {
   });
 });
 
-it('the Paytm demo with background clients shows a wallet that two cities overdraw together @prove', () => {
+it('in the Paytm demo with background clients, payments from two cities together overdraw one wallet @prove', () => {
   const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'paytm')!;
   const one = system.tries!.find(({ id }) => id === 'crowd')!;
   const { slice } = play(system, one, true);
@@ -131,7 +131,7 @@ describe.each(BUILT_IN_SYSTEMS)('the scripted demos of the case study $scenario.
     },
   );
 
-  it('the test’s table of expected endings lists only demos that exist in the case study', () => {
+  it('every demo that has an expected closing text in `endings/` exists in the case study', () => {
     const ids = (system.tries ?? []).map(({ id }) => id);
     expect(ids).toEqual(expect.arrayContaining(Object.keys(expected)));
   });

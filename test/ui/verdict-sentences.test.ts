@@ -122,7 +122,7 @@ describe('the explanation of a stale read', () => {
     ]);
   });
 
-  test('lists every cut link if the scenario has no predefined partition that explains the read', () => {
+  test('lists every cut link if none of the scenario’s predefined partitions accounts for the stale read', () => {
     const fibres = ['western-line', 'airoli', 'sion-panvel-bridge'];
     const west = [{ kind: 'cut', at: ms(1600), fibres } as const];
     const without = { ...mumbai, cuts: [] };
@@ -179,7 +179,7 @@ describe('the explanation of a stale read', () => {
     ]);
   });
 
-  test('if the missed payment was never acknowledged, it cites an earlier read that saw the payment', () => {
+  test('cites an earlier read as proof of staleness if the missed payment was never acknowledged', () => {
     const unsure = [
       ...settings('services.main.dynamo.n', 3),
       ...settings('services.main.write', 'ALL'),
@@ -267,7 +267,7 @@ describe('the explanation of a violation in a hand-built history', () => {
     ]);
   });
 
-  test('describes one client paying twice from the same balance', () => {
+  test('says that a client paid twice from the same balance, when both payments were accepted', () => {
     const stage = new MeasureHarness();
     stage.pay(0);
     stage.crash(0);
@@ -316,7 +316,7 @@ describe('the explanation of a violation in a hand-built history', () => {
       'block',
       'Worli could not hear Nariman Point, so the replica that answered Ravi did not know of Asha’s ₹1.',
     ],
-  ])('says why a replication message was dropped when the reason is `%s`', (why, cause) => {
+  ])('says why the replication message was dropped (reason: `%s`)', (why, cause) => {
     const stage = new MeasureHarness();
     stage.die(stage.send(stage.pay(0), 0, 1), why);
     stage.check(1);

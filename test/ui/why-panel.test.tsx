@@ -71,7 +71,7 @@ describe('the “See why” panel, which explains a run’s linearizability verd
     expect(dialog).toHaveTextContent(`The first 20 of ${of} violations`);
   });
 
-  it('shows no list if there is only one violation @prove', async () => {
+  it('does not show a list of violations when there is only one @prove', async () => {
     const dialog = await seeWhy('ap', DOUBLE_SPEND, isViolated);
     expect(dialog).not.toHaveTextContent('violations');
     expect(within(dialog).queryByRole('button', { name: /Certain since/ })).toBeNull();
@@ -103,7 +103,7 @@ describe('the “See why” panel, which explains a run’s linearizability verd
     );
   });
 
-  it('shows the linearization of a valid run and notes the refused requests that it omits @prove', async () => {
+  it('lists a linearizable run’s operations in linearization order, and says that refused requests are left out @prove', async () => {
     const interventions = [EARLIER, ...DOUBLE_SPEND, check(ms(3400), 'ravi')];
     const dialog = await seeWhy('cp', interventions, ({ time }) => time > ms(4500));
     expect(dialog).toHaveTextContent('The wallet had ₹600.');

@@ -128,7 +128,7 @@ test('under AP with W = ALL, the caption says that payments are refused during a
   });
 });
 
-test('the guided intro’s caption distinguishes a refused first payment from an unanswered one', () => {
+test('the guided intro’s caption says whether its first payment was refused or is still unanswered', () => {
   const said = (changes: Partial<Run>, until: number): string => {
     const run = runOf({ ...changes, mode: changes.mode ?? 'cp' });
     const simulation = simulated(run, until);
@@ -213,7 +213,7 @@ test.each([
     /^(A race|Replication lag), not a partition/,
   ],
 ] as const)(
-  'explains the cause of a double spend without a partition, at consistency level %s (earlier actions: %j)',
+  'a double spend on a healthy network is explained as not caused by a partition (level %s, earlier actions %j)',
   (level, first, cause) => {
     const run = runOf({
       scenario: 'cassandra-india',

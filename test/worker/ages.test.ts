@@ -23,7 +23,7 @@ function phonesUnder(strategy: string) {
   });
 }
 
-test('under bounded staleness, a failed read does not update the as-of time of the value that the client shows', () => {
+test('a read that is refused as too stale does not change the timestamp of the value that the client displays', () => {
   const [before, during, dark] = phonesUnder('say-how-old');
   expect(before!.asOf! / SECOND).toBeCloseTo(15, 0);
   expect(during!.asOf! / SECOND).toBeCloseTo(20, 0);

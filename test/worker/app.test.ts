@@ -22,7 +22,7 @@ function afterCrisis(): AppHarness {
 
 describe('user actions outside the guided intro', () => {
   test.each([1, 2, 3])(
-    'three cuts in quick succession are applied in order (%i frames before the third)',
+    'three network links cut in quick succession are recorded in order (frames before the third cut: %i)',
     (frames) => {
       const harness = freePlay();
       const { actions } = harness.app;
@@ -118,7 +118,7 @@ describe('user actions outside the guided intro', () => {
     expect(harness.state().run.interventions.length).toBe(1);
   });
 
-  test('when a cut only reroutes traffic, a notice names the detour and the link to cut next to cause a partition', () => {
+  test('if cutting links only reroutes traffic, a notice says which other link to cut to cause a partition', () => {
     const harness = freePlay();
     harness.app.actions.cut(['mahim-causeway', 'dadar-sion-rail']);
     harness.until((state) => state.notice !== null);
@@ -143,8 +143,8 @@ describe('user actions outside the guided intro', () => {
   });
 });
 
-describe('playback speed', () => {
-  test('while a user’s request is in flight, automatic speed slows to about 40 simulated ms per real second', () => {
+describe('playback speed and stepping', () => {
+  test('in Auto, playback slows to about 40 simulated ms per real second while a user’s request is in flight', () => {
     const harness = freePlay();
     harness.app.actions.pay('asha', 50);
     harness.until((state) => state.speed.because === 'hand', 1000);

@@ -225,7 +225,7 @@ test('after a reload with a panel open, the browser’s Back does not rewind the
   expect(location.hash).toBe('#2');
 });
 
-test('when the guided intro is started from a panel, closing that panel does not interrupt it', async () => {
+test('the guided intro keeps playing when the panel from which it was started closes', async () => {
   const { play, open } = await load();
   play('1');
   const close = open();
@@ -236,7 +236,7 @@ test('when the guided intro is started from a panel, closing that panel does not
   expect(page.shown).toBe(OPENING);
 });
 
-test('after following a share link with a panel open, the browser’s Back button returns to the previous run', async () => {
+test('if a share link is followed while a panel is open, the browser’s Back button returns to the previous run', async () => {
   const { play, open } = await load();
   play('1');
   open();
@@ -280,7 +280,7 @@ test('with presenter view and a comparison both open, the browser’s Back close
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);
 });
 
-test('autosave drops the URL parameter that opens the laboratory, but keeps the one for embedding', async () => {
+test('autosave removes the `lab` parameter from the URL, but keeps `embed`', async () => {
   show(null, '', '/?lab&embed');
   const { play } = await load();
   play('1');

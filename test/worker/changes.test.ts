@@ -112,7 +112,7 @@ describe('a replay that takes many frames to reach the playhead', () => {
     return harness;
   }
 
-  test('after a mode change, leaves the previous run on screen and can be cancelled instantly', () => {
+  test('cancelling the replay that follows a mode change returns to the previous run at once', () => {
     const harness = playedLong();
     const { actions } = harness.app;
     const before = harness.state();
@@ -139,7 +139,7 @@ describe('a replay that takes many frames to reach the playhead', () => {
     );
   });
 
-  test('cancelling the restore of a saved run after a page reload starts a new, empty run', () => {
+  test('if the user cancels the replay that restores a saved run after a page reload, a new, empty run starts', () => {
     const sender = cutOff();
     sender.app.actions.setSpeed(100);
     sender.app.actions.play(true);

@@ -73,7 +73,7 @@ it.each([
   ['trains', { strategy: 'guess' }, 'ap'],
   ['trains', { strategy: 'say-how-old' }, 'say-how-old'],
 ] as const)(
-  'in the case study %s, the settings %j select these options in the UI: %s',
+  'a case study’s controls reflect the run’s settings (case study %s, settings %j, selected options: %s)',
   (name, settings, expected) => {
     const record = recordOf(name);
     expect(chosen(record, runOf(record, settings)).join(' ')).toBe(expected);
@@ -110,7 +110,7 @@ it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const
   },
 );
 
-it('when a preset strategy is selected, changing one control leaves the other controls unchanged', () => {
+it('after a settings preset is selected, moving one slider leaves the other sliders at the preset’s values', () => {
   const record = recordOf('upi');
   const run = runOf(record, { strategy: 'storm-breaker' });
   const breaker = slidersOf(record, record.scenario).find(({ slider }) => slider === 'breaker')!;
@@ -122,7 +122,7 @@ it('when a preset strategy is selected, changing one control leaves the other co
     ]);
 });
 
-it('choosing a settings preset with a slider keeps the selected mode', () => {
+it('changing a case study’s settings with a slider keeps the selected consistency mode', () => {
   const whatif = recordOf('whatif');
   const steps = Object.keys(whatif.scenario.strategies!).map((id) => ({
     id,
@@ -136,7 +136,7 @@ it('choosing a settings preset with a slider keeps the selected mode', () => {
   }
 });
 
-it('a case study’s controls can combine CP mode with escrow (per-replica shares of the stock)', () => {
+it('the user can select both CP mode and escrow (per-replica shares of the stock) in a case study', () => {
   const record = recordOf('merging');
   const view = { service: 'seats', key: 'seats' };
   const [modes, escrow] = controlsOf(record, runOf(record, {}), view);
@@ -154,7 +154,7 @@ it.each([
   ['trains', 'wait', 'cp'],
   ['merging', 'later-wins', 'ap on'],
 ])(
-  'a renamed copy of the case study %s, with the preset %s applied, keeps the original’s UI controls @prove',
+  'a renamed copy of a case study keeps the original’s UI controls (case study %s, preset %s) @prove',
   (name, strategy, expected) => {
     const original = recordOf(name).scenario;
     const written = writtenScenario(runOf(recordOf(name), { strategy }));

@@ -68,7 +68,7 @@ test('a batch experiment reports a failure when its worker is killed, but not wh
   expect(now()).toEqual({ now: null, broke: true });
 });
 
-test('a killed diagram worker is replaced once, and closing the diagram leaves no worker running', async () => {
+test('a killed space-time diagram worker is replaced by one new worker, which stops when the diagram is closed', async () => {
   const diagram = diagramStoreOf(openAppHarness().app);
   const close = diagram.open();
   await browser.settle();

@@ -115,7 +115,7 @@ describe('comparing runs side by side', () => {
     expect(verdicts).toEqual(['ok', 'violated', 'ok']);
   });
 
-  test('gives every run the same random draws @prove', () => {
+  test('the same random choice has the same outcome in every compared run @prove', () => {
     const harness = compared();
     harness.app.actions.cut(ISLAND);
     playUntil(harness, 3 * SECOND);
@@ -193,7 +193,7 @@ test('in a comparison, the “As shipped” setting (the real systems’ default
 });
 
 describe('an intervention that one run of a side-by-side comparison would refuse', () => {
-  test('is still applied if it has an effect in at least one of the runs', () => {
+  test('is applied to all the runs, provided that it has an effect in at least one', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 3 * SECOND);
@@ -213,7 +213,7 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     expect(interventionsOf(harness)[0]).toHaveLength(1);
   });
 
-  test('starts a new timeline branch if the user makes it after rewinding @prove', () => {
+  test('a cut made after rewinding starts a new timeline branch, even if it changes nothing in the main run @prove', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -272,7 +272,7 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     }
   });
 
-  test('if the compared run’s worker dies before replying, later interventions are still applied', () => {
+  test('if a run’s worker dies before it accepts or refuses the intervention, later interventions are still applied', () => {
     const harness = compared(['ap'], { besideFrames: 3 });
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -288,7 +288,7 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     expectInterventions(harness, [['cut', 'pause'], ['pause']]);
   });
 
-  test('if a client is still busy in any of the compared runs, its new request is applied to none of them', () => {
+  test('a client’s new request is applied to no run if that client is still waiting for a reply in any of them', () => {
     const harness = compared(['cp']);
     const { actions } = harness.app;
     payWhileCutOff(harness);

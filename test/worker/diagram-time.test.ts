@@ -21,14 +21,14 @@ describe('the segments of the space-time diagram’s time axis', () => {
     ]);
   });
 
-  test('the time axis starts no earlier than the start of the message log', () => {
+  test('the time axis leaves out activity from before the start of the message log', () => {
     expect(stretchesOf(PAYMENTS, 60_150, SPAN, 1000)).toEqual([
       { from: 60_000, to: 60_150, width: 150 },
     ]);
     expect(stretchesOf([], 60_150, SPAN, 1000)).toEqual([]);
   });
 
-  test('when a busy period is longer than the available width, only its end is kept', () => {
+  test('when a period of activity is too long to fit on the axis, only its most recent part is shown', () => {
     for (let lasts = SPAN + 1; lasts < 2 * SPAN; lasts++) {
       expect(stretchesOf([[0, lasts]], lasts, SPAN, 0)).toEqual([
         { from: lasts - SPAN, to: lasts, width: SPAN },

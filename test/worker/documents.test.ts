@@ -146,7 +146,7 @@ describe('opening a share link made with another revision of the simulation engi
   };
   const newer = ENGINE_REVISION + 1;
 
-  test('reports when the first violation occurs in the replay and when it occurred in the original run', () => {
+  test('shows a notice that compares the time of the first violation in the replay with that in the original run', () => {
     expect(noticeFor(violated, newer, ms(14_100))).toBe(
       'Made with a newer engine. Replayed here: first violation at 2.7\u00a0s (was 14.1\u00a0s).',
     );

@@ -54,7 +54,7 @@ const broken: Run = runOf({ seed: BROKEN_SEED });
 
 describe('a run whose simulation throws', () => {
   test.each([0, ms(3000), ms(7000)])(
-    'if it throws at %i µs of simulated time, the app returns to the previous run and shows a notice',
+    'the app returns to the previous run and shows a notice (error at %i µs of simulated time)',
     (end) => {
       const harness = cutOff(engineThatBreaks(end));
       const { run } = harness.state();
@@ -91,7 +91,7 @@ describe('a run whose simulation throws', () => {
     expect(harness.state().run.seed).not.toBe(BROKEN_SEED);
   });
 
-  test('if the fallback runs also throw, the app reports a crash and stops retrying', () => {
+  test('if every run throws, even a fresh one, the app reports a crash and stops retrying', () => {
     const harness = openAppHarness({
       createSimulation: () => {
         throw new Error('cannot be made');

@@ -39,7 +39,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('the event log in %s mode', (mod
     }
   });
 
-  test('shows the events of the current timeline branch after an intervention in the past and after undo', () => {
+  test('is updated when the user inserts a fault at an earlier time, and again when the user undoes it', () => {
     const host = watched(runWith(mode));
     const before = feedAt(host, 3_900_000);
     feedAt(host, 1_200_000);
@@ -104,7 +104,7 @@ describe('the worker’s updates for the event log and inspector panels', () => 
     expect([after.feed, after.inside]).toEqual([null, null]);
   });
 
-  test('updates are sent at most five times a second, and the final one is exact', () => {
+  test('are sent at most five times a second, and catch up with the run once playback stops', () => {
     let wall = 0;
     const host = watched(runWith('cp'), () => wall);
     const sent: number[] = [];

@@ -58,7 +58,7 @@ test('encoding an animation frame reuses a buffer that is large enough, regardle
   );
 });
 
-test('decoding a truncated animation frame throws', () => {
+test('`decodeFrame` throws if its buffer is truncated', () => {
   fc.assert(
     fc.property(frame, fc.nat(), (sent, cut) => {
       const length = frameLength(sent.replicas.length, sent.flights.length);

@@ -64,7 +64,7 @@ test('coordinator-only hosts do not count as replicas', () => {
   expect([kept.count, kept.most, copies.length]).toEqual([of, of, of]);
 });
 
-test('the mode changes what each side of a partition can serve, but not its fill pattern on the map', () => {
+test('the consistency mode determines which sides of a partition can serve requests', () => {
   const statements = (mode: 'cp' | 'ap' | 'tunable'): unknown =>
     sidesIn(mumbai, cut('island-city'), mode).map((g) => [g.name, g.pattern, g.statement]);
   expect(statements('cp')).toEqual([
@@ -91,7 +91,7 @@ test('in `tunable` mode, what each side of a partition can serve depends on the 
   expect(statements(all)).toEqual(['only-checks', 'only-checks']);
 });
 
-test('under AP, the label on a partition side reflects which consistency levels that side can meet', () => {
+test('under AP, the map’s label for each side of a partition depends on whether that side can reach the write quorum', () => {
   const statements = (changes: Partial<ServiceSettings>): string[] => {
     const main = { ...mumbai.services['main']!, ...changes };
     const scenario = { ...mumbai, services: { main } };
@@ -196,7 +196,7 @@ test.each([
   ['EACH_QUORUM', 'cannot-decide', 'cannot-decide'],
   ['ALL', 'cannot-decide', 'cannot-decide'],
 ] as const)(
-  'at consistency level %s with Delhi cut off, Delhi’s status is `%s` and the other side’s is `%s`',
+  'with Delhi cut off at consistency level %s, Delhi’s side has the status `%s` and the other side has `%s`',
   (level, delhi, others) => {
     const scenario = under({ read: level, write: level });
     expect(sidesIn(scenario, delhiOff).map(({ statement }) => statement)).toEqual([delhi, others]);
@@ -216,7 +216,7 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });
 
-test('each consistency level resolves to a replica count and a scope: anywhere, in the client’s region, or in every region', () => {
+test('a consistency level determines how many replicas must answer, and in which regions', () => {
   const asks = (read: ConsistencyLevelName, write: ConsistencyLevelName) =>
     levelsOf(under({ read, write }), 'tunable');
   expect(asks('QUORUM', 'ALL')).toEqual({

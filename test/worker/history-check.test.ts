@@ -117,7 +117,7 @@ describe('checking a history file', () => {
     expect(failure).toBe('unreadable');
   });
 
-  test('retries with a new worker after one is killed, and fails after the second kill', async () => {
+  test('is retried in a new worker if its worker is killed, and fails if the new worker is killed too', async () => {
     const harness = openCheckHarness();
     const judge = createHistoryCheck(harness.open);
     const file = fileOf([line('good', 1), line('stale', 0)].join('\n'));

@@ -59,7 +59,7 @@ test('if per-tab storage is full, an autosaved run is restored from the storage 
   expect(openTab(shared, tab).left()).toEqual({ seed: 7, playhead: 5_000_000 });
 });
 
-test('a tab whose run is small enough to save as a share link does not delete a large run that another tab saved', () => {
+test('autosaving a small run in one tab does not delete a large run that another tab autosaved', () => {
   const shared = storageOf();
   openTab(shared, storageOf()).save(7, 5_000_000);
   const kept = shared.getItem('cap-local-run');

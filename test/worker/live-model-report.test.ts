@@ -68,7 +68,7 @@ test('the consistency report is recomputed only after new operations', async () 
 });
 
 test.each([1, 2])(
-  'if the live consistency check’s worker fails to start, it is retried only once (failed starts: %i)',
+  'the live consistency check makes at most two attempts to start its worker (failed attempts: %i)',
   async (missing) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());

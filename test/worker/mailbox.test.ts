@@ -86,7 +86,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
     expect(fetches()).toBe(0);
   });
 
-  test('the download starts when a network link is first cut, and a failed download is retried at the next cut', async () => {
+  test('cutting a network link starts the full engine’s download, or retries it if it failed', async () => {
     const { hear, said, settle, fetches } = opened();
 
     hear(load(1, plain));
@@ -204,7 +204,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
   });
 });
 
-describe('the engine client while its worker is still downloading the full engine', () => {
+describe('the page’s `EngineClient`, while its worker is downloading the lazy-loaded part of the simulation engine', () => {
   const NOTHING = (): void => undefined;
 
   function client() {
@@ -226,7 +226,7 @@ describe('the engine client while its worker is still downloading the full engin
     return { ...line, page, failures, lines: () => lines };
   }
 
-  test('keeps allowing extra time for the download, even if the run that needed the full engine is replaced', async () => {
+  test('does not time out the worker early if the run that triggered the download is replaced by another run', async () => {
     const { page, lines, settle } = client();
     page.load(checkpointAt(plain));
     page.load(checkpointAt(strange));

@@ -49,7 +49,7 @@ test('when two clients write on opposite sides of a partition, each sees a stale
   expect(wrote.phone('kabir').outOfDateBy).toBeCloseTo(5 * SECOND, -5);
 });
 
-test('a CRDT replica is stale only if it lacks another replica’s update', () => {
+test('a CRDT replica is shown as stale when it lacks an update that another replica has', () => {
   const stateWith = (more: Intervention[]) =>
     at(friends, 6, 'list', [
       act(1, 'meera', 'list', 'add', { item: 'diyas' }),

@@ -242,7 +242,7 @@ describe('user input during the guided intro', () => {
     }
   });
 
-  test('the intro also accepts a cut other than the suggested one, if it leaves the intended client on the minority side', () => {
+  test('the intro accepts a cut other than the suggested one if it still leaves the client Asha on the minority side', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     // The cut separates the Nariman Point and Vashi sites from the other three, which puts client Asha in the minority.

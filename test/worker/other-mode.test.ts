@@ -69,7 +69,7 @@ describe('the chart line that shows the same run under another consistency mode'
     ['mumbai', 'tunable', 'cp'],
     ['india', 'cp', 'ap'],
   ])(
-    'in scenario %s under %s, the line predicts the metrics shown after a switch to %s @prove',
+    'the line matches the metrics that appear when the user selects that mode (scenario %s, from %s to %s) @prove',
     (scenario, mode, other) => {
       const harness = open({
         run: scenario === 'india' ? withClients(12, { scenario }) : { ...RUN, mode },
@@ -90,17 +90,20 @@ describe('the chart line that shows the same run under another consistency mode'
     ['when the app is embedded', {}, { embedded: true }],
     ['on a single-core device', {}, { device: { hardwareConcurrency: 1 } }],
     ['at ten frames a second', {}, { frameMs: 100 }],
-  ])('the line lags playback by less than a second %s @prove', (_, link, options) => {
-    const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
-    app.actions.setSpeed(1);
-    app.actions.play(true);
-    until(({ otherMode }) => otherMode !== null, 600);
-    until(({ playhead, otherMode }) => {
-      expect(playhead - otherMode!.metrics.time).toBeLessThan(ms(1000));
-      return playhead > AT;
-    });
-    expectOwnRun(state());
-  });
+  ])(
+    'the line stays less than one second behind the playback position (%s) @prove',
+    (_, link, options) => {
+      const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
+      app.actions.setSpeed(1);
+      app.actions.play(true);
+      until(({ otherMode }) => otherMode !== null, 600);
+      until(({ playhead, otherMode }) => {
+        expect(playhead - otherMode!.metrics.time).toBeLessThan(ms(1000));
+        return playhead > AT;
+      });
+      expectOwnRun(state());
+    },
+  );
 
   test('appears after the guided intro, but not during it', () => {
     const harness = openAppHarness({ device: LAPTOP });
@@ -121,12 +124,15 @@ describe('the chart line that shows the same run under another consistency mode'
     ['a switch to Tunable mode', ({ app }) => app.actions.setMode('tunable'), 'cp'],
     ['a read quorum change', ({ app }) => app.actions.tune([R], 'tunable'), 'cp'],
     ['a restart of the run', ({ app }) => app.actions.startAgain(), 'ap'],
-  ])('after %s, the line updates and never shows the previous run @prove', (_, change, mode) => {
-    const harness = open({}, { besideFrames: 2 });
-    harness.frames(40);
-    change(harness);
-    expectToFollow(harness, mode);
-  });
+  ])(
+    'after %s, the line is recomputed and never shows data from an outdated run @prove',
+    (_, change, mode) => {
+      const harness = open({}, { besideFrames: 2 });
+      harness.frames(40);
+      change(harness);
+      expectToFollow(harness, mode);
+    },
+  );
 
   test('the line stays visible while the user repairs faults or changes the mode or quorum @prove', () => {
     const harness = open();
@@ -145,7 +151,7 @@ describe('the chart line that shows the same run under another consistency mode'
     }
   });
 
-  test('shows the opposite mode (CP or AP), both before and after a mid-run mode switch @prove', () => {
+  test('shows AP while the run is in CP mode and CP while it is in AP mode, even across a mid-run switch @prove', () => {
     const interventions = [{ kind: 'switch', at: ms(3000), service: 'main', mode: 'ap' } as const];
     const harness = open({ run: { ...RUN, interventions } });
     expect(currentMode(harness.state())).toBe('ap');
@@ -164,7 +170,7 @@ describe('the chart line that shows the same run under another consistency mode'
     }
   });
 
-  test('the line recovers without a notice if the worker that computes it dies @prove', () => {
+  test('if the line’s worker dies, the line is recomputed and the user sees no error message @prove', () => {
     const harness = open();
     harness.frames(40);
     harness.breakLine();
@@ -205,7 +211,7 @@ describe('the chart line that shows the same run under another consistency mode'
     ['in the guided intro', ({ app }) => app.actions.startOpening()],
     ['in the UPI case study', ({ app }) => app.actions.openStage('upi')],
     ['in the Paytm case study', ({ app }) => app.actions.openStage('paytm')],
-  ])('the line is hidden when the app is %s', (_, enter) => {
+  ])('the line is hidden while the user is %s', (_, enter) => {
     const harness = open();
     harness.frames(40);
     enter(harness);
@@ -290,7 +296,7 @@ describe('replacing the displayed run with another one', () => {
     ['another seed', ({ app }) => app.actions.anotherSeed()],
     ['another traffic level', ({ app }) => app.actions.refit('crowd.size', 4)],
   ])(
-    'the timeline keeps its length when the user seeks back and chooses %s @prove',
+    'the timeline keeps its length when the user seeks back and then reconfigures the run: %s @prove',
     (_, change) => {
       const harness = open();
       harness.app.actions.look(ms(2000));

@@ -82,7 +82,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(prefetching.begun).toEqual(MODES);
   });
 
-  test('is displayed as soon as it is selected, before the URL and the workers are updated', () => {
+  test('is displayed as soon as the user selects it, without waiting for the URL or the workers to be updated', () => {
     const posted: string[] = [];
     const { app, state, rest, address } = openAtRest({ onPost: ({ type }) => posted.push(type) });
     rest();
@@ -101,7 +101,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(state().slice).toBe(slice);
   });
 
-  test('switching to the mode is instant after an idle period, and takes at most 64 ms right after another switch @prove', () => {
+  test('switching to the prefetched mode takes at most 64 ms, even right after another switch @prove', () => {
     const { state, rest, choose, begun } = openAtRest();
     for (const mode of ['ap', 'cp', 'tunable', 'ap', 'tunable', 'cp', 'ap'] as const) {
       rest();
@@ -135,7 +135,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     },
   );
 
-  test('a prefetched run is not shown if it was simulated to a different playhead time', () => {
+  test('does not appear instantly when selected if the playhead has moved since the prefetch', () => {
     const { app, state, until, rest, choose } = openAtRest({ besideFrames: 5 });
     rest();
     app.actions.look(ms(2000));
@@ -144,7 +144,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expectExact(state());
   });
 
-  test('a prefetched run always includes the latest intervention when shown, even if its worker is slow @prove', () => {
+  test('switching to the prefetched mode shows a run that includes the latest intervention, even if its worker is slow @prove', () => {
     // Try several delays, so that at least once the mode changes before the worker has applied the intervention.
     for (let frames = 12; frames < 22; frames++) {
       const harness = openAtRest({ besideFrames: 2 });
@@ -196,7 +196,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   });
 
   test.each(['before', 'right after'])(
-    'the replica inspector shows the new mode’s state if it is opened %s the mode change',
+    'the replica inspector shows the new mode’s state after a mode change (opened %s the change)',
     (when) => {
       const { app, state, rest } = openAtRest();
       if (when === 'before') app.actions.openPanel('inspector');
@@ -209,7 +209,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   );
 
   test.each(['before', 'right after'])(
-    'selecting another key %s a mode switch shows the same result with or without prefetching',
+    'prefetching does not change what is shown for a newly selected key (selected %s the mode switch)',
     (when) => {
       const sight = { service: 'main', key: 'family-1' };
       const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
@@ -226,7 +226,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   );
 
   test.each(['during the switch', 'during playback'])(
-    'if its simulation fails %s, the app returns to the previous mode',
+    'the app returns to the previous mode if the prefetched simulation throws an error (%s)',
     (when) => {
       let fails = false;
       const failing = (simulation: Simulation): Simulation => {
@@ -268,7 +268,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   });
 
   test.each([0, 100])(
-    'shows the updated run when the mode is selected %i frames after an intervention in the past',
+    'reflects an intervention that the user inserted at an earlier time (mode selected %i frames later)',
     (frames) => {
       const harness = openAtRest();
       const { state, rest, choose, begun } = harness;
@@ -318,7 +318,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expectExact(state());
   });
 
-  test('is simulated afresh when chosen, with no warning, if its background worker has died', () => {
+  test('if its background worker dies, the app shows no warning and simulates the mode again when the user selects it', () => {
     const { state, rest, choose, breakLine, workersLeft } = openAtRest();
     rest();
     breakLine();
@@ -350,7 +350,7 @@ describe('conditions that limit the prefetching of other modes', () => {
     ['the app is embedded', { embedded: true }],
     ['a single-core device', { device: { hardwareConcurrency: 1 } }],
   ])(
-    'with the limitation “%s”, only the mode needed for the comparison charts is prefetched',
+    'only the mode that the comparison charts need is prefetched when prefetching is limited: %s',
     (_, options) => {
       const { rest, begun } = openAtRest(options);
       rest();
@@ -375,7 +375,7 @@ describe('conditions that limit the prefetching of other modes', () => {
     [4, 500, 50_000, 1],
     [8, 500, 80_000, 0],
   ])(
-    'with %i cores, %i requests a second and %i recorded operations, the prefetch limit is %i runs',
+    'with %i cores, %i requests a second and %i recorded operations, the limit on prefetched runs is %i',
     (cores, rate, operations, runs) => {
       expect(new PowerBudget({ hardwareConcurrency: cores }).affords(operations, rate)).toBe(runs);
     },
@@ -386,7 +386,7 @@ describe('simulating the other modes in advance (prefetching)', () => {
   test.each<[string, AppHarnessOptions]>([
     ['in data-saver mode', { device: { ...LAPTOP, connection: { saveData: true } } }],
     ['on a low battery', { device: onBattery({ charging: false, level: 0.2 }) }],
-  ])('prefetching is disabled %s', async (_, options) => {
+  ])('is disabled when the device is %s', async (_, options) => {
     const { rest, workersOpened } = openAtRest(options);
     await Promise.resolve();
     rest();

@@ -69,7 +69,7 @@ function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Searc
   return { found: answers[0], total, longest };
 }
 
-test('the search for the next event yields control regularly, and finds an event far in the future', () => {
+test('the search for the next event finds a distant event without blocking the worker for long', () => {
   const at = 21_234_567;
   const run = runWith('ap', [{ kind: 'crash', at, host: 'bkc' }]);
   const { found, longest } = searched(run, 1_000_000);
@@ -88,14 +88,14 @@ test('the search for the next event yields control regularly, and finds an event
   expect(longest).toBeLessThanOrEqual(10 * STRIDE);
 });
 
-test('a search for the next event simulates its time range only once, even if it finds nothing @prove', () => {
+test('a search for the next event that finds nothing simulates no stretch of time twice @prove', () => {
   const run = runWith('ap', [pay(40_000_000, 'ravi', 300)]);
   const { found, total } = searched(run, 1_000_000);
   expect(found).toMatchObject({ kind: 'step', at: null, end: null });
   expect(total).toBeLessThanOrEqual(60_000_000);
 });
 
-test('the search for the next event ignores an event just after the end of the searched time range @prove', () => {
+test('the search for the next event stops at its time limit, even if an event follows just after it @prove', () => {
   const scenario = { ...builtIn('mumbai')!, timeline: [pay(61_000_000, 'asha', 300)] };
   const settings = [{ path: 'services.main.write', value: 5 }];
   const run = { ...runWith('tunable', []), scenario, settings };

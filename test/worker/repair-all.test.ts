@@ -103,7 +103,7 @@ test('when the only fault is a storm (temporary packet loss), “Repair all” r
   expect(harness.state().run.interventions).toHaveLength(1);
 });
 
-test('when there is only one fault, “Repair all” shows the repair notice for that kind of fault', () => {
+test('when the only fault is a crashed host, “Repair all” shows the notice for restarting that host', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.intervene({ kind: 'crash', host: 'worli' });

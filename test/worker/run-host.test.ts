@@ -37,7 +37,7 @@ describe('stepping a run frame by frame', () => {
     }
   }
 
-  test('a frame has the same trace hash whatever frames were requested before it and whatever the time budget @prove', () => {
+  test('the trace hash at a given time does not depend on earlier frames or on the computing time allowed per frame @prove', () => {
     const truth = new Map<number, number>();
     const hashOf = (time: number): number => {
       const known = truth.get(time) ?? simulated(runWith('ap'), time).prefixHash();
@@ -157,7 +157,7 @@ describe('applying a user’s intervention, such as a cut, to a run in the worke
     expect(checkpoint.run.interventions).toEqual([{ kind: 'cut', at: 1_200_001, fibres: ISLAND }]);
   });
 
-  test('after a rewind, starts a new timeline branch and keeps the old one', () => {
+  test('an intervention made after a rewind starts a new timeline branch and keeps the old one', () => {
     const host = hostOf(runWith('cp', OPENING_INTERVENTIONS.slice(0, 2)));
     host.frame(2_500_000, Infinity);
     host.frame(1_200_000, Infinity);
@@ -236,7 +236,7 @@ describe('undoing interventions in the worker', () => {
     expect(hashAt(host, 3_600_000)).toBe(simulated(runWith('ap'), 3_600_000).prefixHash());
   });
 
-  test('undoing an intervention that created a branch returns to the original branch, and redo returns to the new one', () => {
+  test('undo and redo switch between the original timeline and the branch that an intervention created', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     host.frame(1_200_000, Infinity);
@@ -275,7 +275,7 @@ describe('undoing interventions in the worker', () => {
     expect(seen).toEqual([['crash'], ['cut'], [], ['cut'], ['crash']]);
   });
 
-  test('restores the original branch after many undo and redo cycles without piling up branches', () => {
+  test('undo restores the original run even after many undo and redo cycles, and timeline branches do not accumulate', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     host.intervene(1_200_000, { kind: 'cut', fibres: ['harbour'] });
@@ -321,7 +321,7 @@ describe('the run summaries that the worker sends to the main thread', () => {
     expect(sent.length).toBeGreaterThan(3);
   });
 
-  test('the summary catches up with the playback position within 200 ms of a pause', () => {
+  test('the summary catches up with the playback position within 200 ms after playback stops', () => {
     let wall = 0;
     const host = hostOf(runWith('cp'), () => wall);
     host.frame(1_900_000, Infinity);
@@ -386,7 +386,7 @@ test('the balance that a client displays changes only when the client receives a
   ]);
 });
 
-test('a `RunHost` that switches to another list of interventions gives the same trace hash as a fresh run @prove', () => {
+test('replacing a run’s interventions in the worker gives the same trace hash as simulating the new run from scratch @prove', () => {
   const all = runWith('ap').interventions;
   const kept = fc.subarray([...all]);
   const moment = fc.integer({ min: 0, max: 4_500_000 });

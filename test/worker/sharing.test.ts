@@ -29,7 +29,7 @@ function opened(
 const paid = runOf({ mode: 'ap', interventions: [pay(1_200_001, 'asha', 100)] });
 
 describe('a share link', () => {
-  test('includes a trace hash only if it starts at the current playback position', () => {
+  test('includes a trace hash only if the link opens the run at the sender’s current playback position', () => {
     const harness = cutOff();
     const { playhead, slice } = harness.state();
     expect(linkOf(harness)).toMatchObject({ playhead, prefixHash: slice.prefixHash });
@@ -127,7 +127,7 @@ describe('opening a share link', () => {
     });
   });
 
-  test('an autoplay link starts at the shared position, and pausing it shows no warning', () => {
+  test('a share link set to autoplay starts playing from the shared playback position', () => {
     const sender = opened({ run: paid, playhead: 2 * SECOND });
     sender.until((state) => state.slice.time === 2 * SECOND);
     sender.frames(30);
@@ -234,7 +234,7 @@ describe('opening a share link', () => {
     harness.until((state) => state.run.interventions.some(({ kind }) => kind === 'cut'));
   });
 
-  test('a locked (read-only) link lets the user change a compared run’s mode, but not any run’s settings', () => {
+  test('a read-only share link lets the user switch the mode of a side-by-side run, but not edit any run’s settings', () => {
     const harness = opened({
       run: paid,
       playhead: 2 * SECOND,

@@ -106,7 +106,7 @@ test('undo and redo wait until the worker has confirmed earlier actions', () => 
   expect(harness.state().run.interventions).toMatchObject([{ kind: 'cut', fibres: ['harbour'] }]);
 });
 
-test('if the seed changes while an intervention is pending, the intervention is dropped and adds no undo step', () => {
+test('changing the seed discards an intervention that has not been applied yet, and leaves no undo step for it', () => {
   const harness = freePlay();
   harness.app.actions.cut(ISLAND);
   harness.until((state) => state.slice.groups.length === 2);

@@ -39,7 +39,7 @@ test('under CP, only the minority side of a partition is marked stale', () => {
   expect(behind('cp', 7)).toEqual([['nariman-point', 'worli'], { asha: 3, ravi: null }]);
 });
 
-test('when only crashed replicas hold an acknowledged payment, the live replicas stay marked as stale', () => {
+test('live replicas are marked stale if they lack an acknowledged payment that only crashed replicas hold', () => {
   const run = runOf({
     mode: 'ap',
     interventions: [

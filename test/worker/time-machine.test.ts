@@ -172,7 +172,7 @@ test('undoing an intervention made after “Start again” does not bring back t
   expect(kinds()).toEqual([]);
 });
 
-test('redo discards the timeline branch that undo saved, unless playback advanced between the two @prove', () => {
+test('undo saves the undone run as a timeline branch, which an immediate redo discards @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const before = branchesOf(harness.state()).length;
@@ -311,7 +311,7 @@ function runWithTwoFaults(options: AppHarnessOptions = {}): AppHarness {
   return harness;
 }
 
-test('intervening in a shared run before its last intervention keeps the original run as a branch @prove', () => {
+test('intervening in a shared run before its last recorded intervention keeps the original run as a timeline branch @prove', () => {
   const sender = runWithTwoFaults();
   sender.app.actions.look(3_000_000);
   settle(sender);
@@ -330,7 +330,7 @@ test('intervening in a shared run before its last intervention keeps the origina
   expect(harness.state().run).toEqual(sent);
 });
 
-test('naming a timeline branch while an intervention is pending loses no branch @prove', () => {
+test('naming a timeline branch before the worker has applied a new intervention does not lose any branch @prove', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   actions.look(3_000_000);
@@ -355,7 +355,7 @@ test('naming a timeline branch while an intervention is pending loses no branch 
   expect(harness.state().branches).toMatchObject([...named, { id: 3, name: null }]);
 });
 
-test('if the user moves one intervention in time while another is still pending, both changes are applied @prove', () => {
+test('if the user reschedules an intervention while a new one is still being applied, both changes take effect @prove', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   const act = harness.state().run.interventions[0]!;
@@ -416,7 +416,7 @@ test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
   ],
   ['playback', ({ app }) => app.actions.play(true), ({ playing }) => expect(playing).toBe(true)],
 ])(
-  'a search along the timeline for the next fault is cancelled by %s @prove',
+  'a search of the timeline for the next fault is cancelled when the user does something else: %s @prove',
   (_, interrupt, expectInterrupted) => {
     // Slow the worker down, so that its search for the next event takes many frames and can be interrupted.
     const harness = openAppHarness({ lookMs: 3, mailsPerFrame: 8 });

@@ -129,7 +129,7 @@ describe('the background clients’ wallets', () => {
 
 describe('playback speed with background traffic', () => {
   it.each(['mumbai', 'india'])(
-    'stays at 1× after a partition in the scenario %s @prove',
+    'stays at 1× after the network is partitioned (scenario: %s) @prove',
     (scenarioName) => {
       const harness = playground(scenarioName);
       const { app, state } = harness;

@@ -191,7 +191,7 @@ export interface Kind {
    * deduplicate operations themselves, which requires a replicated log.
    */
   readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
-  /** Builds a change that stops operation `id` from applying when it arrives. Null if it has already arrived. */
+  /** Builds a change that cancels operation `id` in advance. Null if the operation has already arrived. */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
   /** Returns the change to apply instead when `change` is over the rate limit. Null if it is never limited. */
   readonly decline?: (change: Change) => Change | null;

@@ -1,4 +1,4 @@
-/** Computes extra map data, such as the values held by other services and each host's contribution to a counter. */
+/** Computes what the map shows at each host besides the selected key, such as the host's share of a counter. */
 import { SECOND } from '../../engine/internal.ts';
 import type { ServiceSign, Holdings } from '../shared/slice-types.ts';
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';

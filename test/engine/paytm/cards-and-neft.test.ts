@@ -62,7 +62,7 @@ describe('a partitioned card terminal', () => {
           ),
       },
     ],
-  ])('gives wrong results when this bug is injected: %s', (_, buggy) => {
+  ])('an injected bug changes which sales are approved or the final balance: %s', (_, buggy) => {
     // The issuer receives and applies the terminal's requests, but its replies are blocked.
     const withRepliesBlocked = (kinds: Kinds) => {
       const run = started(threeCityScenario(cards(5000, 500)), 1, kinds);
@@ -111,7 +111,7 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
     ],
   };
 
-  test('orders are accepted during faults, and are later settled in batches for as long as the funds last', () => {
+  test('are accepted despite a partition and a crash, and are settled later if the account has enough money', () => {
     expect(paid()).toEqual(RIGHT);
   });
 
@@ -143,12 +143,15 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
       'the clearing centre settles at once instead of in batches',
       { clearing: { ...clearing, under: () => clearing.under!({ every: 50_000 }) } },
     ],
-  ])('the outcome of the payments exposes this injected bug: %s', (_, kinds) => {
-    expect(paid(kinds)).not.toEqual(RIGHT);
-  });
+  ])(
+    'an injected bug changes the replies, balances or reconciliation conflicts: %s',
+    (_, kinds) => {
+      expect(paid(kinds)).not.toEqual(RIGHT);
+    },
+  );
 });
 
-test('a call to another service is still retried after two of its attempts are rejected at the same time', () => {
+test('a call to another service keeps being retried after it receives two refusals at once', () => {
   const errands: OutboundCalls = new Map();
   const asked: number[] = [];
   const out = { call: (_: string, __: unknown, attempt: number) => asked.push(attempt) };
@@ -177,7 +180,7 @@ describe('validation of wallet, card and NEFT settings', () => {
     ['services.wallet.keys.wallet.every', 1_000_000],
     ['services.cards-a.keys.cards:one.limit', 'share'],
     ['services.neft.keys.neft:one.limit', 5],
-  ])('setting %s to %s is rejected with an error that names that field', (path, value) => {
+  ])('an invalid value gives a validation error that names its field: %s = %s', (path, value) => {
     expect(faultOf(base, path, value)).toBe(path);
   });
 
@@ -188,7 +191,7 @@ describe('validation of wallet, card and NEFT settings', () => {
     );
   });
 
-  test('rejects a payment clearing service whose keys have different batch intervals', () => {
+  test('validation requires all keys of a payment clearing service to have the same batch interval', () => {
     const centre = base.services['neft']!;
     const two = {
       ...centre,
@@ -205,7 +208,7 @@ describe('validation of wallet, card and NEFT settings', () => {
     ['cards-a', 'add'],
     ['neft-a', 'set'],
   ] as const)(
-    'validation names the invalid field when the client %s requests the unsupported change `%s`',
+    'validation rejects an operation that the key’s data type does not support: client %s, operation `%s`',
     (client, kind) => {
       const key = base.clients.find(({ id }) => id === client)!.key!;
       const act = { kind: 'change', key, change: { kind, amount: 5 } } as const;

@@ -79,7 +79,7 @@ test.each(Object.entries(SERVICE_SETUPS))(
 );
 
 // Ensures that the previous test, which shares these runs, did not pass vacuously.
-test('the random-fault runs of the reconciliation test together produce every kind of payment conflict', () => {
+test('the randomized reconciliation runs above cover every kind of payment conflict', () => {
   expect([...kindsIn].sort()).toEqual([
     'below-zero',
     'declined',

@@ -51,7 +51,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
     );
 
   test(
-    'the balance never goes below zero under random faults and at most one switch to CP @prove',
+    'the balance never goes below zero under random faults, even if the mode switches to CP once @prove',
     { timeout: LONG },
     () => {
       expect(belowZero(ledger, IS_PROOF ? 10_000 : 25)).toBeNull();
@@ -134,7 +134,7 @@ describe('a ledger with a spending limit for partitions', () => {
     );
 
   test(
-    'the balance is never overdrawn by more than the limit multiplied by the number of other replicas',
+    'the overdraft never exceeds the spending limit × (number of replicas − 1)',
     { timeout: LONG },
     () => {
       expect(beyond(ledger, IS_PROOF ? 3000 : 12)).toBeNull();
@@ -149,9 +149,12 @@ describe('a ledger with a spending limit for partitions', () => {
         change: (seen, asked, at) => change(seen, asked, { ...at, others: [seen, seen] }),
       }),
     ],
-  ])('an overdraft beyond the limit is detected when this bug is injected: %s', (_, wrong) => {
-    expect(beyond(buggyLedger(wrong), 300)).not.toBeNull();
-  });
+  ])(
+    'random runs detect an injected bug that lets the ledger be overdrawn too far: %s',
+    (_, wrong) => {
+      expect(beyond(buggyLedger(wrong), 300)).not.toBeNull();
+    },
+  );
 
   test('refuses payments over the limit while a replica is cut off, and accepts them again after the heal', () => {
     const run = started(threeCityScenario(wallet({ join: 'merge', limit: LIMIT })));

@@ -34,7 +34,7 @@ test('a custom protocol serves payments from any client and is checked like a bu
   expect(simulation.clone().traceHash()).toBe(simulation.traceHash());
 });
 
-test('if a custom protocol has only one replica, clients on the other side of a partition get no answer', () => {
+test('with a custom protocol that keeps a single replica, a client cut off from that replica gets no answer', () => {
   const cut: Intervention = { kind: 'cut', at: ms(1000), fibres: ISLAND };
   const run = runOf({ interventions: [cut, check(ms(2000), 'asha'), check(ms(2000), 'ravi')] });
   const simulation = composed(run);

@@ -28,7 +28,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type in mode %s',
     ],
   });
 
-  test('applies its own payment rule and is replicated to all replicas', () => {
+  test('decides by its own logic whether a payment succeeds, and its value reaches every replica', () => {
     const simulation = composed(run);
     simulation.runUntil(ms(4000));
     const answers = simulation.hands.map(({ outcome, data, seen }) => [
@@ -76,7 +76,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type in mode %s',
   });
 });
 
-test('a replica stores an ordinary wallet as a plain number, without the `is` field used for structured values', () => {
+test('an ordinary wallet is stored as a plain number, without the `is` field that holds structured values', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100)] });
   const simulation = composeSimulation(run, composed(run).scenario, fullEngineParts);
   simulation.runUntil(ms(2000));

@@ -26,7 +26,7 @@ export function paxosVersionsIn(message: PaxosMessage): readonly DynamoVersion[]
   return version ? [version] : [];
 }
 
-/** True if the receiver stores the version in this message: a commit, or a missed commit sent with a read. */
+/** True if this kind of message can carry a committed value, which the receiver then stores. */
 export const isStoredByReceiver = ({ kind }: PaxosMessage): boolean =>
   kind === 'paxos-commit' || kind === 'paxos-read';
 
