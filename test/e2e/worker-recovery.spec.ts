@@ -2,13 +2,17 @@
 import type { Page } from '@playwright/test';
 import type { LinkBranch } from '../../src/share/others.ts';
 import { en } from '../../src/i18n/en.ts';
+import { AHEAD } from '../../src/worker/shared/messages.ts';
 import { fragmentOf, openFreePlay, readShareLink, replayed, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
 
 const KILLS = process.env['PROVE'] ? 20 : 3;
 
-/** A tracked worker. `shownMs` is the `performance.now()` of its latest complete frame. */
-type Watched = Worker & { shownMs?: number };
+/**
+ * A tracked worker. `shownMs` is the `performance.now()` of its latest complete frame, and `lead` is how far it had
+ * then simulated beyond the requested time.
+ */
+type Watched = Worker & { shownMs?: number; lead?: number };
 
 /** Wraps `Worker` to record every instance, so that a test can terminate one without notifying the page. */
 async function trackWorkers(page: Page): Promise<void> {
@@ -19,12 +23,20 @@ async function trackWorkers(page: Page): Promise<void> {
     const Real = window.Worker;
     window.Worker = class extends Real {
       shownMs?: number;
+      lead?: number;
+      requested = 0;
       constructor(url: string | URL, options?: WorkerOptions) {
         super(url, options);
         born.push(this);
         this.addEventListener('message', ({ data }) => {
-          if (data.type === 'frame' && data.settled) this.shownMs = performance.now();
+          if (data.type !== 'frame' || !data.settled) return;
+          this.shownMs = performance.now();
+          this.lead = data.outlook.until - this.requested;
         });
+      }
+      override postMessage(message, transfer): void {
+        if (message.type === 'frame') this.requested = message.time;
+        super.postMessage(message, transfer);
       }
     };
     Object.assign(window, { born });
@@ -46,6 +58,14 @@ function kill(page: Page, frames: number): Promise<number> {
       await new Promise(requestAnimationFrame);
     }
   }, frames);
+}
+
+/** Waits until the app counts the worker as recovered. It gives up, by design, after four deaths without a recovery. */
+async function untilRecovered(page: Page): Promise<void> {
+  await page.waitForFunction((ahead) => {
+    const { born } = window as unknown as { readonly born: Watched[] };
+    return (born.findLast((worker) => worker.shownMs)?.lead ?? 0) >= ahead;
+  }, AHEAD);
 }
 
 const RUN = runOf('ap');
@@ -70,6 +90,7 @@ test('the run, its playback position and its timeline branches survive when the 
     await page.getByRole('button', { name: en.bar.play, exact: true }).click();
     if (!playing) await page.getByRole('button', { name: en.bar.pause }).click();
     const before = playing ? null : await readShareLink(page);
+    if (!playing) await untilRecovered(page);
     took.push(await kill(page, frames));
     if (playing) await page.getByRole('button', { name: en.bar.pause }).click();
     const { link } = await readShareLink(page);
