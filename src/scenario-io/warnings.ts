@@ -23,7 +23,7 @@ export interface ScenarioWarning {
     | 'no-leader'
     /** A timeline entry is implausibly early, at `given` µs. Exactly 1 µs is exempt: it means "from the start". */
     | 'too-soon'
-    /** A cut has no effect on clients, because it is healed at `given` µs, before the first request. */
+    /** Warns that a cut heals before the first request, so no client notices it. `given` is the heal time in µs. */
     | 'in-vain'
     /** `fibre` is healed before its first cut, which is at `given` µs. */
     | 'heals-early'

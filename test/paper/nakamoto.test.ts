@@ -168,21 +168,24 @@ describe('Nakamoto consensus after a partition', () => {
   test.each([
     ['does not revive a dropped payment, even if a later deposit covers it', 400, 110, 700],
     ['keeps a payment from the discarded fork if the balance still covers it', 100, 101.1, 600],
-  ])('after a restart, a miner %s', (_, amount, crashesAt, balance) => {
-    const change = { kind: 'add', amount: 500 } as const;
-    const run = apart(pay(SECOND, 'small', amount), pay(SECOND, 'large', 300));
-    const at = Math.round(crashesAt * SECOND);
-    run.runUntil(at - 1);
-    expect(lostIn(run)).toEqual([run.hands[0]!.id]);
-    run.replay({ kind: 'crash', at, host: 'small' });
-    run.replay({ kind: 'restart', at: 112 * SECOND, host: 'small' });
-    const act = { kind: 'change', key: 'wallet', change } as const;
-    run.replay({ kind: 'invoke', at: 115 * SECOND, client: 'large', act });
-    run.replay({ kind: 'crash', at: 140 * SECOND, host: 'small' });
-    run.replay({ kind: 'restart', at: 141 * SECOND, host: 'small' });
-    run.runUntil(200 * SECOND);
-    expect(run.held(1, 'wallet')?.data).toBe(balance);
-  });
+  ])(
+    'a restarted miner re-includes a payment from a discarded fork only if it was still affordable: %s',
+    (_, amount, crashesAt, balance) => {
+      const change = { kind: 'add', amount: 500 } as const;
+      const run = apart(pay(SECOND, 'small', amount), pay(SECOND, 'large', 300));
+      const at = Math.round(crashesAt * SECOND);
+      run.runUntil(at - 1);
+      expect(lostIn(run)).toEqual([run.hands[0]!.id]);
+      run.replay({ kind: 'crash', at, host: 'small' });
+      run.replay({ kind: 'restart', at: 112 * SECOND, host: 'small' });
+      const act = { kind: 'change', key: 'wallet', change } as const;
+      run.replay({ kind: 'invoke', at: 115 * SECOND, client: 'large', act });
+      run.replay({ kind: 'crash', at: 140 * SECOND, host: 'small' });
+      run.replay({ kind: 'restart', at: 141 * SECOND, host: 'small' });
+      run.runUntil(200 * SECOND);
+      expect(run.held(1, 'wallet')?.data).toBe(balance);
+    },
+  );
 
   test('a stale read is attributed to the partition', () => {
     const run = apart(pay(SECOND, 'large', 300), check(50 * SECOND, 'small'));

@@ -125,7 +125,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
     const question = { runId: 1, question: 1, time: at };
     const withRedo = { ...checkpointAt(plain), undone: [[act]] };
 
-    test('the full engine is loaded when the mode switch is copied from a side-by-side run', async () => {
+    test('the full engine is loaded when an `adopt` message brings a mode switch into the run', async () => {
       const { hear, said, settle } = opened();
       hear(load(1, plain));
       hear({ type: 'adopt', ...question, interventions: [act] });

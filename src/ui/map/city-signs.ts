@@ -51,8 +51,8 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const lamps = new Set(copies.map(({ lamp }) => lamp));
   const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
-  // These replicas share one label, so choose whose value it shows. Prefer replicas that store data to payment
-  // coordinators, and then prefer replicas of the displayed service.
+  // These replicas share one label, so choose whose value it shows. Skip payment coordinators and other
+  // services' replicas if possible.
   const storing = copies.filter(({ isFlow }) => !isFlow);
   const candidates = storing.length > 0 ? storing : copies;
   const own = candidates.filter(({ isOtherService }) => !isOtherService);

@@ -35,8 +35,8 @@ function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord |
 }
 
 /**
- * The versions that an up-to-date value of `key` must include: the newest acknowledged write overall, and the newest
- * one that each replica has applied.
+ * Returns the newest acknowledged write of `key` in the run and, for each replica, the newest acknowledged write that
+ * it has applied. A value is up to date only if it reflects all of them.
  */
 export function livingVersions(simulation: Simulation, key: Key): readonly VersionId[] {
   const living = new Set<VersionId>();

@@ -10,7 +10,7 @@ import '../charts/charts.css';
 
 const HEIGHT = 130;
 const SIZE = { width: 340, height: 180 };
-/** Cancels the chart's division of times by a million (µs to s), so that the axis shows milliseconds. */
+/** The chart divides times by a million. Multiplying our millisecond values by this undoes that. */
 const ONE = 1_000_000;
 
 export function FreshnessCurve(props: {
