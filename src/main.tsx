@@ -86,8 +86,8 @@ for (const touch of ['pointerdown', 'keydown']) {
   addEventListener(touch, () => void fetchTheRest(), { once: true });
 }
 /**
- * Preloads the rest of the app even if the user has not clicked or typed. It starts once the guided intro is waiting
- * for the user, or once a run outside the intro has loaded.
+ * Preloads the rest of the app without waiting for a click or key press. Preloading starts once a run has loaded, but
+ * not while the guided intro is playing by itself.
  */
 const stopWatching = app.store.subscribe(({ openingStep, asked, slice, embedded }) => {
   const isPlaying = openingStep !== null && (asked === null || asked === 'next');

@@ -1,6 +1,6 @@
 /**
- * The parts of `npm run prove`, most of which take under 15 minutes on two slow cores. A part lists what
- * it runs; test/architecture/parts.test.ts checks that together they run everything once.
+ * Splits the full test suite (`npm run prove`) into parts, most of which take under 15 minutes on two slow cores.
+ * test/architecture/parts.test.ts checks that the parts together run every test exactly once.
  */
 
 const SWARM_RUNS = 5000;

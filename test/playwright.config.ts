@@ -29,7 +29,8 @@ export default defineConfig({
     // The touch project is listed first because it has the longest tests, which would otherwise finish last.
     {
       name: 'touch',
-      // To save time, tests that also run with a mouse are repeated here only under `npm run prove`.
+      // To save time, tests that the desktop project also runs are repeated with touch input only under `npm run
+      // prove`.
       grep: process.env['PROVE'] ? /@touch/ : /@touch-only/,
       ...(process.env['PROVE'] ? {} : { grepInvert: /@prove/ }),
       use: {

@@ -174,7 +174,7 @@ function browserTests({ paths, shard }) {
     failed++;
     return;
   }
-  // If these browsers cannot be installed, the tests that need them report it.
+  // A failure to install Firefox or WebKit is not fatal here. The tests that need the browser will report it.
   if (prove) {
     findOrInstallFirefox(log);
     findOrInstallWebKit(log);
@@ -191,7 +191,7 @@ function browserTests({ paths, shard }) {
       PLAYWRIGHT_WORKERS: String(Math.min(2, availableParallelism())),
     }),
     ({ stats }) => {
-      // Retries absorb stalls on shared machines, but flaky passes are always reported.
+      // Failed tests are retried because shared machines can stall. Always report those that passed only on a retry.
       if (stats.flaky > 0) log(`${stats.flaky} passed only when tried again`);
       return { passed: stats.expected + stats.flaky, failed: stats.unexpected };
     },

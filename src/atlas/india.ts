@@ -79,7 +79,7 @@ export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
   },
 };
 
-/** Map layout for scenarios that add a bank to each city. It must fit six replicas' value labels instead of three. */
+/** Map layout for scenarios that add a bank to each of three cities. It must fit the value labels of six replicas. */
 export interface BankDrawing {
   /** Offset of each bank from its city, in drawing units; far enough that the user can cut the link between them. */
   readonly beside: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;

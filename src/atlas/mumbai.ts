@@ -17,7 +17,7 @@ export interface LandRing {
   readonly id: string;
   readonly kind: 'island' | 'mainland' | 'isle' | 'country' | 'abroad';
   readonly points: readonly LonLat[];
-  /** The hosts on this landmass. If empty, it borrows the hosts of the landmass whose id is `follows`. */
+  /** The hosts on this landmass. If the list is empty, the hosts of the landmass named by `follows` are used. */
   readonly hosts: readonly string[];
   readonly follows?: string;
 }
@@ -40,7 +40,7 @@ export interface MapAtlas {
     /** Curvature: sideways offset divided by length. Negative values bend to the other side. */
     readonly bow: { readonly wide: number; readonly phone: number };
   }[];
-  /** Maps each host that has no network links of its own to the map node whose links it uses. */
+  /** For each host that has no network links of its own, the map node whose links carry its traffic. */
   readonly beside?: Readonly<Record<string, string>>;
   /** Where each host's value label goes on the map. `room` is for presenter view, where labels are larger. */
   readonly signs: Readonly<

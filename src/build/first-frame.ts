@@ -25,8 +25,8 @@ const withoutStyles: Plugin = {
 };
 
 /**
- * Turns inline `style` attributes, which the CSP forbids, into stylesheet rules. No other rule sets the same
- * properties, so the lower specificity is harmless.
+ * Replaces inline `style` attributes, which the CSP forbids, with stylesheet rules. These rules have lower priority
+ * than inline styles, but no other rule sets the same properties.
  */
 function extractInlineStyles(frame: string) {
   const found: string[] = [];

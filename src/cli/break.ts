@@ -67,8 +67,8 @@ export async function breakScenario(
   const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
     '\n',
   );
-  // Any consistent system has an outage if enough links are cut. So exit with 1 for an outage only if the search looked
-  // for nothing else.
+  // Cutting enough links causes an outage in any strongly consistent system. So an outage gives exit code 1 only if it
+  // was the search's only goal.
   const isFailure = results.some(
     ({ goal, found }) => found && (goal !== 'outage' || goals.length === 1),
   );

@@ -28,7 +28,7 @@ export interface ChosenRun {
 export function chosenRun(what: string, options: SimulateOptions, words: CliWords): ChosenRun {
   const source = sourceRun(what, words);
   const { mode, ...given } = source.run;
-  // `--mode` overrides the mode that `--strategy` sets, which overrides the source run's mode.
+  // Precedence of the consistency mode: `--mode`, then the `--strategy` preset, then the loaded run's own mode.
   const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
   const typed: Run = {
     ...given,

@@ -18,7 +18,7 @@ import type { RunReport } from './report.ts';
 import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
 
-/** Wording of CLI reports. Uses ids, not display names, so that users can paste them into options. */
+/** Wording for CLI reports. Things are named by id, not display name, so users can paste them into options. */
 export const wordingIn = (language: Language): Wording => ({
   says: { en, 'hi-Latn': hiLatn, hi }[language],
   name: (kind, id) => {

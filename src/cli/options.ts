@@ -17,7 +17,7 @@ export interface SimulateOptions {
   /** Name of one of the scenario's alternative configurations; null if none was chosen. */
   readonly strategy: string | null;
   readonly settings: Run['settings'];
-  /** Use the default settings of the real systems being modelled instead of this project's. */
+  /** Use the default settings of the real systems (such as etcd or Cassandra) instead of the simulator's. */
   readonly asShipped: boolean;
   readonly seed: number | null;
   readonly until: Micros | null;

@@ -18,8 +18,8 @@ export function scenarioText(run: Run): string {
 }
 
 /**
- * Adds or removes the run's mode in each invariant's `promisedIn`, since the run's settings can change what that mode
- * guarantees.
+ * Updates each invariant's `promisedIn`, the list of consistency modes that guarantee it. The run's settings can change
+ * what its mode guarantees, so that mode is added or removed to match.
  */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;

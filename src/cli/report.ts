@@ -86,7 +86,7 @@ export interface RunReport extends Findings {
   readonly readings: Readonly<Record<string, number | null>>;
   /** The share link's URL fragment; null if the scenario is too large for a link. */
   readonly link: string | null;
-  /** Set if the run uses the real systems' defaults; `asShippedExcept` lists the settings that override them. */
+  /** Set if the run uses the real systems' default settings. `asShippedExcept` lists any that were overridden. */
   readonly asShipped?: true;
   readonly asShippedExcept?: readonly string[];
 }

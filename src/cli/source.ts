@@ -100,7 +100,7 @@ function sourceOf(path: string, words: CliWords, file: RunFile): Source {
   };
 }
 
-/** The time by which all interventions are over, including the deadlines of client requests. */
+/** The time by which all the user's recorded actions have ended. A client request ends at its deadline. */
 function endOfInterventions(run: Run): Micros {
   const scenario = resolveScenario(run);
   const clients = scenario.ok ? scenario.value.clients : [];

@@ -12,7 +12,7 @@ interface Row {
   /** The first seed that violates the property (null if none), and the number of seeds tried. */
   readonly seed: number | null;
   readonly tried: number;
-  /** Control runs without the bug: how many were made, and how many violated a property. */
+  /** Results of the control runs, which have no injected bug: the total, and how many violated a property. */
   readonly sound: { readonly runs: number; readonly broken: number };
 }
 

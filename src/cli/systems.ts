@@ -111,7 +111,7 @@ export async function systems(
   };
 }
 
-/** The default label of a case study's expected result: the metric's name, then the run's configuration. */
+/** Builds the default label for a case study's claim: the metric's name, then the configuration in brackets. */
 function labelOf(
   { reading, strategy, variant }: SystemRecord['claims'][number],
   text: SystemText,

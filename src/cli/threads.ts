@@ -13,8 +13,8 @@ interface Share<Input> {
 }
 
 /**
- * Returns a function that runs `work` on worker threads and collects the results in order. Call `onThreads` at the end
- * of your module, because in a worker thread it runs `work` at once.
+ * Returns a function that runs `work` on worker threads and collects the results in order. In a worker thread,
+ * `onThreads` calls `work` immediately, so call it last in your module, once everything is initialised.
  */
 export function onThreads<Input, Result>(
   role: string,

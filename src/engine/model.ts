@@ -239,7 +239,10 @@ export type Input<T extends ProtocolTypes> =
       readonly order?: number;
       /** The highest epoch on any replica. The takeover starts a new epoch above it. */
       readonly after?: number;
-      /** Set if the leader forces a takeover only to change the voters. A non-leader's concurrent takeover wins. */
+      /**
+       * Set if the current leader uses a takeover just to change the voters. It then loses to a non-leader's concurrent
+       * takeover.
+       */
       readonly yields?: true;
     }
   | {
@@ -371,10 +374,7 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   serviceMicros?(message: T['Message'], unit: Micros): Micros;
   /** The reply to send when a full queue rejects this message; null for none. */
   refusal?(message: T['Message']): T['Message'] | null;
-  /**
-   * True if the network must never duplicate this message, since one copy of a request could be refused while the other
-   * is applied.
-   */
+  /** True if the network must never duplicate this message. A duplicated request could be both refused and applied. */
   once?(message: T['Message']): boolean;
   /** The versions that this message carries, for finding the causes of stale reads. Usually empty. */
   carries(message: T['Message']): readonly VersionId[];

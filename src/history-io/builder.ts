@@ -74,7 +74,7 @@ export class HistoryBuilder {
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
-  /** Set if the history seems to have no `invoke` events. This error is thrown if that guess proves wrong. */
+  /** Set if the history starts with a completed transaction, so seems to omit `invoke` events. Thrown if one appears. */
   private uninvoked: RecordError | null = null;
 
   get length(): number {
@@ -196,8 +196,8 @@ export class HistoryBuilder {
   private absentKeys(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
     if (this.absences.size === 0) return absent;
-    // `existing` records whether a write or a read proved that each key exists. `before` holds, for each process, the
-    // entry for its key when its latest operation began.
+    // `existing` holds the keys known to exist, and whether a write or a read proved it. `before` holds, for each
+    // process, what `existing` said about the key of its latest operation when that operation was invoked.
     const existing = new Map<string | null, 'write' | 'read'>();
     const before = new Map<number | string, 'write' | 'read' | undefined>();
     this.events.forEach(({ process, type, f, key, value }, at) => {
@@ -311,7 +311,7 @@ function isIndependent(events: readonly RecordedEvent[]): boolean {
 const subject = ({ f, key }: RecordedEvent): string =>
   inputExcerpt(key === null ? f : `${f} ${key}`);
 
-/** Validates a raw event. Supplies a transaction's missing `f` and `process`, for Elle's test histories. */
+/** Validates a raw event. Fills in `f` and `process` if a transaction omits them, as Elle's test histories do. */
 function checked(
   raw: RawEvent,
   line: number,

@@ -170,8 +170,8 @@ function explanationOf(history: RecordedHistory, judgement: AnyJudgement): Expla
 }
 
 /**
- * The result for a history of CRDTs or payments, to which linearizability does not apply. The verdict is `ok`, except
- * that files which name the old model `merging` get `unknown`.
+ * The result for a history of CRDTs or payments, which is not checked for linearizability. The verdict is `ok`, or
+ * `unknown` if the file declares the legacy data model `merging`.
  */
 function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
   const { model, init, events } = history;

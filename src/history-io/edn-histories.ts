@@ -115,8 +115,8 @@ export class EdnHistories implements Notation {
     try {
       current.builder.add(rawEvent(event, line), line);
     } catch (error) {
-      // Mark only this history as failed, so that later ones are still read. If it has no opening bracket, it is the
-      // file's only history, so rethrow.
+      // Mark only this history as failed, so that later histories in the file are still read. A history that is not
+      // enclosed in brackets is the only one in its file, so in that case rethrow the error.
       if (current.opener === null) throw error;
       current.failed = broken(error, this.id(current.said));
     }

@@ -47,7 +47,7 @@ export interface Explanation {
     | 'no-subset-sum'
     | `${ConvergenceBreach['kind']}-${'element' | 'sum'}`
     | null;
-  /** Index of the operation that is to blame, and the results that it could validly have returned. */
+  /** `blame` is the index of the offending operation. `fine` lists the results that it could validly have returned. */
   readonly blame: number;
   readonly fine: readonly unknown[];
   /** The wrong set element or counter total, if the violation concerns a set or a counter. */
@@ -157,7 +157,8 @@ function asReaderCycle(cycle: readonly Because[], support: readonly Because[]): 
   const [old, ...others] = cycle.filter(({ reader }) => reader !== undefined);
   if (old === undefined || others.length > 0) return cycle;
   const { from, to, reader } = old;
-  // If the read saw the initial value (`to` < 0), there is no earlier write to report as replaced.
+  // `to` is the write that the read saw, or negative for the initial value. Only a real write is reported as
+  // `replaced`.
   const written = to < 0 ? {} : { replaced: to };
   return [...support, { from: reader!, to: from, why: 'overwrite', ...written }];
 }

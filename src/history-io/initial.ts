@@ -180,7 +180,7 @@ function firstValues(events: readonly RecordedEvent[]): readonly unknown[] {
   return [...all.values()];
 }
 
-/** Returns, as JSON, the values of failed writes that no other operation could have stored. */
+/** Returns, as JSON, the values that only failed writes tried to store. No read should return one of these. */
 function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
   const isChange = ({ f }: RecordedEvent): boolean => f === 'write' || f === 'cas';
   const open = new Map<number | string, string>();

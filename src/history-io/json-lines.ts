@@ -36,7 +36,7 @@ export class JsonLines implements Notation {
   /** True if the lines are items of one JSON array. */
   private isList = false;
   private readonly operations = new PorcupineHistory(this.loose);
-  /** The first parse error. It fails a file with one event per line, since an event may then be missing. */
+  /** The first parse error. If the file has one event per line, an event may be missing, so its history is rejected. */
   private unread: ReadRecord | null = null;
 
   constructor(options: ReadOptions) {

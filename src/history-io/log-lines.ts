@@ -15,8 +15,8 @@ const EVENT = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:([^\s:]+)(?:\s
 /** Matches lines that look like Jepsen events, even if malformed. */
 const LIKE_EVENT = /\bjepsen\.util\b.*?\s(?:\d+|:nemesis)\s+:/;
 /**
- * Recognises a log from the Porcupine checker, which lacks Jepsen's timestamps. Such logs follow a stricter rule for a
- * failed compare-and-set.
+ * Recognises a log from the Porcupine checker, which lacks Jepsen's timestamps. In such a log, a failed compare-and-set
+ * means that the register did not hold the expected value.
  */
 const PORCUPINES = /^INFO\s+jepsen\.util - /;
 const DATED = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d/;

@@ -77,8 +77,8 @@ export function requestOf(input: unknown, place: PorcupinePlace): PorcupineReque
   warnOfOthers(input, ['op', 'key', 'value', 'version'], 'Input.', place);
   const isNumbered = /^\d$/.test(name);
   const request = { f, key, value, version: versionOf('Input', version, line), isNumbered };
-  // We assume that numeric operation codes mean the same as in Porcupine's example. A read with a value, or a write
-  // without one, disproves that.
+  // Numeric operation codes are assumed to mean what they do in Porcupine's example. If that gives a read with an input
+  // value, or a write without one, the assumption is wrong, so reject the history.
   if (isNumbered && (isRead(request) ? !isZero(value) : value === undefined)) {
     throw new RecordError('operation-number', line, { number: name, f });
   }
@@ -98,8 +98,8 @@ export interface Answer {
   readonly value: unknown;
   readonly version: number | undefined;
   /**
-   * Set if the status text is unrecognized, so the operation may have timed out. Holds the status to use if it did get
-   * a reply.
+   * Set only if the status text is unrecognised and might mean a timeout. This is the status to use if the text is
+   * taken to be a real reply instead.
    */
   readonly ifAnswered?: Status;
 }

@@ -53,8 +53,8 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
     const next = [value, version + 1];
     const pair = [stateAt(key, version), next];
     const cas = { f: 'cas', asked: pair, answered: pair };
-    // Record a put that failed for any reason but a version mismatch as a failed write. A failed `cas` would tell the
-    // checker that the versions did not match.
+    // A failed `cas` tells the checker that the versions did not match. So a put that failed for any other reason is
+    // recorded as a failed `write`.
     const nothing = { f: 'write', asked: next, answered: next, type: 'fail' } as const;
     switch (answer.status) {
       case 'ok':

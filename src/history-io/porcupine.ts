@@ -127,8 +127,8 @@ export class PorcupineHistory {
     const moments: { at: Time; ends: boolean; line: number; event: RawEvent }[] = [];
     operations.forEach(({ client, request, from, to, callLine, line }, at) => {
       const { f, asked, type, answered } = translated[at]!;
-      // An operation with an unknown outcome (`info`) never ends. Any other operation without a return time had no
-      // effect, so it ends as soon as it is called.
+      // An operation with an unknown outcome (`info`) never ends. If the outcome is known but there is no return time,
+      // the operation had no effect, so end it at its call time.
       const end = type === 'info' ? null : (to ?? from);
       const about = {
         process: processes.take(client, from, end),

@@ -68,7 +68,7 @@ export class RunLog implements Observer {
 
   delivered(flight: Flight): void {
     const passage = this.end(flight, flight.dueAt);
-    // Remember the message: if the replica processes it only later, `stepped` corrects its logged end time.
+    // Remember the message, so that `stepped` can correct its logged end time if the replica processes it later.
     this.taken = flight.to >= 0 ? passage : null;
   }
 

@@ -16,8 +16,8 @@ export function revisionText(words: RevisionMessages, replay: Replay): string {
   const differences = names.flatMap(([name, told]) => (since.includes(name) ? [told] : []));
   const isMigrated = replay['migrated'] === 1;
   const made = words.made({ newer }) + (isMigrated ? ` ${words.migrated}` : '');
-  // The replay was compared with the original only up to the share link's playback position. A migrated run may diverge
-  // after that, so do not call it identical.
+  // `same` means only that the replay matched the original up to the share link's playback position. A run migrated
+  // from an older engine revision may diverge after that, so do not tell the user that it is identical.
   if (replay['same'] === 1) return isMigrated ? made : `${made} ${words.same}`;
   return [
     made,

@@ -15,8 +15,8 @@ export interface CrowdSpots {
 /** All client symbols are drawn smaller if any node has more background clients than this. */
 const FEW = 8;
 /**
- * If any node has more background clients than this, the phone layout draws all client symbols extra small, to keep
- * them off neighbouring cities.
+ * On small screens, all client symbols are drawn extra small if any node has more background clients than this. That
+ * keeps the symbols from overlapping neighbouring cities.
  */
 const MANY = 100;
 /** Distance between neighbouring client symbols, in multiples of their radius. */

@@ -12,7 +12,7 @@ export type DroppedMessageMarks = Map<number, { readonly dot: DotModel; readonly
 const opacityAt = (age: number): number =>
   age < APPEAR ? age / APPEAR : age < HOLD ? 1 : Math.max(0, 1 - (age - HOLD) / FADE);
 
-/** Updates `dropped` and returns the crosses marking lost messages, one per cable, at wall time `now` (ms). */
+/** Returns the crosses that mark lost messages at wall time `now` (ms), at most one per cable. Updates `dropped`. */
 export const crossesAt = (
   dropped: DroppedMessageMarks,
   dots: readonly DotModel[],

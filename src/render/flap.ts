@@ -9,7 +9,7 @@ export interface Piece {
   readonly isWord: boolean;
 }
 
-/** Both are fractions of the digits' font size: `WORD` is the font size of words, `CELL` a digit's width. */
+/** `WORD` is the font size of words and `CELL` is the width of a digit, both as fractions of the digits' font size. */
 const WORD = 0.6;
 const CELL = 0.6;
 

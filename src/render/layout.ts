@@ -25,7 +25,7 @@ export interface ViewportSize {
   readonly letter?: number;
 }
 
-/** The content that determines the size of a sign (a replica's value label on the map). */
+/** The text of a replica's value label on the map. It determines the label's size. */
 export interface SignText {
   readonly host: string;
   readonly name: string;
@@ -95,7 +95,7 @@ export interface MapLayout extends ViewportSize {
   /** Zero-length links between hosts of the same site. They cannot be cut. */
   readonly joints: readonly { readonly fibre: ''; readonly a: string; readonly b: string }[];
   readonly borders: readonly (readonly Point[])[];
-  /** Position of the sea's label, or null if no coast is known. */
+  /** Where the name of the sea is printed on the map, or null if no position is known for it. */
   readonly seaName: Point | null;
   /** Zoom factor; 1 shows the whole map. */
   readonly scale: number;
@@ -123,7 +123,7 @@ export const plateType = (
   usual: number,
   least = 12,
 ): number => Math.max(least, (presenter ? 1.42 : usual) * unit);
-/** The map's sizes in px on a 1280x720 page. Other page sizes scale from these. */
+/** The map's width, height and drawing unit, in px, on a 1280x720 page. Other page sizes scale from these. */
 const REFERENCE = { width: 704, height: 660, unit: 16 };
 
 /** A viewport narrower or shorter than this gets the phone layout. */
@@ -275,7 +275,7 @@ function arrange(
       ? [{ sign: signSize(text, kind, unit, presenter), usual }]
       : [];
   });
-  // Presenter view's large labels crowd the map as on a phone screen, so use the phone layout's cable curves.
+  // Presenter view's large labels leave as little room as on a phone, so route the cables as on a phone.
   const bent = presenter ? 'phone' : kind;
   const project = fitProjection(atlas, spotted, bent, viewport);
   const nodes = Object.fromEntries(
@@ -304,7 +304,7 @@ function arrange(
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  // Count labels centred over another host. Assistive tools click a label's centre and could hit that host.
+  // Count labels whose centre covers another host. Assistive tools click there and could hit the wrong host.
   const obstructed = signs.filter((sign) =>
     Object.entries(nodes).some(
       ([host, node]) =>
@@ -322,7 +322,7 @@ function arrange(
   return { project, around, signs, hidden, buried };
 }
 
-/** Scale factors to try, in order, when the map's labels overlap other things on the map. */
+/** If labels overlap other things on the map, these smaller scales are tried in order. */
 const SMALLER = [0.92, 0.84, 0.76, 0.68];
 
 /** Lays out the map deterministically, using estimated rather than measured text widths. */

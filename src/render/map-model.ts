@@ -38,7 +38,7 @@ export interface SignModel {
   readonly isRival?: boolean;
   /** True if this replica belongs to a service other than the one being displayed. */
   readonly isOtherService?: boolean;
-  /** True if `value` is a count of unfinished multi-step payments rather than a stored value. */
+  /** True if `value` counts the multi-step payments still in progress, instead of showing a stored value. */
   readonly isFlow?: boolean;
   /** A warning text, set only if the service being displayed cannot reach this host. */
   readonly cutOff?: string;

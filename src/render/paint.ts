@@ -342,7 +342,7 @@ export const paintMessages = (
     const at = messagePosition(routes, death.dot);
     if (at !== null) paintDeath(ctx, layout.unit, at, death, palette);
   }
-  // On a small map in presenter view, skip message labels: there is no room, and the client list repeats them.
+  // Skip message labels on a small map in presenter view. They do not fit, and the client list has the same text.
   if (layout.room && layout.kind === 'phone') return;
   for (const dot of frame.named ?? []) {
     const at = messagePosition(routes, dot);

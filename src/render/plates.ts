@@ -184,7 +184,7 @@ const placeChip = (
   if (!found) return unnamed.slice(0, 1);
   const { form, rect } = found;
   const statement = (form.states && chip.statement?.[form.states]) ?? null;
-  // The label was placed to fit its longest text. Keep that position, but reduce the height to fit the current text.
+  // The label was placed with room for its longest text. Keep that position, but fit the height to the current text.
   const now: ChipForm =
     statement === null ? { copies: form.copies ?? 'behind', states: null } : form;
   const { height } = chipSize(layout, chip, now);
@@ -198,7 +198,7 @@ const crossed = (layout: MapLayout, a: PlacedChip, b: PlacedChip): boolean => {
   return Math.abs(y) > Math.abs(x) ? y * (b.rect.y - a.rect.y) < 0 : x * (b.rect.x - a.rect.x) < 0;
 };
 
-/** If the label of any side of the partition needed its brief wording, makes all labels brief so that they match. */
+/** If any partition side's label uses its brief wording, switches all the labels to brief wording to match. */
 const alike = (chips: readonly PlacedChip[]): readonly PlacedChip[] =>
   chips.some(({ chip, statement }) => statement && statement !== chip.statement?.full)
     ? chips.map((placed) => ({
@@ -255,7 +255,7 @@ export const placePlates = (
     chips.filter(({ chip }) => chip.short === '').length;
   const away = ({ chips }: Plates): number =>
     chips.reduce((sum, { chip, rect }) => sum + distance(placeOf(layout, chip), centreOf(rect)), 0);
-  /** Labels each side of the partition. Tries the sides in reverse too, as one label can block the next. */
+  /** Labels each side of the partition. One label can block the next, so the reverse order is also tried. */
   const placeInBestOrder = (counterFirst: boolean): Plates => {
     const isClear = (plates: Plates): boolean =>
       misplacedCount(plates) + unnamed(plates) === 0 && plates.chips.length === model.chips.length;
@@ -279,7 +279,7 @@ export const placePlates = (
   const usual = placeInBestOrder(false);
   if (isNear(usual.counter)) return usual;
   const other = placeInBestOrder(true);
-  // True if placing the quorum counter first (`other`) drops, shortens or misplaces partition labels.
+  // True if placing the quorum counter first (the layout `other`) makes the partition sides' labels worse.
   const costs =
     other.chips.length < usual.chips.length ||
     statementCount(other) < statementCount(usual) ||

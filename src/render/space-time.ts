@@ -129,7 +129,7 @@ export function layoutDiagramRows(
   let y = (HEAD / 2 + strips * HEAD) * letter;
   const rows = kinds.map((kind): DiagramRow => {
     const high = kind === 'person' ? PERSON * letter : replicaHeight;
-    // A client's line sits low in its row, below its labels.
+    // Draw a client's lifeline below the middle of its row, to leave room for its labels above.
     const at = y + (kind === 'person' ? 0.68 : 0.5) * high;
     y += high;
     return { y: at, kind };
@@ -146,7 +146,7 @@ export interface Slant {
   readonly end: 'arrives' | 'dies' | 'flies' | 'waits';
 }
 
-/** A message's timing and outcome. Times are in microseconds; Infinity means not yet. */
+/** A message's timing and outcome. Times are in microseconds, and Infinity for an event that has not happened yet. */
 export interface MessagePath {
   readonly sentAt: number;
   readonly dueAt: number;

@@ -1,4 +1,4 @@
-/** Decides which cables a drawn line cuts: those crossed an odd number of times, so drawing back undoes a cut. */
+/** Decides which cables the user's drawn line cuts. Only an odd number of crossings counts, so going back undoes a cut. */
 import type { CableCurve } from './cable-curve.ts';
 import { nearestPlace, perMilleAt } from './cable-curve.ts';
 import { distance, insidePolygon, lerpPoint, segmentCrossing } from './geometry.ts';
@@ -113,8 +113,8 @@ export const strokeCuts = (
 };
 
 /**
- * If the user's stroke cuts a city off from all other cities, ignores any cuts between that city and its own racks, so
- * that the city stays in one piece.
+ * Drops cuts between a city's node and its racks if the user's line also cuts all of that city's links to other cities.
+ * The city is then isolated in one piece.
  */
 export const sparingRacks = (
   marks: readonly CableCutMark[],

@@ -24,7 +24,7 @@ const hundredths = (character: string): number => {
   return /\p{M}/u.test(character) ? 0 : DEVANAGARI_LETTER;
 };
 
-/** Scales the widths in the `LATIN_BOLD` table up to match the page's actual font. Never below 1. */
+/** How many times wider the page's actual font is than the `LATIN_BOLD` width table predicts. At least 1. */
 let wider = 1;
 
 const tableWidth = (text: string, size: number): number => {

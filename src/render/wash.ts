@@ -30,8 +30,8 @@ export interface Washes {
 
 const SAMPLE_EVERY = 50;
 /**
- * The shading of partition sides is computed from points sampled along the links. One point lies this far (in
- * thousandths of the link) on each side of a cut, so that the border between sides runs through the cut.
+ * Distance from a cut to the sample point on each side of it, in thousandths of the link. The map is shaded by nearest
+ * sample point, so these two points make the border between partition sides run through the cut.
  */
 const BESIDE_CUT = 15;
 
@@ -105,8 +105,8 @@ const pullOf = (grid: Grid, samples: readonly Sample[]): Float64Array => {
 };
 
 /**
- * Outlines the map area of one side of a partition, in pixels: the grid cells closer to it than to any other side.
- * `own` and `others` hold each cell's closeness to each side.
+ * Outlines, in pixels, the grid cells that are closer to one side of a partition than to any other. `own` holds each
+ * cell's closeness to that side, and `others` its closeness to each other side.
  */
 const territory = (grid: Grid, own: Float64Array, others: readonly Float64Array[]): Point[][] => {
   const field = Array.from(
@@ -165,7 +165,7 @@ const washLand = (
       pulls.filter((pull) => pull !== own),
     );
     areas.push({ land: land.id, pattern: group.pattern, area: rings });
-    // Skip the last side of the partition, because the other sides have already drawn its borders.
+    // Each border is shared by two partition sides, so the last side's borders have all been added already.
     if (i === present.length - 1) return;
     seams.push({ land: land.id, lines: rings.flatMap((ring) => borders(grid, ring)) });
   });

@@ -134,7 +134,7 @@ export function resolveDecision(written: DecisionFile): Noted<Resolved> {
       roundTripsMs[i]![j] = roundTripsMs[j]![i] = ms;
     }
   }
-  // Warn if a site's internal round trip is slower than one to another site. The pasted table is probably misaligned.
+  // Warn if a round trip within a site is slower than to another site: the pasted table is probably misaligned.
   for (const [i, row] of roundTripsMs.entries()) {
     const ms = Math.min(...row);
     if (ms === row[i]) continue;

@@ -32,7 +32,7 @@ export interface DecisionNote {
   readonly parameters: Problem['parameters'];
 }
 
-/** The result of parsing input. The error is a `Problem` for a wrong type or range, else a `DecisionNote`. */
+/** A parsed value or an error. The error is a `Problem` if a type or range is wrong, and otherwise a `DecisionNote`. */
 export type Noted<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: DecisionNote | Problem };

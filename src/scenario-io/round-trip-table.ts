@@ -164,7 +164,7 @@ function* headed(rows: readonly Row[], labels: ReadonlySet<string>) {
     if (cells.some(isTime) || (columns.has(first) && !namesRows)) {
       if (head.length > 0) yield { ...row, head, unit };
     } else if (namesRows || (labels.size === 1 && (others.length > 0 || cells[0] === ''))) {
-      // A header pasted without its empty corner cell is shorter than the rows below it.
+      // If the header row is shorter than the rows below it, it was probably pasted without its empty top-left cell.
       const isShort = rows.slice(i, i + 50).some((below) => below.cells.length > cells.length);
       head = isShort && labels.has(foldedName(cells[0]!)) ? ['', ...cells] : cells;
       columns = new Set(head.slice(1).map(foldedName));
@@ -182,8 +182,8 @@ const filled = ({ cells }: Row): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 
 /**
- * Adds the empty top-left cell to a triangular table's header row if it is missing. Returns any top-left cells that
- * hold a caption rather than a site name.
+ * In a triangular table of round trips, restores the header row's empty top-left cell if it was lost in pasting.
+ * Returns the text of any top-left cells that hold a caption, so that they are not taken for site names.
  */
 function restoreCorners(rows: Row[]): Noted<string[]> {
   const corners: string[] = [];

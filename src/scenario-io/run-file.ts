@@ -128,8 +128,8 @@ function parseLeniently(written: ParsedJson) {
 }
 
 /**
- * True if all the run's references resolve. Skips the check for an inline scenario with no settings, because parsing
- * has already checked it.
+ * True if the run's scenario exists and its settings can be applied. An inline scenario with no settings needs no
+ * check, because the parser has already validated it.
  */
 const isResolvable = (run: Run): boolean =>
   (typeof run.scenario !== 'string' && run.settings.length === 0) || resolveScenario(run).ok;

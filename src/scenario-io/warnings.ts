@@ -23,7 +23,7 @@ export interface ScenarioWarning {
     | 'no-leader'
     /** A timeline entry is implausibly early, at `given` µs. Exactly 1 µs is exempt: it means "from the start". */
     | 'too-soon'
-    /** Warns that a cut heals before the first request, so no client notices it. `given` is the heal time in µs. */
+    /** A partition heals before the first request, so no client notices it. `given` is the heal time in µs. */
     | 'in-vain'
     /** `fibre` is healed before its first cut, which is at `given` µs. */
     | 'heals-early'
@@ -55,7 +55,7 @@ export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[]
   ];
 }
 
-/** Suggests that `given` was meant as ms, not µs, if that would bring it up to the minimum `least`. */
+/** Suggests that the time `given` was written in ms instead of µs, if 1000 times its value is at least `least`. */
 const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
   given * 1000 >= least ? { perhaps: given * 1000 } : {};
 

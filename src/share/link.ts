@@ -112,7 +112,7 @@ export function encodeLink(
   const fields: Record<keyof typeof AT, unknown> = {
     ...run.value,
     playhead: link.playhead,
-    // These two fields are stored as their value plus one, so that 0 can mean null.
+    // `prefixHash` and `firstContradiction` are stored as their value plus one, so that 0 can mean null.
     prefixHash: link.prefixHash === null ? 0 : link.prefixHash + 1,
     firstContradiction: link.firstContradiction === null ? 0 : link.firstContradiction + 1,
     branches: branches.value,
@@ -131,7 +131,7 @@ export function encodeLink(
 
   const text = JSON.stringify(tuple);
   const fragment = `1.${toBase64Url(compress(text, DICTIONARY_1))}`;
-  // The limit is in bytes, but the character count is close enough: ids are ASCII and free text is short.
+  // `INFLATED_MAX` is in bytes, but the character count is close enough: ids are ASCII and free text is short.
   const inflates = text.length <= INFLATED_MAX;
   if (inflates && fragment.length <= LINK_LENGTH_MAX) return { ok: true, value: fragment };
   return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });

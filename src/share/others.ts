@@ -1,7 +1,7 @@
 /**
- * Encodes a link's other runs (saved branches and side-by-side runs) as differences from its main run: [shared
- * intervention count, remaining interventions, mode, settings, seed, scenario], with 0 for unchanged. A branch is
- * prefixed with [leftAt, shownUntil, name].
+ * Encodes a share link's saved branches and side-by-side runs as differences from its main run. Each is a tuple:
+ * [number of shared interventions, remaining interventions, mode, settings, seed, scenario], with 0 for unchanged. A
+ * branch's tuple starts with three more fields: [leftAt, shownUntil, name].
  */
 import { isSameRunPart } from '../engine/index.ts';
 import type { Micros, Run } from '../engine/index.ts';

@@ -110,7 +110,7 @@ function checked({ scenario, ...rest }: Run): LinkResult<Run> {
   return resolves.ok ? run : resolves;
 }
 
-/** Decodes a share link's run without its interventions, which can be decoded only once the scenario is resolved. */
+/** Decodes a share link's run except for its interventions. Decoding those needs the resolved scenario. */
 function readBare(
   packed: PackedRun,
   onMigrated: () => void,

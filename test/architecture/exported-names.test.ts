@@ -44,7 +44,7 @@ test('a banned word is found in any part of a camelCase or kebab-case name, but 
   expect(['hinted-handoff.ts', 'handleClick'].filter(isRetired)).toEqual([]);
 });
 
-/** Groups related files, such as the translations of one text, into a family. They may export the same names. */
+/** Returns an id shared by related files, such as translations of one text. Related files may export the same names. */
 const familyOf = (path: string): string =>
   /^src\/(i18n(?=\/(?!protocols))|engine\/(systems|datatypes)(?=\/.*\/))/.exec(path)?.[0] ??
   path.replace(/raft|dynamo|nakamoto|tendermint/g, '');

@@ -1,6 +1,6 @@
 /**
- * Import rules for src/. Each key is a path prefix (longest match wins) and lists the folders, files or packages that
- * files there may import, besides each other. `*` matches one name.
+ * Import rules for src/. Each key is a path prefix; the longest match wins, and `*` matches one name. Files under a
+ * prefix may import each other, plus the folders, files and packages listed for it.
  */
 const engine = (...folders: string[]) => [
   'engine/model.ts',

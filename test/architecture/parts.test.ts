@@ -7,11 +7,11 @@ import { PARTS, everything, filesOf } from '../parts.mjs';
 
 const parts = Object.values(PARTS);
 
-test('every step of `npm run prove` belongs to a part that `--part` can select', () => {
+test('every step of the full test suite (`npm run prove`) can be selected with some `--part` value', () => {
   expect(new Set(parts.flatMap(Object.keys))).toEqual(new Set(Object.keys(everything(true))));
 });
 
-test('every Vitest test is run by exactly one `--part` of `npm run prove`', async () => {
+test('when the full test suite is split with `--part`, every Vitest test runs in exactly one part', async () => {
   const listed: { file: string }[] = JSON.parse(
     await shellOrThrow('node_modules/.bin/vitest list --filesOnly --json', root),
   );
@@ -32,7 +32,7 @@ test('every Vitest test is run by exactly one `--part` of `npm run prove`', asyn
   }
 });
 
-test('the parts of `npm run prove` cover the randomized tests’ seeds without gaps or overlaps', () => {
+test('when the full test suite is split with `--part`, each seed of the randomized tests runs in exactly one part', () => {
   let next = 0;
   for (const { skip, runs } of parts.flatMap(({ swarm }) => swarm ?? [])) {
     expect(skip).toBe(next);
@@ -41,7 +41,7 @@ test('the parts of `npm run prove` cover the randomized tests’ seeds without g
   expect(next).toBe(everything(true).swarm!.runs);
 });
 
-test('`npm run prove` assigns every browser test file to exactly one group of shards', () => {
+test('when the full test suite is split into parts, every browser test file is covered by one complete set of shards', () => {
   const files = readdirSync(join(root, 'test/e2e'), { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(spec|test)\./.test(name))
     .map((name) => `test/e2e/${name}`);

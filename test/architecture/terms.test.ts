@@ -44,7 +44,7 @@ describe('the check for outdated terms in user-visible text', () => {
     ).toEqual([]);
   });
 
-  test('passes on all the app’s text', () => {
+  test('finds no outdated term in any of the app’s text', () => {
     const found = SOURCE_FILES.filter(
       ([file, code]) => /^i18n\/|\/text\//.test(file) || code.includes("'hi-Latn'"),
     ).flatMap(([file, code]) =>

@@ -10,7 +10,7 @@ const NORTH = ['bkc', 'andheri', 'vashi'];
 
 const island = (...options: string[]): Promise<BatchReport> =>
   runs('mumbai-island-cut', RUNS, ...options);
-/** Uses a fifth of the usual number of runs, which is enough to check that two configurations give identical results. */
+/** Arguments for a fifth of the usual runs. That is enough to check that two configurations give identical results. */
 const few = ['--runs', String(Math.ceil(RUNS / 5))];
 
 test(`under a partition, CP mode refuses some requests and has no violation in ${RUNS} runs @prove`, async () => {

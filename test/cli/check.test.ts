@@ -211,7 +211,7 @@ describe('the `check` command, on recorded histories with known verdicts', () =>
 const HISTORY = (model: string, init: string, ...events: readonly string[]): string =>
   `{"id":"one","model":"${model}","init":${init},"events":[${events.join(',')}]}`;
 
-test('check exits with 3 (undecidable) for a causal history with duplicate writes', async () => {
+test('`check --model causal` exits with 3 (undecidable) if the same value is written twice', async () => {
   const write = '[0,"invoke","write",1],[0,"ok","write",1]';
   const read = '[1,"invoke","read",null],[1,"ok","read",1]';
   const path = put('twice.jsonl', HISTORY('register', '0', write, write, read));

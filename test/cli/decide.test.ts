@@ -23,7 +23,7 @@ const decide = (...options: string[]) =>
     ...options,
   ]);
 
-test('the HTML report of `decide` includes a command line that reproduces it, even if site names contain markup @prove', async () => {
+test('the HTML report of `decide` escapes markup in site names, and gives a command that reproduces the report @prove', async () => {
   const { stdout: html, code } = await decide('--levels', 'raft', '--html');
   expect([code, html.includes('<img'), html.includes('@page')]).toEqual([0, false, true]);
   expect(html).toContain('Choose Raft');

@@ -188,7 +188,7 @@ test('`engines` in package.json allows the same Node versions as Vite', () => {
   expect(engines('.')).toEqual(engines('node_modules/vite'));
 });
 
-test('the prepare script builds nothing when the repository installs its own dependencies', async () => {
+test('the npm `prepare` script skips the build when `npm ci` is run in the repository itself', async () => {
   const clone = join(scratch, 'clone');
   cpSync(join(root, 'src/cli/prepare.mjs'), join(clone, 'src/cli/prepare.mjs'));
   const prepare = (npm_command: string, npm_config_local_prefix: string) =>

@@ -55,7 +55,7 @@ test('`simulate` warns about saved user actions that fall after the end time', a
     'Left out: 1 intervention after 30 s. --until 95.8s plays all.',
   ]);
   expect(lines).toEqual(report.warnings.map((text) => `Warning: ${text}`));
-  // Unlike user actions, a scenario's scripted events cause a warning only if they fall after its `duration`.
+  // A scenario's scripted events cause no warning when `--until` cuts them off, only when its own `duration` does.
   const draft = smallDraft();
   const cut = { kind: 'cut' as const, at: 20_000_000, fibres: [draft.fibres[0]!.id] };
   const scripted: Scenario = { ...draft, timeline: [cut] };

@@ -195,6 +195,6 @@ test('every Tab stop shows a focus indicator, and the Tab order follows the layo
     if (stop === null) break;
     if (stops.at(-1) !== stop) stops.push(stop);
   }
-  // `elsewhere` is the banner shown when a share link is opened, which comes first in the Tab order.
+  // `elsewhere` identifies the banner that a share link shows. The banner comes first in the Tab order.
   expect(stops).toEqual(['elsewhere', 'map', 'side', 'bar']);
 });

@@ -103,7 +103,7 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
   await expect(on.phone(visit, 'asha')).toBeVisible();
 });
 
-test('each run in a comparison shows its own consistency mode even before its simulation has caught up @prove', async ({
+test('the side-by-side view shows each run’s consistency mode while that run is still being simulated @prove', async ({
   page,
 }) => {
   const settings = [{ path: 'crowd.size', value: 12 }];
@@ -216,7 +216,7 @@ test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% 
   expect(await layoutDefects(page)).toEqual([]);
 });
 
-test('on a phone, the figures of three compared runs line up even if one verdict wraps @prove', async ({
+test('on a phone, the metrics of three compared runs stay aligned even if one run’s verdict wraps onto a second line @prove', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });

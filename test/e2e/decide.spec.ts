@@ -23,7 +23,7 @@ async function paste(page: Page, table: string): Promise<void> {
   await page.keyboard.insertText(table);
 }
 
-test('the tool that recommends a consistency level prints a two-page report whose figures the CLI reproduces @prove', async ({
+test('the consistency-level advisor prints a two-page report, and the CLI reproduces its figures @prove', async ({
   page,
 }) => {
   await page.addInitScript(
@@ -68,7 +68,7 @@ test('the consistency-level advisor reports a missing round-trip time and waits 
   await expect(page.getByRole('columnheader', { name: 'A, C apart' })).toBeVisible();
 });
 
-test('on a phone, a cell in the table of consistency levels and failures opens its run, and Back returns to the table @prove', async ({
+test('on a phone, a result in the consistency-level advisor’s table opens its run, and Back returns to the table @prove', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });

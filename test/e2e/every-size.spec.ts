@@ -120,7 +120,7 @@ const PENDING: Run = runOf('cp', {
   ],
 });
 
-/** A run in which the north is still partitioned and the client Kabir has paid by every payment method. */
+/** A run of the Paytm case study in which Kabir has paid by every payment method and the partition never heals. */
 const BILLED: Run = runOf('ap', {
   scenario: 'paytm',
   interventions: [

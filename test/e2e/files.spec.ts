@@ -66,7 +66,7 @@ test('the built app works from a sub-path, including its web worker and Hindi te
     const { requests, troubles: errors } = listen(page);
     await openFreePlay(page, `${url}?embed`);
     await payOnce(page);
-    // Count distinct URLs, because a second worker loads the same script to precompute another mode.
+    // The worker script may be requested twice (a second worker precomputes another mode), so count distinct URLs.
     expect(new Set(requests.filter((each) => /worker/.test(each))).size).toBe(1);
     await openMenu({ page });
     await page.getByRole('button', { name: 'हिन्दी' }).click();

@@ -80,7 +80,7 @@ const ASHA_50 = [asha, pays({ amount: 50 }), words.outcome.paid];
 const RAVI_300 = [ravi, pays({ amount: 300 }), words.outcome.paid];
 const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.checked];
 
-/** Client Asha pays 50. Then, across a partition, Asha tries to pay 400 and client Ravi pays 300 and reads. */
+/** Client Asha pays ₹50, and the network is partitioned. Asha then tries to pay ₹400; Ravi pays ₹300 and reads. */
 async function crisis(visit: Visit): Promise<void> {
   const { page } = visit;
   await atSpeed(visit, 1);
@@ -177,7 +177,7 @@ test('switching the consistency mode replays the same faults and payments', asyn
     await expect(why).toContainText(words.verdict.paidFrom({ paid: 700, had: 550 }));
     const missed = { who: asha, amount: 400, reader: ravi, place: 'Andheri' };
     const fibres = ISLAND.map((id) => fibreName(words, id));
-    // Depending on the payment's timing, its replication message was lost at the cut or never sent.
+    // Accept either cause: depending on timing, the payment's replication message is dropped at the cut or never sent.
     const causes = [
       ...fibres.map((fibre) => proof.cause.died({ ...missed, fibre })),
       proof.cause.unsent({ ...missed, fibres, holder: 'Nariman Point' }),

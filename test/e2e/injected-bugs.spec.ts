@@ -66,7 +66,7 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
   });
 });
 
-test('the laboratory panel computes its experiments’ results by simulating them in the browser @prove', async ({
+test('the Laboratory panel runs its experiments as simulations in the browser and shows the results @prove', async ({
   page,
 }) => {
   await page.goto('./?lab');

@@ -69,7 +69,7 @@ test('a link shared from one browser opens in another with the same playback pos
   expect(again.fragment).toBe(fragment);
 });
 
-test('a share link fits in 240 characters with five user actions, and in 2,000 with twenty @prove', async ({
+test('a share link’s fragment is at most 240 characters for five user actions, and 2,000 characters for twenty @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);

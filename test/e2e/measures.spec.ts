@@ -92,7 +92,7 @@ const ROAMING: Intervention[] = [
   { kind: 'invoke', at: 4_500_001, client: 'asha', act: { kind: 'check', key: 'wallet' } },
 ];
 
-test('when a client’s session guarantee is violated, the client shows a marker that leads to the evidence @touch @prove', async ({
+test('a client whose read-your-writes guarantee is violated shows a button that opens the evidence @touch @prove', async ({
   page,
 }) => {
   await atMoment(page, runOf('ap', { interventions: ROAMING }));
@@ -119,7 +119,8 @@ for (const mode of ['ap', 'cp'] as const) {
     await openNumbers(page, mode);
     await expectAccessible(page);
     const tableButtons = dialog(page).getByRole('button', { name: meters.charts.table });
-    // A clicked button turns into "show chart" and stops matching, so always click the first.
+    // Clicking a button relabels it "show chart", which removes it from `tableButtons`. So always click the first
+    // match.
     for (let left = await tableButtons.count(); left > 0; left--) {
       await tableButtons.first().click();
       await expect(tableButtons).toHaveCount(left - 1);

@@ -44,7 +44,7 @@ test('the More menu has no horizontal scroll on a small phone, and its last row 
   await expect(menu.getByRole('button').last()).toBeInViewport({ ratio: 1 });
 });
 
-test('the space-time diagram opens from the “See why” panel, and Back returns there @touch @prove', async ({
+test('the space-time diagram opens from the panel that explains a violation, and Back returns to that panel @touch @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);

@@ -96,7 +96,7 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
   await expectReplay(page, ['drop', 'double', 'hold']);
 });
 
-test('when the user drops a message in the side-by-side view, a compared run that has no such message says so @prove', async ({
+test('dropping a message in the side-by-side view shows a notice on a compared run that lacks that message @prove', async ({
   page,
 }) => {
   await paying(page);

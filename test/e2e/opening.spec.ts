@@ -59,7 +59,8 @@ const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
     const said = await on.caption(visit).innerText();
     if (unless !== null && plain(said).includes(unless)) return;
     if (!(await next.isVisible())) return;
-    // Swallow the click if the intro has just advanced by itself, because the click would then skip a step.
+    // The intro may advance by itself just before the click lands. Block the click in that case, or it would skip a
+    // step.
     const guard = await visit.page.evaluateHandle((sentence) => {
       const controller = new AbortController();
       const swallow = (event: Event): void => {

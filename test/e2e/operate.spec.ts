@@ -52,7 +52,7 @@ test('the monitoring panel shows the alerts raised by a partition, and prints an
   await expect(panel).toBeHidden();
 });
 
-test('the dashboard’s report matches the run’s totals, and clicking a count lists its operations @prove', async ({
+test('the report opened from the dashboard shows the run’s anomaly counts, and a count opens its operations @prove', async ({
   page,
 }) => {
   const run = runOf('ap', { scenario: 'mumbai-island-cut', interventions: [] });
@@ -93,7 +93,7 @@ test('clicking a failed test in the list of fault injection tests opens that tes
   await expect(panel).toContainText(says.checklist.worst.no);
 });
 
-test('the automatic search for violations (“Break my system”) finds two racing payments under QUORUM @prove', async ({
+test('the automatic search for violations finds a race between two payments under QUORUM @prove', async ({
   page,
 }) => {
   const settings = [{ path: 'crowd.size', value: 10 }];

@@ -46,7 +46,7 @@ export async function reloadFreePlay(page: Page): Promise<void> {
   await waitForFreePlay(page);
 }
 
-/** Waits for free play and its run to load. Call this before opening a panel, since loading closes panels. */
+/** Waits for the playground and its run to load. Call this before opening a panel, since loading closes panels. */
 export async function waitForFreePlay(page: Page): Promise<void> {
   const stage = page.locator('main.stage');
   await expect(stage).toHaveAttribute('data-beat', 'free');
@@ -72,7 +72,8 @@ async function offered(page: Page): Promise<Shared> {
   await page.getByRole('button', { name: 'Share' }).click();
   const address = page.getByRole('textbox', { name: 'Link' });
   await address.waitFor();
-  // Include the run's other branches, which a share link omits by default unless one is being compared.
+  // Tick the option that adds the run's other timeline branches to the link. It is off by default unless comparing
+  // branches.
   const others = page.getByRole('checkbox', { name: /other branch/ });
   if ((await others.count()) > 0) await others.check();
   const url = await address.inputValue();

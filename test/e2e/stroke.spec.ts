@@ -67,7 +67,7 @@ for (const viewport of [
   });
 }
 
-test('while a drag cuts too few network links for a partition, the map names the link that still joins the sides @prove', async ({
+test('while the user drags across links to cut them, the map names the remaining link that prevents a partition @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);

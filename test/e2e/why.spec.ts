@@ -27,7 +27,7 @@ const look: Intervention = {
   act: { kind: 'check', key: 'wallet' },
 };
 
-/** Client Asha pays before the replicas detect a partition, so her write is not replicated and Ravi's read is stale. */
+/** Asha pays before the replicas detect a partition, so her write is sent but lost. Ravi's read is then stale. */
 const LOST_REPLICATION = runOf('ap', {
   interventions: [
     { kind: 'cut', at: 1_600_000, fibres: ISLAND_CITY },
@@ -101,7 +101,7 @@ test('jumping to a violation’s cause and back works by keyboard @prove', async
     await expect(show).toBeFocused({ timeout: 100 });
   }).toPass();
   await page.keyboard.press('Enter');
-  // All cut links are highlighted, because the missed write was never sent and so no single link dropped it.
+  // The write that the stale read missed was never sent, so no single link is to blame. All cut links are highlighted.
   await expectLit(page, ISLAND_CITY.length);
   await expect(page.getByRole('button', { name: proofEn.backTo({ at: MOMENT }) })).toBeFocused();
   await page.keyboard.press('Escape');

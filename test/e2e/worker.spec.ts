@@ -46,7 +46,8 @@ test('the browser’s trace hash matches Node’s at 30, 60 and 144 Hz, and with
       await page.getByRole('radio', { name: '1x', exact: true }).check();
       await page.keyboard.press('Escape');
       await page.getByRole('button', { name: 'Play', exact: true }).click();
-      // This wait has no timeout except the test's, since four pages share the CPU and one is throttled.
+      // No timeout of its own (the test's still applies): four pages share the CPU and one is throttled, so this is
+      // slow.
       await expect(dashboard({ page })).toContainText(live.availability.glossSinceRepair, {
         timeout: 0,
       });

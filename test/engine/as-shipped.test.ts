@@ -91,7 +91,7 @@ test('the `asShipped` setting applies the documented defaults of etcd, Cassandra
     preVote: true,
   });
   expect(shipped({ mode: 'ap' })).toMatchObject({ n: 3, quorum: 'sloppy', commitLog: 'periodic' });
-  // AP follows Dynamo (3 replicas in total, so 1 per city); Tunable follows Cassandra (3 per data centre).
+  // AP mode uses Dynamo's default of 3 replicas (1 per city). Tunable mode uses Cassandra's 3 per data centre.
   expect(shipped({ scenario: 'india', mode: 'ap' })).toMatchObject({ perRegion: 1 });
   expect(shipped({ scenario: 'india', mode: 'tunable' })).toMatchObject({
     perRegion: 3,
@@ -129,7 +129,7 @@ test('hints can be handed off on a periodic timer, as in Cassandra, rather than 
 });
 
 describe('applying real databases’ defaults (`asShipped`) when some settings are given explicitly', () => {
-  it('an explicit Raft heartbeat interval is kept, and the election timeout is then left unchanged too', () => {
+  it('if the Raft heartbeat interval is set explicitly, neither it nor the election timeout is overridden', () => {
     const scenario = own({ raft: { heartbeat: 70_000 } });
     expect(shipped({ scenario })).toMatchObject({
       heartbeat: 70_000,

@@ -39,7 +39,7 @@ test('the linearizability checker uses little memory over a long history, yet st
   expect(violation.operations.filter((id) => !ids.has(id))).toEqual([]);
 });
 
-test('a checker that starts at a mode switch allows reads of pre-switch values only until a newer value is observed', () => {
+test('after a mode switch, the checker accepts a read of a value from before the switch only until a newer one is seen', () => {
   const firstBad = (drawing: string): number => {
     const checker = new RegisterChecker(new PreSwitchVersions());
     const { records } = imported(asciiHistory('update-register', 0, drawing))!;
@@ -56,7 +56,7 @@ test('a checker that starts at a mode switch allows reads of pre-switch values o
   ).toBe(7);
 });
 
-test('`PreSwitchVersions` recognises a version written before a mode switch, but only on its first appearance', () => {
+test('`PreSwitchVersions.appears` is true only the first time it sees a version that was written before the mode switch', () => {
   const inheritance = new PreSwitchVersions();
   const appears = (...ordinals: readonly number[]) =>
     ordinals.map((ordinal) => inheritance.appears(operationId(0, ordinal)));

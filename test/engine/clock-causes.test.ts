@@ -85,7 +85,7 @@ describe('stale reads caused by clock errors when Raft serves reads under a leas
     },
   );
 
-  test('clock drift within the configured limit causes a stale read only if an injected bug makes the lease ignore drift', () => {
+  test('a lease tolerates clock drift within the configured bound, unless an injected bug makes it ignore drift', () => {
     const wide = { driftBound: 400_000 };
     expect(read(wide, SLOW_LEADER).verdict).toBe('ok');
     const { violations } = read({ ...wide, bug: 'lease-with-drifting-clock' }, SLOW_LEADER);

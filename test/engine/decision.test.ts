@@ -41,8 +41,8 @@ describe(
   () => {
     const NO = Infinity;
     /**
-     * Each row is a failure, the expected quorum round trips, and the expected Raft latencies if Mumbai leads. Both
-     * lists give one time in ms per city.
+     * Each row holds a failure, the expected quorum round trips, and the expected Raft latencies with the leader in
+     * Mumbai. The two lists are in ms, for clients in Mumbai, Delhi and Bengaluru.
      */
     const CALCULATED = [
       ['none', [25, 30, 25], [25, 55, 50]],
@@ -90,7 +90,7 @@ describe(
       expect([chosen?.level, byLatency, forgone?.level]).toEqual(['RAFT', true, 'LOCAL_QUORUM']);
     });
 
-    test('the recommended level changes exactly when the assumed outage hours pass the reported break-even point', () => {
+    test('the recommended level changes when the assumed hours of outage cross the reported break-even value', () => {
       const { rival } = engine.recommend(plan, grid());
       const chosenAt = (hours: number) => {
         const decision = decisionWith({
@@ -261,8 +261,8 @@ test.each([
 );
 
 /**
- * Expected peak writes per second, by consistency level. A host handles 1000 messages/s, so the peak is 1000 divided by
- * the busiest host's messages per write: 9, 29/9 and 19/9.
+ * Expected peak writes per second, by consistency level. A host handles 1000 messages/s. The busiest host handles 9
+ * messages per write under Raft, 29/9 under QUORUM and 19/9 under LOCAL_QUORUM.
  */
 const CEILINGS = [
   ['RAFT', 1000 / 9],

@@ -71,7 +71,7 @@ describe('a scripted scenario event that has an id', () => {
     expect(await hash(runWith(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('if a preset disables the event and a setting re-enables it, the preset’s invariants are no longer guaranteed', () => {
+  test('re-enabling an event that a settings preset disables means that the preset’s invariant is no longer guaranteed', () => {
     const isPromised = (more = {}) =>
       played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
@@ -198,7 +198,7 @@ describe('a workload whose writes store their send time (`writesTime`)', () => {
   };
 
   test.each(['last-writer', 'greatest'])(
-    'under the merge rule %s, each write stores its send time in ms, and all replicas end with the last write’s time',
+    'all replicas end up holding the send time (in ms) of the last write, under the merge rule %s',
     (join) => {
       const { simulation } = played(rider, { [`${KEYS}.join`]: join });
       const last = Math.floor(simulation.history.at(-1)!.invokedAt / 1000);

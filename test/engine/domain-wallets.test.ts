@@ -54,7 +54,7 @@ describe('domain invariant checks on a wallet that starts with Rs 100', () => {
       [i + 1, 'ok'],
     ]);
 
-  test('an overdraft is blamed on only as many earlier payments as are needed to exceed the balance', () => {
+  test('the evidence for an overdraft lists only as many earlier payments as are needed to exceed the balance', () => {
     const { overselling } = judgedAfter(...sold(60, 10, 40));
     expect(overselling!.first).toMatchObject({ at: 2, found: 110, expected: 100, blame: [0, 1] });
     const more = judgedAfter(...sold(10, 5, 60, 40)).overselling;
@@ -101,7 +101,7 @@ describe('wallet invariant checks on the history of a run', () => {
     expect(negative!.verdict).toBe('ok');
   });
 
-  test('under AP, two payments that update the same version but fit within the balance are double booking, not overselling', () => {
+  test('under AP, two payments from the same version count as double booking, but not as overselling if funds cover both', () => {
     const { doubleBooking, overselling } = domainOfRun(paid('ap', 100, 200));
     expect([doubleBooking!.verdict, overselling!.verdict]).toEqual(['violated', 'ok']);
   });

@@ -84,7 +84,7 @@ test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))
   },
 );
 
-test('renaming a key keeps the settings that a preset had applied to it by name prefix', () => {
+test('a key that gets a preset’s settings by matching a name prefix keeps those settings when it is renamed', () => {
   const shop: Scenario = {
     ...merging,
     services: {

@@ -77,7 +77,7 @@ test('when the user holds back a replication message, the resulting stale read i
   const simulation = play(3500, acts);
   const cause = causeOf(simulation) as { lag: number };
   expect(cause).toMatchObject({ kind: 'lag', waited: 'held' });
-  // `lag` is the time between the write's first arrival (by 2,050 ms) and the stale reply (about 2,302 ms).
+  // `lag` runs from when the write first reached a replica (by 2,050 ms) to the stale read's reply (about 2,302 ms).
   expect(cause.lag).toBeGreaterThan(240 * MS);
   expect(cause.lag).toBeLessThan(300 * MS);
   expect(simulation.history.at(-1)!.seen?.data).toBe(500);

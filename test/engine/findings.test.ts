@@ -51,8 +51,8 @@ describe('the invariant that payments neither create nor destroy money', () => {
   test('money debited after its payment has failed counts as lost, not as in transit', () => {
     const pairs = (hosts: string[]): [string, string][] =>
       hosts.flatMap((from) => machines('delhi').map((to): [string, string] => [from, to]));
-    // Find the leader of the payment coordinator. Its debit request will be held back until a new leader has reversed
-    // the payment.
+    // Find the payment coordinator's leader. The test delays this leader's debit request until a new leader has
+    // reversed the payment.
     const leader = reported('upi', [], {}, 3000).simulation;
     const { host } = leader.replicas.find(
       ({ slot, service }) => service === 0 && leader.facts(slot)!.role === 'leader',
@@ -83,7 +83,7 @@ describe('the invariant that payments neither create nor destroy money', () => {
     [5200, [{ account: KABIR, rupees: 200, balance: -200 }]],
     [5000, []],
   ])(
-    'cancelling a saga’s credit overdraws the payee only if they spent more than their own Rs 5000 (Rs %i spent)',
+    'when a saga cancels a credit, the payee is overdrawn only if they spent over their initial Rs 5000 (spent: Rs %i)',
     (amount, spentCredits) => {
       // The reply to the credit is lost, so the saga cancels the credit. The payee spends the money before the
       // cancellation arrives.

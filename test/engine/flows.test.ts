@@ -118,7 +118,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(played(shop(own(dualWrite), PAYMENTS)).breaches).toBe(0);
   });
 
-  test('a payment is refunded if it would exceed the limit on money that is acknowledged but not yet credited', () => {
+  test('a payment is refunded if it would take the money in transit (acknowledged but not yet credited) over its limit', () => {
     const limited = (limit: object): FlowTable => ({
       ...outbox({ atRisk: true }),
       limit: { ...limit, onExceeded: 'refunding' },

@@ -103,7 +103,7 @@ test('inspecting a crashed replica returns undefined', () => {
 });
 
 test.each<Mode>(['cp', 'ap'])(
-  'a protocol event formatted on its own matches its line in the event log (mode %s)',
+  '`lineOfNote` builds the same entry for a protocol event as the event log does (mode %s)',
   (mode) => {
     const run = runOf({ scenario: 'mumbai-island-cut', mode });
     const simulation = simulated(run, CUT_OFF + 5_000_000, { notes: true });

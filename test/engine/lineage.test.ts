@@ -8,7 +8,7 @@ function descents(lineage: Lineage, versions: readonly number[]): string[] {
   );
 }
 
-test('a parent link added to the version graph late also makes the parent an ancestor of the child’s descendants', () => {
+test('in the version graph, linking a child to its parent also makes the parent an ancestor of the child’s descendants', () => {
   const lineage = new Lineage();
   lineage.link(1, INITIAL);
   lineage.link(3, 2);

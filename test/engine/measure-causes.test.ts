@@ -129,7 +129,7 @@ test('a stale read is attributed to a lost hint only if the hint was meant for t
   expect(onlyCause(noted(2))).toMatchObject({ kind: 'lag' });
 });
 
-test('if several replicas served a stale read, the cause names the one that was due to receive the write first', () => {
+test('if several replicas answered a stale read, the cause names the replica that the write would have reached first', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1, 90_000), 'loss', 0);

@@ -5,10 +5,10 @@ import { ms, simulationOf, switchTo, update } from './runs.ts';
 
 const merging = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!.scenario;
 const { hosts } = merging.services['shared']!;
-/** The client at each host, in replica order. */
+/** The id of the client attached to each of the three hosts, in the order of `hosts`. */
 const FRIENDS = ['meera', 'kabir', 'divya'];
 const CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
-/** The links at each host, in replica order. */
+/** For each host in `hosts`, the ids of the two network links to cut in order to isolate it. */
 const AROUND = [
   [0, 1],
   [0, 2],
@@ -107,7 +107,7 @@ test('when seats are split into per-replica shares, a switch to CP and back neve
   run.replay(buy(ms(10_000), 'imran', 50));
   run.replay(to(ms(14_000), 'ap', 'seats'));
   run.replay({ kind: 'cut', at: ms(16_000), fibres: CABLES });
-  // Of the ten remaining seats, Mumbai may sell four and each other city three.
+  // Ten seats remain, split into shares: the Mumbai replica may sell four, and the other two replicas three each.
   const people = ['imran', 'priya', 'joseph'];
   for (const [i, amount] of [10, 4, 3, 1].entries()) {
     for (const client of people) run.replay(buy(ms(17_000 + 1500 * i), client, amount));

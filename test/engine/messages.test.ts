@@ -207,7 +207,7 @@ describe('an intervention that drops one message, when replayed in the other con
     expect(quick.faults.messages).toEqual({ held: {}, inVain: acts.map(({ at }) => at) });
   });
 
-  test('a drop aimed at a request forwarded to the Raft leader has no effect when replayed in AP mode, which has no leader', () => {
+  test('dropping a request forwarded to the Raft leader has no effect when the run is replayed in leaderless AP mode', () => {
     const quick = again('cp', 'forward');
     expect(firstOperation(quick).outcome).toBe('ok');
     expect(quick.faults.messages?.inVain).toHaveLength(1);

@@ -76,7 +76,7 @@ test('switching from Raft with payments still unapplied in the log does not fals
   expect(simulation.measures().lostWrites).toEqual([]);
 });
 
-test('a write is not reported as lost if a concurrent, unacknowledged update was applied on top of it', () => {
+test('a write is not reported as lost if a concurrent payment with an unknown outcome was applied on top of it', () => {
   const interventions: Intervention[] = [
     pay(ms(1000), 'ravi', 1),
     pay(ms(1000), 'asha', 2),
@@ -113,7 +113,7 @@ test('a minority-side payment made before a switch from AP to CP is reported as 
   ]);
 });
 
-test('a conflict between writes made before and after a switch to AP is blamed on the partition that separated them', () => {
+test('when writes on opposite sides of a partition conflict, the partition is blamed, even if the mode switched between them', () => {
   const simulation = simulationOf('cp', [
     cut,
     pay(ms(3000), 'ravi', 60),
@@ -163,7 +163,7 @@ describe('which replicas are reported as being behind after a mode switch', () =
   const paid = Array.from({ length: 20 }, (_, i) => pay(ms(1000) + 40_000 * i, 'asha', 1));
   const later = pay(ms(6000), 'ravi', 10);
 
-  test('a cut-off minority is reported as behind even if it logged more entries before the switch', () => {
+  test('after a switch from AP to CP, a cut-off minority is reported as behind even if it had accepted more writes', () => {
     const waits = pay(ms(3000), 'asha', 50);
     expect(
       behind(simulationOf('ap', [...paid, cut, waits, switchTo('cp', ms(4000)), later])),

@@ -307,7 +307,7 @@ describe('switching the consistency mode mid-run', () => {
     });
   });
 
-  /** Runs for 9 s and counts paid and pending payments. `left` lists the replicas' distinct debit totals. */
+  /** Runs for 9 s. Counts successful and unknown payments; `left` lists the distinct totals that replicas debited. */
   function paidOff(
     run: Run,
     parts: FullEngineParts,

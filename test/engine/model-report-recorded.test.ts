@@ -160,7 +160,7 @@ test('the bounded staleness check accepts a read exactly at its bounds, and reje
   const { records } = imported(litmus('A w x 1\nA w x 2\nB r x 0'))!;
   const lookup = (id: number) => records.find((record) => record.id === id);
   const first = (k: number, t: number) => recencyOf(eventsOf(records), lookup, { k, t }).first;
-  // The read is stale by 2 writes and 3 events, so bounds (2, 3) pass and any lower bound reports the read.
+  // The read is 2 writes (`k`) and 3 history events (`t`) behind. Those bounds pass; lowering either flags the read.
   expect([first(2, 3), first(1, 3), first(2, 2)]).toEqual([null, records[2]!.id, records[2]!.id]);
 });
 

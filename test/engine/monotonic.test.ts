@@ -13,7 +13,7 @@ import { clientAt, constant, openLoop, scenarioFrom } from './scenarios.ts';
 const PLACES = ['kochi', 'pune', 'surat'];
 const SEEDS = Array.from({ length: 8 }, (_, seed) => seed + 1);
 
-/** Builds a three-replica scenario in which Kochi is 20 ms from the other two, which are 8 ms apart. */
+/** Builds a scenario with three replicas. Pune and Surat are 8 ms apart, and Kochi is 20 ms from both. */
 const scenarioWith = (
   settings: Partial<ServiceSettings>,
   clients: ClientSettings[],

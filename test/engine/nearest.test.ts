@@ -10,7 +10,7 @@ import type {
 import { check, ms, SECOND, simulationOf } from './runs.ts';
 import { clientAt, constant, scenarioFrom } from './scenarios.ts';
 
-/** `PHONE` is a client's round-trip time to its replica. `INSIDE` is the error allowed for in-city hops. */
+/** `PHONE` is the client-replica round-trip time. `INSIDE` is the tolerance for hops between hosts in one city. */
 const PHONE = ms(2);
 const INSIDE = ms(0.3);
 

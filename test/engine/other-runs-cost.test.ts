@@ -5,7 +5,7 @@ import { runOf } from '../../src/engine/systems/runs.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
 import { SECOND, simulated } from './runs.ts';
 
-test('metrics that need a run in the same alternative mode or preset share a single simulation of that run', () => {
+test('metrics that re-simulate a run with the same alternative mode or preset share one simulation', () => {
   const readings: Readings = {
     ok: { measure: 'ok', mode: 'ap', unit: 'count' },
     violations: { measure: 'violations', mode: 'ap', unit: 'count' },

@@ -49,7 +49,7 @@ test.each([
   ['from another replica', { replica: 1 }],
   ['to reads', { op: { f: 'read' } }],
 ])(
-  'an outage is measured in full even while unrelated requests get replies (replies %s)',
+  'an outage is not cut short by successful replies to unrelated requests (replies %s)',
   (_, other) => {
     expect(rto(planted('r'.repeat(30)), planted('.'.repeat(30), other))).toBe(2910);
   },

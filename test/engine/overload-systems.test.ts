@@ -93,7 +93,7 @@ describe('the `big-billion-days` case study of an overloaded online sale', () =>
   });
 
   test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
-    'the metric that an intervention raises is lower if it is postponed, and lowest if it is cancelled: %s @prove',
+    'postponing an operator’s decision reduces its measured effect, and cancelling it reduces it further: %s @prove',
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],

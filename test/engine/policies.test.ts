@@ -138,7 +138,7 @@ describe('the rules of an adaptive consistency policy', () => {
     expect(outcomesAt(run, 0, 4000)).toEqual(new Set(['ok']));
   });
 
-  test('a policy rule with `members` removes a voter that has been unresponsive for `silentAfter`', () => {
+  test('a policy rule can shrink the Raft voter set once a peer has been unresponsive for the `silentAfter` duration', () => {
     const when = { silent: ['c'], silentAfter: ms(2000) };
     const rules = [{ id: 'shrink', when, members: ['a', 'b'] }];
     const run = until(3.9, runWith({ rules }, [isolateC(1500)], 'cp'));
@@ -339,7 +339,7 @@ describe('metrics that rate the decisions of an adaptive consistency policy', ()
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)])).toEqual({ a: ['needless'], c: ['blind'] });
   });
 
-  test('a policy is not rated as raising a false alarm or missing an outage until five seconds have passed', () => {
+  test('a policy is not rated for a false alarm or a missed outage in the first five seconds of a fault', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)], 6)).toEqual({ a: [], c: [] });
   });
 

@@ -3,7 +3,7 @@ import { operationId } from '../../src/engine/index.ts';
 import type { Flight } from '../../src/engine/kernel/ports.ts';
 import { Propagation } from '../../src/engine/measure/propagation.ts';
 
-test('the record of each replication message’s delivery is unchanged after being packed into numbers and unpacked', () => {
+test('the delivery records of replication messages survive a round trip through their packed numeric form', () => {
   const version = operationId(3, 1);
   const ended = [
     {

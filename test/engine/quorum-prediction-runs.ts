@@ -9,7 +9,7 @@ import { check, pay, simulated } from './runs.ts';
 import { clientAt } from './scenarios.ts';
 
 const MS = 1000;
-/** By this time, missed heartbeats have made every replica suspect those across the partition. */
+/** By this time, each replica has missed enough heartbeats to suspect the replicas on the other side of the partition. */
 const NOTICED = 500 * MS;
 const PAYING = 600 * MS;
 const END = 900 * MS;

@@ -167,7 +167,7 @@ describe('consistency metrics', () => {
     expect(value({ measure: 'age' })).toBe(Math.max(...reads.map((r) => r.reply!.age!)) / 1000);
   });
 
-  test('a reply that understates how stale its value is counts as a violation', () => {
+  test('a read counts as a violation if its reply reports a lower age for the value than its true staleness', () => {
     expect(value({ measure: 'ageViolations' })).toBe(0);
     const history = run.history.map((one) => ({ ...one, reply: { ...one.reply, age: 0 } }));
     const lying = Object.create(run, { history: { value: history } }) as Simulation;

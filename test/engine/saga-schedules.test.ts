@@ -7,7 +7,7 @@ import { microservices } from '../../src/engine/systems/microservices/scenario.t
 import { blockage, ms, outage, partition, SECOND, simulationOf } from './runs.ts';
 
 const SCHEDULES = process.env['PROVE'] ? 1000 : 12;
-/** The number of random fault schedules within which each faulty saga variant must be caught. */
+/** The number of random fault schedules to try. At least one must expose each deliberately flawed saga design. */
 const SEARCHED = 40;
 const FAULTS_UNTIL = 9 * SECOND;
 const GIVE_UP_AT = 60 * SECOND;
@@ -37,7 +37,7 @@ function faultsOf({ hosts, fibres }: Scenario, seed: number): Intervention[] {
   });
 }
 
-/** Trims a scenario to the matching `customers`, with a short workload, and drops the services in `without`. */
+/** Keeps only the clients whose ids match `customers`, shortens their workload, and drops the services in `without`. */
 function shortened(scenario: Scenario, customers: RegExp, without: string[] = []): Scenario {
   const times = { start: SECOND, end: 6 * SECOND, gapMin: SECOND, gapMax: 2 * SECOND };
   const clients = scenario.clients
@@ -119,7 +119,7 @@ describe.each([
   },
   {
     name: 'microservices',
-    // Keep diners 5 and 10 to test sold-out dishes. Shorten cooking to 1 s so that faults hit every saga stage.
+    // Diners 5 and 10 order sold-out dishes. The cooking stage is cut to 1 s so that faults can hit every saga stage.
     scenario: shortened(microservices, /^diner-([1-5]|10)$/),
     settings: [{ path: 'services.desk.keys.pay:.flow.stages.cooking.delay', value: SECOND }],
     disagreements: lunchDisagreements,

@@ -179,7 +179,7 @@ describe('validation errors in a scenario file', () => {
     expect(!inRun.ok && inRun.others?.map(({ path }) => path)).toContain('scenario.length');
   });
 
-  test('an error in a run file gives the line of the invalid field', () => {
+  test('an error in a saved simulation run’s JSON file gives the line of the invalid field', () => {
     const run = { scenario: 'mumbai', settings: [], seed: 1, interventions: [], engineRevision: 2 };
     const text = JSON.stringify({ ...run, seed: -1 }, null, 1);
     expect(problemIn(text)).toEqual(['seed', 4]);

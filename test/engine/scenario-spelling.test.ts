@@ -34,9 +34,9 @@ const swapCase = (text: string): string =>
 const fullWidth = (text: string): string =>
   text.replace(/[!-~]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) + 0xfee0));
 
-/** Fields whose spelling is never normalized, because they hold free text or values that are matched by prefix. */
+/** Fields whose text this test must not alter: they hold free text or are matched by prefix, so are parsed verbatim. */
 const FREE = new Set(['note', 'path', 'payees']);
-/** Fields that declare a name rather than refer to one. Their letter case is never normalized. */
+/** Fields that declare a name rather than refer to one. The parser keeps their letter case, so the test must too. */
 const DECLARES = new Set(['id', 'name', 'region', 'by']);
 const ofWords =
   (change: (text: string) => string): Retype =>
@@ -74,7 +74,7 @@ test('a scenario file’s field names and units are case-insensitive', () => {
   expect(opened(typed)).toEqual(opened(mumbai));
 });
 
-test('opening a run file corrects identifiers in the wrong letter case, and numbers or booleans written as strings', () => {
+test('opening a saved run normalizes the letter case of identifiers, and converts quoted numbers and booleans', () => {
   const clean = runOf({
     mode: 'tunable',
     settings: [

@@ -84,7 +84,7 @@ describe('the built-in scenarios', () => {
     expect(sizes).toEqual([2, 2, 1]);
   });
 
-  test('each named partition is minimal: sparing any one link leaves all sites connected', () => {
+  test('each predefined partition is a minimal cut: all sites stay connected if any one of its links is left up', () => {
     for (const cut of mumbai.cuts) {
       for (const spared of cut.fibres) {
         const fewer = cut.fibres.filter((fibre) => fibre !== spared);
@@ -145,7 +145,8 @@ describe('scenario validation, which reports the kind and the field of each prob
     expect(loadScenario('{"name":')).toMatchObject({ problem: { kind: 'not-json' } });
     const busy = { ...crowd, duration: LIMITS.duration };
     expect(problemOf(busy)).toEqual(['too-large', 'clients.3.workload']);
-    // A short `duration` does not lift the limit on the request rate, because the user can keep playing past it.
+    // The request rate is limited even when `duration` is short, because the user can keep the simulation running past
+    // it.
     const eager = (gapMin: number) =>
       crowd.clients.map((client) => ({
         ...client,
@@ -315,7 +316,7 @@ describe('resolving a run’s mode and settings', () => {
     expect(others.filter(fits)).toEqual([]);
   });
 
-  test('a service that is not switchable ignores the run’s mode', () => {
+  test('a service with `switchable: false` keeps its own consistency mode when the run selects another', () => {
     const scenario = structuredClone(mumbai);
     scenario.services['main']!.switchable = false;
     expect(services(runOf({ scenario, mode: 'ap' }))[0]!.mode).toBe('cp');

@@ -10,7 +10,7 @@ test('the linearizability search’s cache recognizes every search state added t
   expect(known.compared).toBeGreaterThanOrEqual(before + all.length);
 });
 
-test('the linearizability search skips a state that it already reached using a subset of the same indeterminate operations', () => {
+test('the search cache prunes a state that was already reached by linearizing a subset of its indeterminate operations', () => {
   const known = new Configurations();
   expect(known.add([5, 3], [1, 2])).toBe(true);
   expect(known.add([5, 3], [1, 3])).toBe(false);

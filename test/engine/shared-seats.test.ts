@@ -14,7 +14,7 @@ import type { UntimedAction } from './paytm/random-runs.ts';
 const { scenario: merging } = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!;
 const CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const PEOPLE = ['imran', 'priya', 'joseph'];
-/** The links of each city, in the order of HOSTS. */
+/** For each host in `HOSTS`, the ids of the two network links to cut in order to isolate it. */
 const AROUND = [
   [CABLES[0]!, CABLES[1]!],
   [CABLES[0]!, CABLES[2]!],
@@ -138,7 +138,7 @@ test.each<[string, Kind]>([
   expect(oversold(buggy)).not.toBeNull();
 });
 
-test('with seats split among cities, a mid-partition switch to CP lets the majority sell all but the isolated city’s share', () => {
+test('after a switch to CP during a partition, the majority can sell every seat except those allotted to the isolated replica', () => {
   const run = started(runWith('ap', 5), KINDS.shares);
   const go = (at: number, act: UntimedAction) => run.replay({ ...act, at: ms(at) });
   const [, , around] = AROUND;

@@ -124,7 +124,7 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
     expect(value(simulation, 'lostWrites', { host: 'b' })).toBeGreaterThan(20);
   });
 
-  test('a leader can force a takeover to drop an unreachable voter and so acknowledge waiting writes', () => {
+  test('a leader can force a takeover that removes an unreachable voter, so that writes waiting for that voter complete', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     const simulation = played(raft, [cut(3 * S), takeover(3040 * MS, 'a'), heal(8 * S)]);
     expect(value(simulation, 'unanswered', { host: 'a' })).toBe(0);
@@ -138,7 +138,7 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
     expect(outcomes(played(raft, timeline, 4 * S, QUIET))).toEqual(['ok']);
   });
 
-  test('a leader that forces a takeover serves the requests that a stalled leadership transfer had held up', () => {
+  test('requests blocked by a stalled leadership transfer are served once the leader forces a takeover', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     // The transfer stalls: its target, `b`, is cut off before the first payment is replicated to it.
     const timeline = [
@@ -356,7 +356,7 @@ describe('session consistency for reads that Raft replicas serve locally', () =>
   });
 });
 
-test('a client’s scripted move is skipped if a preset gives the client a service that the target host does not run', () => {
+test('a scripted move of a client to another host is dropped if, under the chosen preset, that host lacks the client’s service', () => {
   const scenario = sites({}, [{ kind: 'move', at: S, client: 'client-0', host: 'b' }]);
   const run = runOf({
     ...scenario,

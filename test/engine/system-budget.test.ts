@@ -1,4 +1,4 @@
-/** Tests that validating a case study does limited work, measured as the number of scenarios that it resolves. */
+/** Tests that validating a case study does bounded work, measured as the number of scenario variants that it builds. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { fileOf, systemOf } from '../../src/engine/systems/carried.ts';

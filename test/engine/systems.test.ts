@@ -6,7 +6,7 @@ import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
 import { simulated } from './runs.ts';
 
-test('a case study’s claim that a metric is in a range may fail in 3 of 100 runs, but a claim of an exact value may not', () => {
+test('a case study’s expected range for a metric tolerates 3 misses in 100 runs, but an expected exact value tolerates none', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
   expect(borneOut({ range: [0, 10] }, nearly)).toMatchObject({ holds: true, within: 97 });
   expect(borneOut({ range: [0, 10] }, [...nearly.slice(1), 11]).holds).toBe(false);
@@ -21,7 +21,7 @@ test('a case study’s claim about a metric’s mean is checked only if there ar
   expect(borneOut(claim, Array<number>(100).fill(1)).holds).toBe(true);
 });
 
-/** For case studies with many long runs, the subset tested by default. `npm run prove` runs them all. */
+/** For slow case studies, the names of the runs that are tested by default. `npm run prove` tests every run. */
 const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   merging: ['merge', 'shared-out'],
   'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
@@ -49,7 +49,7 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
 describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
   const { scenario, claims, preview = {} } = system;
 
-  test('every configuration used by its claims or its preview yields a valid scenario', () => {
+  test('the settings for each of its expected results, and for its preview, yield a valid scenario', () => {
     for (const setup of distinct([...claims, preview])) {
       expect(resolveScenario(runOf(system, setup, 1)).ok).toBe(true);
     }
@@ -74,7 +74,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
 });
 
 test('the check of a case study’s expected result fails if the fault behind that result is never triggered', () => {
-  // The fault is triggered by a two-phase commit prepare, so it never fires without that preset (`strategy`).
+  // A two-phase commit prepare triggers the fault, so removing the two-phase preset (`strategy`) stops it from firing.
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
   expect(borneOut(claim, [...measureClaims(system, claim, 1).values()]).holds).toBe(false);

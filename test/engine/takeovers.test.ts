@@ -53,7 +53,7 @@ describe.each([
       [S, 2 * S],
       [2 * S, S],
     ])(
-      'if two hosts take over automatically while cut off from each other, the later one in `hosts` wins (case %#)',
+      'if two partitioned hosts both take over automatically, the one listed later in `hosts` ends up as leader (case %#)',
       (b, c) => {
         expect(leaders(under([failover('b', b), failover('c', c)], apart))).toEqual(['c']);
       },

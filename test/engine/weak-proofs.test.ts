@@ -159,7 +159,7 @@ test('reading the value of a failed write is reported as a `thin-air` read', () 
       records.map((one, at) => (at === refused ? { ...one, outcome: 'failed' as const } : one)),
     ).rungs;
   };
-  // The test marks the `cas` as failed, so the update that reads its value 1 sees a value never written.
+  // Below, the `cas` (operation 0) is marked as failed, so the update that reads 1 sees a value that was never written.
   const fork = drawn('update-register', 0)`
     [------]  cas [0, 1]
      [-]      update 2 → [1, 2]

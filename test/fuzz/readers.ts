@@ -33,7 +33,7 @@ const RELEASED = Object.values(
   import.meta.glob<string>('../links/*.link', { query: '?raw', import: 'default', eager: true }),
 ).map((text) => text.trim());
 
-/** Percentage of successfully decoded runs that are also simulated briefly, to check that they play. */
+/** Percentage of successfully decoded runs that are also simulated briefly, to check that they do not crash. */
 const PLAYED_PERCENT = 2;
 const MOMENT = 50_000;
 const KINDS: Readonly<Record<LinkProblem['kind'], true>> = {

@@ -18,7 +18,7 @@ export interface ShardResult {
   readonly grown: number;
 }
 
-/** Long inputs may need proportionally more work, so their work is measured per this many characters. */
+/** Inputs longer than this many characters may take proportionally more work, so their measured work is scaled down. */
 const WORK_UNIT = 40_000;
 
 const [name, from, to, measured] = process.argv.slice(2);

@@ -60,7 +60,7 @@ const scalar = fc.oneof(
 const amount = fc.integer({ min: 0, max: 100 });
 const account = fc.constantFrom('0', '7', 'asha', 'ravi’s "own" account');
 
-/** An operation's name, and generators of its argument and result. A null `answered` echoes the argument. */
+/** An operation's name and generators of its argument and result. If `answered` is null, the result is the argument. */
 type OperationSpec = readonly [
   f: string,
   asked: fc.Arbitrary<unknown>,

@@ -137,7 +137,7 @@ test.each(FORMATS)(
         found.add(right);
       }
     });
-    // The importer reads no status from Porcupine's `Input` field, so a status there always causes a warning.
+    // The importer reads no status from Porcupine's `Input` field, so for that format expect only warnings.
     expect([...found]).toEqual(
       expect.arrayContaining(name.endsWith('Input') ? ['warned'] : ['warned', 'ok', 'violated']),
     );

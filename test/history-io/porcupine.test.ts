@@ -51,7 +51,7 @@ describe.each([
     [{ Err: 'ErrMaybe' }, 'ok', 'ok'],
     [{ Ok: false, Error: 'context deadline exceeded' }, 'ok', 'ok'],
   ])(
-    'a put’s output (%j) means success, failure or unknown: verdict %s if a later read misses the put, %s if it sees it',
+    'given a put with output %j, the verdict is %s if a later read misses the put, and %s if the read sees it',
     (output, old, fresh) => {
       const reading = (Value: string) =>
         verdictAndWarnings(write(put('a'), put('b', output), get({ Value })));
@@ -107,7 +107,7 @@ describe.each([
   });
 
   test.each([[{ Ok: false }], [null], [undefined], [{ Value: '', Status: 'served' }]])(
-    'a get with ambiguous output makes the verdict `unknown` only if it could change the verdict (output: %j)',
+    'a get with ambiguous output gives a warning, and the verdict `unknown` only if its result matters (output: %j)',
     (output) => {
       const [doubtful, fresh, stale] = [get(output), get({ Value: 'a' }), get({ Value: 'z' })];
       expect(verdictAndWarnings(write(doubtful, put('a'), fresh))).toEqual(['ok', 'unread-status']);

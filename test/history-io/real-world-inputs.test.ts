@@ -253,7 +253,7 @@ describe('history import edge cases', () => {
     });
   });
 
-  test('when a history is split into independent keys, each key has its own lists, even if their names are the same', () => {
+  test('lists with the same name are checked separately if their transactions belong to different independent keys', () => {
     const rows = ['A', 'B'].flatMap((key) =>
       [
         ['append', 'x', 1],

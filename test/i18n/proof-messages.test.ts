@@ -61,7 +61,7 @@ const ANY = {
 };
 
 const render = (path: string, leaf: unknown): string => {
-  // In the `fineIf` messages, the parameter `b` is a client's name, not an operation label.
+  // The `fineIf` messages ("It would have been fine, had Ravi been told…") take a client's name as `b`.
   const given = path.startsWith('.fineIf') ? { ...ANY, b: 'Ravi' } : ANY;
   return typeof leaf === 'function' ? (leaf as (p: typeof given) => string)(given) : String(leaf);
 };
@@ -87,7 +87,7 @@ describe.each(all)(
       }
     });
 
-    it('when a sentence orders two payments by the same client, it tells them apart by amount or time', () => {
+    it('a sentence about the order of two payments by one client distinguishes them by amount or time', () => {
       const [a, b] = [
         operationLabel('Asha', { amount: 300 }),
         operationLabel('Asha', { amount: 400 }),

@@ -1,10 +1,10 @@
-/** An in-thread stand-in for the lesson worker. It handles queued requests only when `work` is called. */
+/** A same-thread fake of the worker that evaluates lessons. It handles queued requests only when `work` is called. */
 import type { OpenExaminer } from '../../src/worker/batch/client.ts';
 import { examiner } from '../../src/worker/batch/examine.ts';
 
 /**
- * Creates a fake lesson worker. Rechecking answers under other seeds takes twenty times the work, so it is skipped
- * unless `withSeeds` is set.
+ * Creates a fake of the worker that evaluates lessons. It ignores requests to recheck an answer with other random
+ * seeds, which are twenty times as costly, unless `withSeeds` is set.
  */
 export function examinerHere(withSeeds = false) {
   const waiting: (() => void)[] = [];

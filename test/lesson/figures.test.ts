@@ -36,7 +36,7 @@ const grid = (lesson: Lesson, step: number) =>
   );
 
 describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
-  test('after the partition heals, every replica shows the sum of the likes that each city counted separately', () => {
+  test('after a partition heals, every replica’s like counter equals the sum of the three cities’ separate counts', () => {
     const likes = withSeed(lessonOf('likes'), seed);
     const shows = ['mumbai', 'delhi', 'bengaluru'].map((city) => `${city}-1.shows`);
     const reader = new LessonEvaluator();

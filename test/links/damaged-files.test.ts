@@ -101,7 +101,7 @@ const inOneField: fc.Arbitrary<Damaged> = fc
     if (how === 'drop') {
       if (Array.isArray(parent)) parent.splice(Number(name), 1);
       else delete parent[name];
-      // A preset's settings depend on each other, so expect the error anywhere in that preset.
+      // Removing one setting from a preset can invalidate the others, so accept an error anywhere in that preset.
       const isSetting = path[0] === 'strategies' && path.length === 3;
       return { text: JSON.stringify(draft), at: isSetting ? path.slice(0, -1).join('.') : at };
     }

@@ -64,7 +64,8 @@ describe(
         expect(found!.faults.map(({ kind }) => kind)).toEqual(
           Array(fewestLinks(simulation.scenario)).fill('cut'),
         );
-        // Replayed up to `found.moment`, the run must show a long enough outage, caused only by the link cuts.
+        // Replay the run that the search found, up to its failure. It must show a long outage caused only by the link
+        // cuts.
         const { kpis, classes, skipped, wrong, requests, suspicions } = incidentIn({
           run: found!.run,
           until: found!.moment,

@@ -148,7 +148,7 @@ describe('the root-cause analysis in the incident report', () => {
       'mode-switch',
     ],
   ])(
-    'when a run’s only problem is %s, all affected requests are attributed to one category of cause',
+    'the report attributes every affected request to one category of cause when the only problem is %s',
     (_, run, kind, reason) => {
       const { classes, wrong, causes } = incidentOf(run);
       expect(causes.map((cause) => cause.reason)).toContain(reason);

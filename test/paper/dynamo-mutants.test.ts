@@ -168,7 +168,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, { ...given, ...alone });
     nodes.run(SECOND);
     nodes.invoke(0, write(500));
-    // Replica 2 misses the write. A read there must return it anyway, or admit to being at least 1 s stale.
+    // Replica 2 misses the write. A read there must either return the write or report an `age` of at least 1 s.
     nodes.drop(0, 2);
     nodes.run(SECOND);
     const id = nodes.invoke(2, read());

@@ -134,8 +134,8 @@ test('Cassandra: the speculative retry delay is a percentile of read latency, in
 });
 
 /**
- * Stores a write on replica 0 only, then starts a read there. Returns the read's id and the other replicas that it
- * queries, which are all stale.
+ * Stores a write on replica 0 only, then starts a read coordinated by replica 0. Returns the read's id and the other
+ * replicas queried, which are all stale.
  */
 function readsWhatOneHas(nodes: Cluster): { id: number; stale: readonly number[] } {
   nodes.invoke(0, write(500));

@@ -48,15 +48,15 @@ const lostIn = (run: Simulation) => run.measures().lostWrites.map(({ version }) 
 describe('a mining race between miners with 10 % and 90 % of the hash power', () => {
   const RUNS = PROVE ? 100_000 : 3000;
   /**
-   * The probability that the 10 % miner catches up after z = 1 to 6 blocks. `EXACT` is from Rosenfeld (2014) and
-   * `PRINTED` from the Bitcoin paper.
+   * For z = 1 to 6, the probability that the miner with 10 % of the hash power catches up after the other has mined z
+   * blocks. `EXACT` is from Rosenfeld (2014), `PRINTED` from the Bitcoin paper.
    */
   const EXACT = [0.2, 0.056, 0.01712, 0.005456, 0.0017818, 0.0005914];
   const PRINTED = [0.2045873, 0.0509779, 0.0131722, 0.0034552, 0.0009137, 0.0002428];
-  /** Stop once the 10 % miner is this many blocks behind. Its chance of catching up is then only 1 in 9^8. */
+  /** End a race once the weaker miner is this many blocks behind. Its chance of catching up is then only 1 in 9^8. */
   const HOPELESS = 8;
 
-  /** Runs one race and returns the stronger miner's chain height when the weaker one was last level or ahead. */
+  /** Runs one mining race. Returns the stronger miner's chain height at the last time that it was not in the lead. */
   function lastLevel(seed: number): number {
     const settings = { hashPower: { small: 1, large: 9 }, heartbeat: 3600 * SECOND };
     const scenario = twoMiners(settings, [cut(1)]);
@@ -84,8 +84,8 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
           return Math.abs(count - p * RUNS) / Math.sqrt(RUNS * p * (1 - p));
         });
       for (const deviation of deviations(EXACT)) expect(deviation).toBeLessThan(3);
-      // The Bitcoin paper's figures are approximations. Only the long test (`PROVE`) runs enough races to tell them
-      // from the exact ones.
+      // The Bitcoin paper's figures (`PRINTED`) are approximate, so the results should deviate from them. Only a run
+      // with `PROVE` set has enough races to show this.
       if (PROVE) for (const deviation of deviations(PRINTED)) expect(deviation).toBeGreaterThan(3);
     },
   );
@@ -168,24 +168,21 @@ describe('Nakamoto consensus after a partition', () => {
   test.each([
     ['does not revive a dropped payment, even if a later deposit covers it', 400, 110, 700],
     ['keeps a payment from the discarded fork if the balance still covers it', 100, 101.1, 600],
-  ])(
-    'a restarted miner re-includes a payment from a discarded fork only if it was still affordable: %s',
-    (_, amount, crashesAt, balance) => {
-      const change = { kind: 'add', amount: 500 } as const;
-      const run = apart(pay(SECOND, 'small', amount), pay(SECOND, 'large', 300));
-      const at = Math.round(crashesAt * SECOND);
-      run.runUntil(at - 1);
-      expect(lostIn(run)).toEqual([run.hands[0]!.id]);
-      run.replay({ kind: 'crash', at, host: 'small' });
-      run.replay({ kind: 'restart', at: 112 * SECOND, host: 'small' });
-      const act = { kind: 'change', key: 'wallet', change } as const;
-      run.replay({ kind: 'invoke', at: 115 * SECOND, client: 'large', act });
-      run.replay({ kind: 'crash', at: 140 * SECOND, host: 'small' });
-      run.replay({ kind: 'restart', at: 141 * SECOND, host: 'small' });
-      run.runUntil(200 * SECOND);
-      expect(run.held(1, 'wallet')?.data).toBe(balance);
-    },
-  );
+  ])('after a fork is discarded, a restarted miner %s', (_, amount, crashesAt, balance) => {
+    const change = { kind: 'add', amount: 500 } as const;
+    const run = apart(pay(SECOND, 'small', amount), pay(SECOND, 'large', 300));
+    const at = Math.round(crashesAt * SECOND);
+    run.runUntil(at - 1);
+    expect(lostIn(run)).toEqual([run.hands[0]!.id]);
+    run.replay({ kind: 'crash', at, host: 'small' });
+    run.replay({ kind: 'restart', at: 112 * SECOND, host: 'small' });
+    const act = { kind: 'change', key: 'wallet', change } as const;
+    run.replay({ kind: 'invoke', at: 115 * SECOND, client: 'large', act });
+    run.replay({ kind: 'crash', at: 140 * SECOND, host: 'small' });
+    run.replay({ kind: 'restart', at: 141 * SECOND, host: 'small' });
+    run.runUntil(200 * SECOND);
+    expect(run.held(1, 'wallet')?.data).toBe(balance);
+  });
 
   test('a stale read is attributed to the partition', () => {
     const run = apart(pay(SECOND, 'large', 300), check(50 * SECOND, 'small'));

@@ -18,7 +18,7 @@ export const inFlight = (nodes: Cluster, kind: Kind): Flight[] =>
 /** Removes all messages in flight and returns them, so that a test can lose them or deliver them late. */
 export const withhold = (nodes: Cluster): Flight[] => nodes.flights.splice(0);
 
-/** Runs a payment's prepare and read rounds between `at` and n1, leaving its Propose messages in flight. */
+/** Runs a payment's Paxos prepare and read rounds between replicas `at` and 1, leaving its Propose messages in flight. */
 export function proposePayment(nodes: Cluster, at: ReplicaId, amount: number): OperationId {
   const id = nodes.invoke(at, pay(amount));
   nodes.exchange(at, 1, 'paxos-prepare');

@@ -1,6 +1,6 @@
 /**
- * Checks the laboratory's experiments against the published numbers and the CLI's scenario files. By default this is a
- * smoke test of a few runs; PROVE=1 does enough runs to check every number.
+ * Checks that the app's reproductions of published experiments match the papers' numbers and the CLI's scenario files.
+ * By default this is a smoke test of a few runs; PROVE=1 does enough runs to check every number.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { setImmediate as others } from 'node:timers/promises';
@@ -77,8 +77,8 @@ function part({ published, scenarios }: Experiment, name: string) {
 type Part = ReturnType<typeof part>;
 
 /**
- * Returns the published results that the experiment fails to reproduce. A row in `settles` must be confirmed at 2
- * standard deviations. Any other row fails only if refuted at 4 standard deviations.
+ * Returns the published results that the experiment fails to reproduce. Those listed in `settles` must fit, using an
+ * interval of 2 standard deviations. The others fail only if they clearly differ, using an interval of 4.
  */
 function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   const samples = Array.from({ length: runs }, (_, i) => runExperiment(asked, i + 1));

@@ -187,7 +187,7 @@ describe('Raft client requests during elections and partitions', () => {
     ]);
   });
 
-  test('when a replica has no leader, concurrent requests share one check of which peers are reachable but time out separately', () => {
+  test('at a leaderless replica, concurrent requests share one probe for reachable peers, but each has its own timeout', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.now = 1_000_000;
     const first = cluster.invoke(0, read, 0);

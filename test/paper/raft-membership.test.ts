@@ -30,7 +30,7 @@ describe('Raft membership changes by joint consensus (§6)', () => {
     ['a majority of only the old configuration', [0, 1], false],
     ['majorities of both configurations', [0, 1, 3], true],
   ])(
-    'commits and re-election need the old and the new majority: the leader reaches %s (replicas %s; succeeds: %s)',
+    'commits and elections need majorities of both configurations (leader reaches %s: replicas %s; succeeds: %s)',
     (_, reached, decides) => {
       const cluster = three();
       cluster.cut(
@@ -108,14 +108,14 @@ test('a committed membership change stays in force under a new leader that was n
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('a stale leader keeps a membership request that matches its outdated configuration, and applies it once re-elected', () => {
+test('a stale leader keeps a membership change that looks like a no-op in its old configuration, and applies it if re-elected', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;
   cluster.elect(1);
   cluster.configure(ALL, [1, 2, 3, 4]);
   cluster.stabilize();
-  // Replica 0, the stale leader, missed the change above, so this request looks like a no-op to it.
+  // Replica 0, the stale leader, missed the change to five voters, so asking it for voters 0 to 2 looks like a no-op.
   cluster.configure([0, 1, 2], [0]);
   cluster.heal();
   cluster.heartbeat(1);

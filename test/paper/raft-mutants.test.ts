@@ -25,8 +25,8 @@ const staleIn = (cluster: Cluster, id: number, newest: number): string[] =>
 const old = Array.from({ length: 65 }, () => 2);
 
 const SCHEDULES: Record<RaftBug, Schedule> = {
-  // To reproduce Figure 8 of the Raft paper, old-term entries must reach followers without the new leader's no-op.
-  // `old` has one more entry than fits in a message, which delays the no-op.
+  // Figure 8 of the Raft paper needs old-term entries to reach followers without the new leader's no-op. The `old`
+  // entries overflow one AppendEntries message, so the no-op is left for a later message.
   'commit-old-term-by-counting': {
     breaks: 'Leader Completeness',
     options: {
@@ -197,7 +197,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return staleIn(cluster, id, 7);
     },
   },
-  // A known bug in Raft's single-server membership changes: with four voters, n0 adds n4 while leader n1 removes n0.
+  // A known bug in Raft's single-server changes: one leader (n0) adds a fifth voter while the next (n1) removes n0.
   'membership-before-own-term-commit': {
     breaks: 'Leader Completeness',
     options: {

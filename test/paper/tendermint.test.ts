@@ -299,7 +299,7 @@ test('a block whose prevote quorum arrives late is proposed again in a later rou
   });
 });
 
-test('a replica catches up on every block in a commit message, even if it already has the precommits for one of them', () => {
+test('a replica decides every block in a catch-up commit message, even if it already has the precommits for one of them', () => {
   const one = replica();
   const chain = [A];
   for (const height of [2, 3, 4]) chain.push(block(height, { height, parent: chain.at(-1)!.id }));

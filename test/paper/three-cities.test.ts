@@ -24,7 +24,7 @@ const REPLICAS = [1, 2, 3];
 const hostsOf = (city: City): string[] => REPLICAS.map((copy) => `${city}-${copy}`);
 const HOSTS = CITIES.flatMap(hostsOf);
 
-/** The latency between a client and its replica, in µs: the smallest allowed. It is subtracted from measurements. */
+/** One-way client-replica latency in µs, set to the minimum allowed. It is subtracted from the measured latencies. */
 const ACCESS = 1;
 const FAULT_AT = ms(2_000);
 /** Elections and failure detection have finished by this time. */
@@ -198,8 +198,8 @@ const EVERYWHERE: Record<Failure, Times> = {
   'Delhi and Bengaluru apart': [30, null, null],
 };
 /**
- * Raft's expected latency for each failure, in ms, in Mumbai, Delhi and Bengaluru (null if no request succeeds).
- * 'Mumbai alone' is omitted, because either remaining city may become the leader.
+ * Raft's expected latency in ms in Mumbai, Delhi and Bengaluru under each partition (null if no request succeeds).
+ * 'Mumbai alone' is omitted: it isolates the leader, and either of the other cities may win the next election.
  */
 const RAFT: Record<Exclude<Failure, 'Mumbai alone'>, Times> = {
   'Delhi alone': [25, null, 50],

@@ -166,8 +166,8 @@ test('the simulator matches the WARS model of quorum staleness across three data
   const legs = {
     w: (to: number) => copy() + far(0, to),
     a: (to: number) => usual() + far(0, to),
-    // Delay of a read request to replica `to`. The reader moves to the next datacentre on each new trial, which begins
-    // with `to` = 0.
+    // Delay of a read request to replica `to`. Each trial samples replica 0 first, so `to === 0` marks a new trial, and
+    // the reading client then moves to the next datacentre.
     r: (to: number) => {
       if (to === 0) reader = (reader + 1) % 3;
       return usual() + far(reader, to);

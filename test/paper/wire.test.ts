@@ -48,7 +48,7 @@ test('a Raft message grows with each log entry or snapshot item that it carries'
 
 const HEARTBEAT: DynamoMessage = { kind: 'heartbeat', sentAt: 1000, echo: null, held: 0 };
 
-test('Dynamo: a message’s kind determines its processing time and the reply, if any, that an overloaded host sends', () => {
+test('Dynamo: a message’s kind determines its processing time, and whether an overloaded host replies with a refusal', () => {
   const on: DynamoMessage = { kind: 'pass-on', request };
   const back: DynamoMessage = { kind: 'pass-back', id: 5, reply };
   const ack: DynamoMessage = { kind: 'copy-ack', operation: 5 };

@@ -27,8 +27,8 @@ test.each([
   },
 );
 
-// A witness is the set of operations that proves a violation. The checker discards old updates that a witness may need,
-// so these histories are either short or free of updates.
+// The checker forgets old updates, so its proof of a violation can be incomplete in a long history. These histories are
+// therefore either short or free of updates.
 test.each([
   { operations: 3, lies: 20 },
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
@@ -135,7 +135,7 @@ test('after a violation, the checker treats the register’s value as unknown an
   const told = new CheckerDriver();
   expect(told.run(1, 'update', 0)).toBeUndefined();
   expect(told.run(2, 'update', 0)).toBe('fork');
-  // After the fork, either update's value may be current. The next read settles which one.
+  // Updates 1 and 2 both replaced version 0 (a `fork`), so either may be current. The next read settles which.
   expect(told.run(3, 'read', 2)).toBeUndefined();
   expect(told.run(4, 'update', 2)).toBeUndefined();
   expect(told.run(5, 'read', 4)).toBeUndefined();
@@ -145,7 +145,7 @@ test('after a violation, the checker treats the register’s value as unknown an
   expect(told.run(9, 'read', 99)).toBe('thin-air');
 });
 
-test('an operation that began before two updates conflicted does not tell the checker which update won', () => {
+test('after two updates conflict, the checker does not infer the winner from an operation that began before the conflict', () => {
   const told = new CheckerDriver();
   told.invoke(10, 'read');
   told.invoke(11, 'update');
@@ -164,7 +164,7 @@ test('a read of an overwritten version is reported as stale even after the check
   // Overwrite the key 3,000 times, with consecutive ids as in a real run, so the checker discards early versions.
   for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
   expect(told.run(5000, 'read', 7)).toBe('stale');
-  // After a violation, the checker takes the next read (8) as the current value, so reading 9 is a violation.
+  // After a violation, the checker trusts the next read. That makes version 8 current, so reading 9 is a new violation.
   expect(told.run(5001, 'read', 8)).toBeUndefined();
   expect(told.run(5002, 'read', 9)).toBe('order');
   expect(told.run(5003, 'read', 4999)).toBe('thin-air');
@@ -196,7 +196,7 @@ test.each([
   ['a read of', true, [1, 2, 3]],
   ['an update based on', false, [1, 3, 4]],
 ])(
-  'the checker detects two updates of one version even after discarding that version (evidence: %s the first update)',
+  'two updates of the same version are a violation even after the checker forgets that version (proof: %s the first update)',
   (_, read, proof) => {
     const told = new CheckerDriver();
     told.unanswered(1, 0);

@@ -104,7 +104,7 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     ).toEqual([3]);
   });
 
-  test('when a read’s total is wrong, the checker blames at least one transfer, but no more than the number half applied', () => {
+  test('a wrong total is blamed on at least one transfer, and on no more transfers than were actually half-applied', () => {
     const names = ['a', 'b', 'c'] as const;
     const transfer = fc.record({
       from: fc.nat(2),

@@ -163,7 +163,8 @@ test.each(SOUND)(
       const next = withWalletName(scenario, service, key, name);
       expect(problemsOf(next)).toEqual([]);
       expect(withWalletName(next, service, name, key)).toEqual(scenario);
-      // It is an error to remove a key that a multi-step transaction uses. In 'migration', all keys are used.
+      // Removing a key must make the draft invalid if a multi-step transaction uses it, as with every key in
+      // 'migration'.
       const isCalled =
         scenario.name === 'migration' ||
         JSON.stringify(scenario.services).includes(`"key":"${key}"`);
@@ -219,7 +220,7 @@ test('the sides of a predefined partition keep their names when a host is added 
     ['south', 2],
     ['north', 4],
   ]);
-  // While the user is still picking links to cut, those picked so far may not partition the network.
+  // Simulates editing the links of a predefined partition. An unfinished selection may not split the network yet.
   const cutting = (before: Scenario, fibres: string[]) =>
     syncCutSides(before, withValue(before, ['cuts', 0, 'fibres'], fibres));
   const one = cutting(mumbai, ['harbour']);

@@ -42,7 +42,9 @@ const PAIR_SETS: readonly (readonly DirectedHostPair[])[] = [
 ];
 const SERVES = { client: 'asha', operation: 0 };
 const BETWEEN = { between: ['worli', 'bkc'] as [string, string] };
-/** One of each kind: client messages, relayed messages, and messages between replicas. */
+/**
+ * A sample of every class of message: client requests and replies (direct or relayed), and replica-to-replica messages.
+ */
 const MESSAGES: readonly MessageName[] = [
   { class: 'request', serves: SERVES },
   { class: 'answer', serves: SERVES },
@@ -167,7 +169,8 @@ it('the draggable storm (an area of packet loss) affects exactly the links withi
     const under = fibresUnder(layout, middle, radius);
     for (const { fibre, points } of layout.cables) {
       const nearest = Math.min(...points.map((point) => distance(point, middle)));
-      // `nearest` checks only sample points, and the curve can come closer between them, so allow a 12 px margin.
+      // `nearest` uses only sample points on the link's curve, which may pass closer between them. Allow a 12 px
+      // margin.
       if (nearest <= radius) expect(under).toContain(fibre);
       if (nearest > radius + 12) expect(under).not.toContain(fibre);
     }

@@ -1,4 +1,4 @@
-/** Generates a well-formed history on two keys from random numbers. Most results in it are arbitrary. */
+/** Generates a well-formed history on two keys from random numbers. Most operation results are arbitrary values. */
 import { History } from '../../src/engine/history/recorder.ts';
 import type { OperationInvocation } from '../../src/engine/history/recorder.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';

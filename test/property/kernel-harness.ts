@@ -24,7 +24,7 @@ export type ReplicaScript = (
   out: Out<ProtocolTypes>,
 ) => void;
 
-/** A test message, identified by `kind`. `messageClass` defaults to 'copy'. */
+/** A test message, identified by `kind`. `messageClass` defaults to 'copy', the class of replication messages. */
 export interface ScriptedMessage {
   readonly kind: string;
   readonly messageClass?: MessageClass;

@@ -65,7 +65,7 @@ test('two lost messages are both retransmitted and delivered in order', () => {
   ]);
 });
 
-test('messages queued behind a lost message are delivered once a cut link drops its retransmission', () => {
+test('if a retransmission is dropped at a cut link, the messages that were buffered behind it are delivered', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), cut(6500, 0), heal(300_000, 0)];
   expect(eventLines({ acts, interventions }).slice(-4)).toEqual([
@@ -101,7 +101,7 @@ test('a crashed sender does not retransmit, even after a restart', () => {
   expect(seen.filter((line) => line.includes('gets'))).toEqual(['6000 1 gets m1000 from 0']);
 });
 
-test('when a receiver crashes, it loses its buffered out-of-order messages but still gets an earlier one that is resent', () => {
+test('a receiver that crashes and restarts loses its out-of-order buffer, but still gets the retransmitted message', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), crash(6500, 1), restart(6600, 1)];
   const seen = eventLines({ acts, interventions });

@@ -67,8 +67,8 @@ test('no violation is blamed on clock skew or an injected bug in a run that has 
 }, 600_000);
 
 /**
- * An AP run with `n` replicas per key and no read repair. `host` is down for 3 s from `at`, and the hint window is also
- * 3 s.
+ * Builds an AP run with `n` replicas per key and no read repair, in which `host` is down for 3 s from time `at`. The
+ * hinted handoff window is also 3 s.
  */
 function oneCrash(n: number, seed: number, host: string, at: number): Run {
   const settings = [
@@ -92,7 +92,7 @@ test('the loss of a write stored only on a fallback replica is attributed to a c
 test('a read that misses a write because a replica crashed is blamed on the crash, not on clock skew', () => {
   const simulation = simulated(oneCrash(2, 97_325, 'vashi', 13_169_549), 17 * SECOND);
   const found = simulation.measures().violations.find(({ at }) => at === 774);
-  // The key's replica 3 had crashed, so the write went to a fallback replica as a hint.
+  // Replica 3, one of the key's owners, had crashed, so the write went to a fallback replica as a hint.
   expect(found).toMatchObject({ kind: 'order', cause: { kind: 'crash', replica: 3 } });
   const [seen, missed] = found!.versions.map((version) => simulation.operation(version)!);
   expect(seen!.finishedIndex).toBeLessThan(missed!.invokedIndex);

@@ -135,9 +135,10 @@ test('availability metrics leave out the requests that no system could have answ
   const harness = new MeasureHarness();
   harness.pay(0);
   harness.cut(0);
-  // This request's replica can reach only itself, so it does not count for majority availability.
+  // This request's replica is now isolated. The `majority` availability metric ignores replicas in a minority.
   harness.pay(0);
-  // This request never reaches its live replica. No system could answer it, so it must not count.
+  // This request never reaches its replica, although the replica is up. No system could answer it, so it must not
+  // count.
   const lost = harness.invoke(1, { f: 'read', key: 'wallet' });
   harness.complete(lost, { outcome: 'unknown' });
   harness.crash(2);

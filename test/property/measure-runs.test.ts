@@ -93,8 +93,8 @@ test('under random faults, the metrics match values recomputed from the history 
     expect(measures.lostWrites.filter(({ cause }) => cause === 'skew')).toEqual([]);
     for (const { cause } of measures.violations) {
       if (cause.kind !== 'cut') continue;
-      // A violation caused by a cut must name the link that dropped the message. If there is no such message, it must
-      // name the partition's links.
+      // A violation blamed on a link cut must name the link on which the message was dropped. If no message was
+      // dropped, it must name the links of the partition.
       const named = cause.flight === undefined ? cause.cut! : [cause.fibre!];
       expect(named.length).toBeGreaterThan(0);
       for (const fibre of named) expect(fibres[fibre]).toBeDefined();

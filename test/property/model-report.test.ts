@@ -79,6 +79,6 @@ test('on random histories, satisfying a consistency model implies satisfying all
       }
     }
   });
-  // Many pairs of models, though not necessarily all, must get different verdicts on some history.
+  // Guard against a vacuous test: for over ten pairs of models, some history must violate only the stronger one.
   expect(apart.size).toBeGreaterThan(10);
 });

@@ -66,7 +66,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'checking read-your-writes on blind writes needs their timestamps: if they arrive %s the check, the verdict is %s',
+  'read-your-writes orders blind writes by timestamp: with timestamps supplied %s the check, the verdict is %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
@@ -121,12 +121,12 @@ test('the deduplication table keeps each client’s 16 latest writes, and a retr
   });
 });
 
-test('`timerOf` names each timer after its own operation id, even when ids collide in its cache', () => {
+test('`timerOf` returns the right timer name for each operation id, even when two ids collide in its cache', () => {
   const ids = [operationId(0, 0), operationId(0, 1), operationId(256, 1), operationId(0, 1)];
   expect(ids.map(timerOf)).toEqual(ids.map((id) => `operation/${id}`));
 });
 
-test('replicas share the cached result of applying a log entry only if they held the same value before it', () => {
+test('a replica reuses another’s cached result for a log entry only if both held the same value before applying the entry', () => {
   const machine = createRegisters({ a: 100 });
   const paying = (ordinal: number, amount: number) => {
     const op = { f: 'update', key: 'a', change: { kind: 'pay', amount } } as const;

@@ -14,7 +14,7 @@ const ahead = fc.oneof(
   fc.integer({ min: 2 ** 33 - 2, max: 2 ** 33 + 2 }),
   fc.integer({ min: 0, max: FAR }),
 );
-/** Random queue operations: null pops, and a number pushes an event that long after the last pop. */
+/** Random queue operations. Null means pop. A number means push an event with that delay from the last popped time. */
 const script = fc.array(fc.option(ahead, { freq: 2 }), { maxLength: 400 });
 
 function popNext(queue: EventQueue): { time: number; value: number } {

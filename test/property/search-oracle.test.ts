@@ -25,7 +25,7 @@ const shapes = fc.record({
   losses: fc.integer({ min: 0, max: 3 }),
 });
 
-/** A regression input. It generates a history whose first violation takes a chain of inferences to find. */
+/** Generator input kept as a regression case. Finding this history's first violation takes several inference steps. */
 const DATED_LATE: [number[], { processes: number; lies: number; losses: number }] = [
   [
     164889, 0, 0, 0, 307068, 999943, 0, 56259, 0, 0, 19, 861671, 10, 13, 7, 0, 0, 13, 0, 0, 0, 0, 0,
@@ -81,8 +81,8 @@ test('the random histories that were compared with the brute-force oracle includ
 });
 
 /**
- * Builds a history of only `operations`. They may include blind writes, which a mutex does not support, so a mutex is
- * modelled as a compare-and-set register.
+ * Builds a history that contains only `operations`. A mutex history is converted to a compare-and-set register, because
+ * `operations` may include unconditional writes, which the mutex model does not support.
  */
 function alone(
   { model, init }: RecordedHistory,
@@ -113,7 +113,8 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
       const part = new HistorySubset(model, known, sourcesOf(model, known)!, witness!.operations);
       expect(isExplained(alone(history, part.operations))).toBe(false);
       for (const member of witness!.operations) {
-        // The witness is minimal: removing any one operation, along with its possible readers, makes it linearizable.
+        // The counterexample is minimal: removing any operation, and those that may have read it, makes it
+        // linearizable.
         const rest = part.without([member]);
         expect(rest.members).not.toContain(member);
         expect(isExplained(alone(history, rest.operations))).toBe(true);
@@ -146,7 +147,7 @@ test('a register counterexample is minimal: removing a read, or a write along wi
 const made = ({ f, asked }: RecordedOperation): unknown =>
   f === 'cas' ? (asked as unknown[])[1] : asked;
 
-test('each edge in a counterexample’s cycle holds in the history, and each suggested result would remove the violation', () => {
+test('each edge in a counterexample’s cycle is true of the history, and each reply that the checker suggests fixes the violation', () => {
   let cycles = 0;
   const anyModel = fc.constantFrom('register', 'update-register', 'kv-append');
   forAll(10 * RUNS, numbers, shapes, anyModel, (ns, shape, model) => {

@@ -131,7 +131,7 @@ const run: fc.Arbitrary<Run> = fc.record(
 );
 const moment = fc.integer({ min: 0, max: 86_400_000_000 });
 const text = fc.option(fc.string({ minLength: 1, maxLength: 80, unit: 'binary-ascii' }));
-/** Generates either a branch of `first` (a prefix of its interventions plus new ones) or any run. */
+/** Generates a second run: either a fork of `first` (a prefix of its interventions plus new ones) or an unrelated run. */
 const otherOf = (first: Run): fc.Arbitrary<Run> => {
   const { engineRevision, interventions } = first;
   const fork = fc
@@ -164,7 +164,7 @@ const link: fc.Arbitrary<LinkContent> = run.chain((first) =>
 
 const encoded = (value: LinkContent): string => valueOf(encodeLink(value));
 
-/** A large but realistic share link: `count` interventions, alternately a cut of three cables and a payment. */
+/** Builds a large but realistic share link with `count` user actions, alternating network cuts and payments. */
 function busy(count: number): LinkContent {
   const interventions: Intervention[] = Array.from({ length: count }, (_, i) =>
     i % 2 === 0
@@ -398,7 +398,7 @@ describe('decoding a corrupt share link', () => {
     expect(problems).toBeGreaterThan(DAMAGED / 2);
   }, 240_000);
 
-  test('an arbitrary JSON tuple decodes to an error or a valid run', () => {
+  test('a share link whose payload is an arbitrary JSON array decodes to an error or a valid run', () => {
     const tuple = fc.array(fc.oneof(fc.jsonValue(), fc.integer({ min: 0, max: 9 })), {
       maxLength: 16,
     });

@@ -15,7 +15,7 @@ const QUIET: Outlook = {
   nextUserMoment: null,
 };
 
-/** Simulates `screenMs` of real time in 16 ms frames. `at` gives the inputs for each playhead position. */
+/** Plays for `screenMs` of real time in 16 ms frames. `at` gives the inputs to `nextPace` at each simulated time. */
 function play(
   pace: Pace,
   screenMs: number,

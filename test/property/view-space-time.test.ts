@@ -38,7 +38,7 @@ describe('the space-time diagram’s time axis', () => {
     });
   });
 
-  test('a burst of events gets a tick at its start if it has no room for a tick at a round-number time', () => {
+  test('a short period of activity gets a tick at its start if no tick at a round-number time fits', () => {
     const late = [{ from: 15_897_000, to: 16_020_000, width: 123_000 }];
     const { ticks } = timeScale(late, SPAN, { left: 100, right: 325, label: 70 });
     expect(ticks.map(({ time }) => time)).toEqual([15_897_000]);

@@ -143,7 +143,7 @@ test('a drag across the map cuts a network link if it ends within the pointer’
       x: x + far * Math.sin(angle),
       y: y - far * Math.cos(angle),
     });
-    // The link is curved, so a point offset by `far` may be nearer than that. Measure the actual distance.
+    // The link curves, so the point `away(far)` may be less than `far` from it. Measure the actual distance.
     const reaches = (far: number): number => nearestPlace(cable, away(far)).distance;
     const cut = (to: number, pointer: 'mouse' | 'finger'): number =>
       strokeCuts([away(60), away(to)], [cable], nodesOf(layout), pointer).length;
@@ -189,7 +189,7 @@ test('segment intersection agrees with exact integer arithmetic', () => {
     y: fc.integer({ min: 0, max: 30 }),
   });
   forAll(point, point, point, point, (p, q, a, b) => {
-    // Solve for both parameters with Cramer's rule, excluding the endpoints.
+    // Use Cramer's rule to find how far along each segment the lines cross. Touching at an endpoint does not count.
     const det = (q.x - p.x) * (b.y - a.y) - (q.y - p.y) * (b.x - a.x);
     fc.pre(det !== 0);
     const s = (a.x - p.x) * (b.y - a.y) - (a.y - p.y) * (b.x - a.x);

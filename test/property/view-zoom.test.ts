@@ -251,7 +251,7 @@ describe('the map’s shading of each side of a partition', () => {
             const closer = zoomedLayout(whole, view);
             const closerWashes = zoomedWashes(washes, view, closer);
             for (const { land, pattern, area } of closerWashes.areas) {
-              // Each shaded area needs a landmass to be clipped to; otherwise it would fill the viewport.
+              // Shading is clipped to a landmass. If that landmass were missing, the shading would fill the viewport.
               const shape = closer.lands.find(({ id }) => id === land);
               expect(shape).toBeDefined();
               for (const host of shape?.hosts ?? []) {

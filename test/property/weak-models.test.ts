@@ -100,7 +100,10 @@ describe.each([
 });
 
 describe('a history that is not sequentially consistent, although no single dependency cycle proves it', () => {
-  /** Builds sessions that are sequentially consistent only if key "x" is last written with the value `x` (1 or 2). */
+  /**
+   * Builds six sessions that are sequentially consistent only if the last value written to key "x" is the argument `x`
+   * (1 or 2).
+   */
   const gadget = (x: number, key: string): string[] => [
     `w ${key} 1, w ${key}-one 1`,
     `w ${key} 2, w ${key}-two 1`,

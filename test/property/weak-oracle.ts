@@ -32,7 +32,10 @@ function explained(
 ): boolean {
   const writes = (i: number, key: string): readonly Held[] =>
     all[i]!.accesses.filter((each) => each.f === 'write' && each.key === key).map((e) => e.value);
-  /** Each transaction's reads of others' writes, as [key, writer] pairs. Null if one of its reads is impossible. */
+  /**
+   * Maps each transaction to its reads of other transactions' writes, as [key, writer] pairs, or to null if a read is
+   * impossible.
+   */
   const reads = new Map(there.map((i) => [i, outside(i)]));
   function outside(by: number): readonly (readonly [key: string, from: number])[] | null {
     const own = new Map<string, Held>();
@@ -57,8 +60,8 @@ function explained(
   const co = closure(there, (a, b) => so(a, b) || wr(a, b));
   const isWriter = (i: number): boolean => all[i]!.accesses.some(({ f }) => f === 'write');
   /**
-   * True if the transactions `nodes` can be put in an order that respects `before` and in which every `judged`
-   * transaction reads the latest earlier write of each key.
+   * True if the transactions `nodes` have a valid serial order. The order must respect `before`, and each transaction
+   * selected by `judged` must read the latest earlier write of each key.
    */
   const latest = (nodes: readonly number[], before: Order, judged: (i: number) => boolean) =>
     someOrder(nodes, before, (i, earlier) =>

@@ -27,7 +27,7 @@ const CLIENT: ClientConfig = {
   retries: 0,
 };
 
-/** Stateless pseudo-random draw in [0, 1), like the kernel's. */
+/** Returns a pseudo-random number in [0, 1) by hashing the arguments, as the simulation kernel does. */
 function draw(purpose: string, client: number, ordinal: number): number {
   let hash = 2166136261;
   for (const char of `${purpose}/${client}/${ordinal}`) {

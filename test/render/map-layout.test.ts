@@ -102,7 +102,8 @@ describe.each(VIEWPORTS)(
         const shape = layout.lands.find(({ id }) => id === land.id);
         for (const host of land.hosts) {
           const node = layout.nodes[host];
-          // Probe nearby points too: smoothing moves the coast of Worli's narrow peninsula slightly.
+          // Accept points 4 px away too, because smoothing shifts the coastline and the Worli site is on a narrow
+          // peninsula.
           const probes = node
             ? [
                 node,
@@ -146,7 +147,7 @@ describe.each(VIEWPORTS)(
           ...(plates.counter ? [plates.counter] : []),
         ];
         expect(plates.chips).toHaveLength(parts.length);
-        // The quorum counter ("2 of 5") must stay near its host, or it would appear to belong to another.
+        // The quorum counter ("2 of 5") must stay near its host, or it would seem to belong to a different host.
         const host = layout.nodes['nariman-point'];
         const reach = host && plates.counter ? distanceToRect(host, plates.counter) : 0;
         expect(reach).toBeLessThan(6.01 * layout.unit);
@@ -269,7 +270,7 @@ test.each([
         : side('South', south, 'tay nahi kar sakta', 'mana karta hai', true),
       side('North', ['bkc', 'andheri', 'vashi'], ...words, alone),
     ];
-    // The area of the language and Skip buttons shown during the guided intro.
+    // The corner of the map that the language and Skip buttons cover during the guided intro.
     const corner: Rect = { x: 250, y: height - 56, width: 110, height: 56 };
     const reserved = alone ? [] : [corner];
     const placed = placePlates(layout, { chips, counter: null }, ['bkc'], reserved).chips;

@@ -181,7 +181,7 @@ test('the cross that marks a dropped message fades out after 1.5 s and does not 
   expect(opacity(2650, [dead])).toBeCloseTo(0.5);
   expect(opacity(2800, [dead])).toBeUndefined();
   expect(opacity(9000, [dead])).toBeUndefined();
-  // A dropped message is forgotten once a frame omits it, so a later one with its id gets a new cross.
+  // After a frame without the dropped message, its id is forgotten. A later drop with that id gets a new cross.
   expect(opacity(9100, [])).toBeUndefined();
   expect(opacity(9200, [dead])).toBe(0);
 });

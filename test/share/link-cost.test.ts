@@ -86,7 +86,7 @@ test('decoding a share link does not revalidate a scenario for each run that use
 
 test('encoding a share link or listing its branches does not serialize the same scenario object twice', () => {
   const { run, ...link } = decoded(longLink('again', true));
-  // Clone the runs as `postMessage` would: branches together with the main run, compared runs separately.
+  // Clone the runs as `postMessage` would: the main run and its branches in one message, each compared run in its own.
   const held = structuredClone({ run, branches: link.branches });
   const compare = link.compare.map((other) => structuredClone(other));
   const again = { ...link, ...held, compare };

@@ -82,7 +82,7 @@ test('random BFT runs detect double voting by a faulty replica that forgets its 
   );
 });
 
-test('the generator of random BFT runs uses both strategies by which Byzantine replicas send conflicting messages', () => {
+test('random BFT runs use both equivocation strategies for Byzantine replicas, `random` and `split`', () => {
   const drawn = seeds(40).map(
     (seed) => drawRun(seed, profileOf('bft')).scenario.services['main']!.tendermint!.equivocation,
   );

@@ -64,8 +64,8 @@ function survivors(nodes: Cluster, key: string): number[] {
 }
 
 /**
- * The newest version of `key` on any disk, as a list of zero or one ids. That version must survive, even if it was
- * never acknowledged.
+ * Returns the id of the newest version of `key` on any disk, as a one-item list (empty if there is none). That version
+ * must survive, even if it was never acknowledged.
  */
 function newestOnDisk(nodes: Cluster, key: string): number[] {
   const newest = nodes.journals

@@ -30,7 +30,7 @@ test(`Raft’s five safety invariants and linearizability hold under ${SEEDS} ad
   expect(seen.truncated).toBeGreaterThan(SEEDS);
 });
 
-// Bugs too timing-specific for this random adversary; test/paper/raft-mutants.test.ts covers them.
+// Injected bugs that need timing too precise for random schedules. test/paper/raft-mutants.test.ts covers them.
 const SCRIPTED: readonly RaftBug[] = [
   'commit-old-term-by-counting',
   'lease-with-drifting-clock',
@@ -38,7 +38,7 @@ const SCRIPTED: readonly RaftBug[] = [
 ];
 const SOUGHT = RAFT_BUGS.filter((bug) => !SCRIPTED.includes(bug));
 
-/** For rarely triggered bugs, start the search at the seed where each was last found. */
+/** The first seed to try for each rarely triggered bug: the seed that last exposed it. */
 const FROM: Partial<Record<RaftBug, number>> = {
   'snapshot-without-sessions': 324,
   'vote-not-persisted': 164,

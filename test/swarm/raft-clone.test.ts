@@ -4,7 +4,7 @@ import { entriesFrom, termAt } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftState, RaftTypes } from '../../src/engine/protocol/raft/state.ts';
 import { runAdversary } from './raft-adversary.ts';
 
-/** Deep-copies a replica's state, leaving out entries that its clones added to the shared log array. */
+/** Deep-copies a replica's state. Clones share one log array, so copy only this replica's own entries from it. */
 function snapshotOf(state: RaftState): unknown {
   const { log, ...rest } = state;
   return structuredClone({ ...rest, first: log.first, log: entriesFrom(log, log.first) });

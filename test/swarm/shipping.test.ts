@@ -1,4 +1,4 @@
-/** Tests Raft takeovers, leadership transfers and local reads under random faults. */
+/** Tests Raft's forced failovers, leadership transfers and local reads under random faults. */
 import { describe, expect, test } from 'vitest';
 import { ledgerOf } from '../../src/engine/datatypes/ledger/record.ts';
 import type { Input } from '../../src/engine/model.ts';
@@ -136,7 +136,7 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
         : input;
 
   test(
-    'the test’s own count of lost writes exposes an injected bug that strips the operations from snapshots',
+    'if an injected bug strips the operations from snapshots, the reported lost writes no longer match the ledgers',
     () => {
       const forgets = inSnapshot((snapshot) => ({ ...snapshot, operations: [] }));
       const isWrong = (simulation: Simulation) =>

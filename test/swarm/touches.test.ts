@@ -16,7 +16,7 @@ test(`no correctness property is violated in ${SEEDS} random runs, each with 200
   const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, MESSAGE_FAULTS));
   expect(caught.flatMap((one) => (one ? [[one.seed, one.promise]] : []))).toEqual([]);
   const simulation = simulated(drawRun(1, MESSAGE_FAULTS), 45_000_000);
-  // More than 30 of the 200 faults must hit a message. `inVain` lists the misses.
+  // More than 30 of the 200 faults must affect a message. `inVain` lists the faults that matched no message.
   expect(simulation.faults.messages?.inVain.length).toBeLessThan(170);
 });
 
@@ -28,7 +28,7 @@ test.each([
     { modes: ['ap', 'tunable'], dynamo: { bug: 'retry-without-dedupe' } },
   ],
 ] as const)(
-  'without client retries, random runs catch a deduplication bug only if they tamper with individual messages: %s @prove',
+  'with client retries off, random runs expose the deduplication bug %s only when message faults are injected @prove',
   (_, promise, knobs) => {
     const profile: Profile = {
       ...DEFAULT_PROFILE,

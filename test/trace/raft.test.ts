@@ -58,14 +58,17 @@ function create(options: readonly string[]): Cluster {
   });
 }
 
-/** Builds the version of key x that a replica held before a switch to Raft, with `data` as value and timestamp. */
+/**
+ * Builds a version of key x for a replica to hold before the cluster switches to Raft. `data` is its value and
+ * timestamp.
+ */
 function versionOf(data: number, replica: ReplicaId): HeldVersion[] {
   return [{ key: 'x', value: { id: operationId(replica, data), data }, stamp: [data, replica] }];
 }
 
 /**
- * One line per replica: role, term, vote, the term of each log entry ("3:" means the log starts at index 3),
- * commit index and applied value.
+ * Formats one line per replica: role, term, vote, the term of each log entry, commit index and applied value. A prefix
+ * such as "3:" gives the index at which the log starts.
  */
 function describe(cluster: Cluster): string[] {
   return cluster.seats.map(({ state }, id) => {

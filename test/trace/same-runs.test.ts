@@ -16,7 +16,7 @@ const UNTIL = 45_000_000;
 
 function digestOf(seed: number): string {
   const simulation = createSimulation(drawRun(seed, DEFAULT_PROFILE));
-  // Runs the second half on a clone, as seeking or branching does.
+  // Run the second half on a clone of the simulation, as the app does when the user seeks or branches the timeline.
   simulation.runUntil(UNTIL / 2);
   const clone = simulation.clone();
   clone.runUntil(UNTIL);

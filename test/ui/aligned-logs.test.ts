@@ -31,7 +31,7 @@ test('the Raft log view classifies each replica’s entry at each index as commi
   ]);
 });
 
-test('the Raft log view runs from the highest index at which any log starts to the end of the longest log', () => {
+test('the Raft log view’s columns start at the highest first index of any log and end at the highest last index', () => {
   const logs = [log([3, 3, 3], 10, 8), log([3, 3], 9, 8), null];
   expect([firstColumn(logs), lastColumn(logs)]).toEqual([8, 10]);
   expect(alignedLogs(logs, 8, 10)[1]?.map(({ entry }) => entry?.index ?? null)).toEqual([

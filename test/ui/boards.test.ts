@@ -14,7 +14,7 @@ import { runOf, SECOND, simulated } from '../engine/runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 
-/** The map's value labels by host, `seconds` into a run in which the north is cut off from 20 s to 40 s. */
+/** Returns each host's map label, `seconds` into the trains run `name`. The run has a partition from 20 s to 40 s. */
 async function signsAt(name: string, seconds: number, language: Language = 'en') {
   const run = runOf(TRAINS.runs[name]!);
   const simulation = simulated(run, seconds * SECOND);

@@ -46,7 +46,7 @@ function ring(places: readonly Place[], changes: Partial<Scenario> = {}): Scenar
   };
 }
 
-/** Returns the app state and caption, outside the guided intro, just after cutting `fibres` and crashing `crashed`. */
+/** Cuts the links `fibres` and crashes the hosts `crashed`, then returns the app state and the map's caption. */
 function pageOf(scenario: Scenario, fibres: readonly string[], crashed: readonly string[] = []) {
   const run = runOf({
     scenario,

@@ -23,7 +23,7 @@ async function openComparison(house: RenderedApp): Promise<void> {
   click(house.words.bar.beside);
   await screen.findByRole('region', { name: says.title });
   house.settle();
-  // The "protocol is correct again" banner must not appear, because no bug was ever injected.
+  // The banner that announces the removal of an injected bug must not appear, because no bug was injected.
   expect(screen.queryByText(mistakes.isRight)).toBeNull();
 }
 
@@ -236,7 +236,7 @@ test('in a side-by-side comparison, “Repair all” also heals a fault that onl
   expect(repair).toBeDisabled();
 });
 
-test('a comparison of a run with and without its partition says that only the interventions differ @prove', async () => {
+test('when a run is compared with a copy that lacks its partition, the page says “Only the interventions differ” @prove', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   press('1');

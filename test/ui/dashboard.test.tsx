@@ -121,7 +121,7 @@ describe.each([
       const alone = createSimulation({ ...run, mode: other });
       alone.runUntil(playhead);
       expect(otherMode).toEqual({ mode: other, metrics: measureMetrics(alone) });
-      // Dashed lines show the same run in the other mode.
+      // The charts' dashed lines show the same run simulated in the comparison mode, `other`.
       const charts =
         mode === 'tunable' ? ['Availability'] : ['Availability', 'Consistency', 'Latency'];
       const dashed = charts.map((chart) => lines(chart, DASHED));

@@ -15,7 +15,7 @@ import { RICH } from '../links/rich.ts';
 import { renderEditor, unfold } from './editor-harness.tsx';
 import { change, click, get } from './user.ts';
 
-it('the editor’s default timeline event of each kind is valid in every scenario that supports the kind @prove', () => {
+it('for each kind of timeline event, the editor creates a valid default event in every scenario that supports it @prove', () => {
   // upi-evening is skipped: it is just `upi` plus background traffic.
   for (const scenario of [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH]) {
     for (const kind of EDITOR_INTERVENTION_KINDS) {

@@ -112,7 +112,7 @@ it('in a side-by-side comparison, the CSV export includes every compared run @pr
   expect(names!.slice(0, 2)).toEqual(['System', 'When (s)']);
 });
 
-it('merged tables share their common columns, and each row leaves the other tables’ columns empty', () => {
+it('`mergeTables` combines columns with the same name, and leaves a cell empty if its row’s table lacks that column', () => {
   const tables = [
     {
       of: 'one',

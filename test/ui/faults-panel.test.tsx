@@ -196,7 +196,7 @@ describe('the faults panel’s table of which host can reach which', () => {
   });
 });
 
-it('the table of network links adds a storm’s temporary packet loss to the link’s own loss rate @prove', async () => {
+it('the table of network links shows a link’s own loss rate combined with temporary packet loss from a storm fault @prove', async () => {
   const { house, panel } = await opened();
   click('A cable', panel);
   const cells = (): (string | null)[] => {

@@ -200,7 +200,7 @@ it('the payment view can show a multi-step transaction whose stages and services
   expect(errors).not.toHaveBeenCalled();
 });
 
-it('the UI shows each city’s net change to a wallet that merges concurrent payments (a CRDT) @prove', async () => {
+it('for a CRDT wallet, the UI shows how much each city’s payments have changed the balance @prove', async () => {
   const house = await open('paytm');
   press('1');
   house.until(({ slice }) => slice.groups.length > 1);

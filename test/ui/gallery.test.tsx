@@ -24,7 +24,7 @@ async function openPanel(house: RenderedApp): Promise<HTMLElement> {
   return find.dialog(name!);
 }
 
-/** Plays the demo `id`, which must have just started, up to its closing text. */
+/** Plays the demo `id` until its closing text appears. The caller must have just started the demo. */
 async function watch(house: RenderedApp, id: string, meanwhile?: () => Promise<void>) {
   const text = await loadText(house.state().scenario.name, 'en');
   const [title, see] = [text[`try.${id}`]!, text[`try.${id}.see`]!];
@@ -157,7 +157,7 @@ it('in the bounded-staleness demo, a replica answers reads until its data may be
   expect(last!.reply).not.toHaveProperty('age');
 });
 
-it('in the trains case study, reads succeed while the control room is cut off, but the control room’s writes fail @prove', async () => {
+it('in the trains case study, cutting off the control room makes its writes fail, while reads elsewhere succeed @prove', async () => {
   const house = await opened('trains');
   await show(house, 'say-how-old');
   const { slice, run, mode } = await show(house, 'control');

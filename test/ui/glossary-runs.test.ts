@@ -32,7 +32,7 @@ function open(term: Term) {
 
 function shownBy({ state, progress: { lesson, step } }: ReturnType<typeof open>) {
   const at = (time: number): Simulation => simulated(state.run, secondsToMicros(time));
-  /** Simulates the lesson up to the end of the step that comes `steps` steps after the current one. */
+  /** Simulates the lesson through the current step and `steps` further steps. */
   const later = (steps: number): Simulation => {
     const { run, until } = scenesOf(lesson!)[step + steps]!;
     return simulated(run, until);

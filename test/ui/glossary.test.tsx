@@ -85,7 +85,7 @@ describe('the glossary', () => {
     },
   );
 
-  it('automatic linking recognises the name of every entry except “term” and “log”', () => {
+  it('automatic linking recognises the name of every glossary entry except the everyday words “term” and “log”', () => {
     const odd = GLOSSARY_TERMS.filter((term) => findTerms(ENTRIES[term][0])[0]?.term !== term);
     // Auto-linking deliberately ignores the bare words "term" and "log", because they are also everyday words.
     expect(odd).toEqual(['term', 'log']);

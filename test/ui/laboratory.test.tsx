@@ -12,7 +12,7 @@ import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { change, get, textsByRole } from './user.ts';
 
-/** Runs experiments in-process. `next` delivers one worker message at a time. */
+/** Runs the experiments panel's worker code in-process. The returned `next` delivers one worker message at a time. */
 function openBench(house: RenderedApp) {
   const requests: ToTrial[] = [];
   let waiting: (() => void)[] = [];

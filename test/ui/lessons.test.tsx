@@ -71,7 +71,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
 });
 
 describe('a lesson’s prediction question', () => {
-  it('can be answered by keyboard, after which the lesson shows the actual outcome and how many random seeds agree @prove', async () => {
+  it('can be answered by keyboard, then shows the actual outcome and how many random seeds give that outcome @prove', async () => {
     const { house, now, settle, start } = await renderLessonApp({ seeds: true });
     await start(pending, 2);
     press(' ');
@@ -188,7 +188,7 @@ describe('a lesson exercise', () => {
     expect(lessonMainButton()).toHaveTextContent('Next');
   });
 
-  it('in the “beat the theorem” lesson, every choice of replies during a partition loses consistency or availability @prove', async () => {
+  it('in the lesson on trying to beat CAP, every choice of replies during a partition loses consistency or availability @prove', async () => {
     const { start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     const answer = (who: string, name: string) => click(name, get.group(who));
@@ -209,7 +209,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
-  it('in the “beat the theorem” exercise, a read of the reduced balance is linearizable only if the payment was made @prove', async () => {
+  it('in the exercise on trying to beat CAP, reading the post-payment balance is a violation unless the payment was made @prove', async () => {
     const { house, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');

@@ -30,7 +30,7 @@ const CUT: Intervention = {
 };
 const crowd = (size: number) => ({ path: 'crowd.size', value: size });
 
-/** A stub app frozen at time `until` of a run. */
+/** Returns a stub app that shows a run paused at the simulated time `until`. */
 function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partial<State> = {}) {
   const initial = initialState(NOTHING_SAVED, false);
   const run: Run = {

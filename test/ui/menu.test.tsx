@@ -34,7 +34,7 @@ it('the More menu includes the header’s links when the page is embedded', asyn
   expect(titles(screen.getByRole('dialog')).slice(0, 2)).toEqual(['Systems', 'Learn']);
 });
 
-it('Back returns from a panel to the menu and focuses the row that opened it @prove', async () => {
+it('the Back button returns from a panel to the More menu, and focuses that panel’s menu item @prove', async () => {
   const house = await renderApp({ free: true });
   diagramStoreOf(house.theatre.app, openDiagramHarness().open, () => 0);
   openMenu(house);

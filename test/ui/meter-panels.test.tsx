@@ -71,7 +71,7 @@ describe('the counts of fresh reads and of violations in the Metrics panel', () 
     expectMatchesEngine(house);
     const dialog = await openNumbers(house);
     expect(dialog).toHaveTextContent('2 of 3 reads of the last 10 seconds were fresh, not stale.');
-    // The one violation is Asha's read after the heal: it reveals that her payment was lost.
+    // The only violation is client Asha's read after the partition heals, which reveals that her payment was lost.
     expect(dialog).toHaveTextContent(/Since the replicas converged at 3\.6 s: 1 violation\./);
     click(/^2 of 3 reads/, dialog);
     const checks = get.dialog('The operations behind it');

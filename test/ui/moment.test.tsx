@@ -7,7 +7,7 @@ import type { RenderedApp } from './render-app.tsx';
 import { DOUBLE_SPEND, runOf } from './runs.ts';
 import { click, get } from './user.ts';
 
-/** Plays a double spend, then seeks to the violation. `left` is the playhead before that seek. */
+/** Plays a double spend, then jumps back to the moment that caused it. `left` is the playback time before the jump. */
 async function shown(): Promise<RenderedApp & { readonly left: number }> {
   const house = await renderApp({ free: true });
   house.actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions: DOUBLE_SPEND })));
@@ -23,7 +23,7 @@ async function shown(): Promise<RenderedApp & { readonly left: number }> {
 }
 
 describe('jumping back to the moment that caused a violation', () => {
-  it('pauses playback at that moment and names the write that the replica had missed @prove', async () => {
+  it('pauses playback and names the write that the stale replica had missed @prove', async () => {
     const { state, left } = await shown();
     const { cause } = state().moment!.violation;
     expect(state()).toMatchObject({ playhead: cause.at, playing: false, panel: null });
@@ -57,7 +57,7 @@ describe('jumping back to the moment that caused a violation', () => {
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
-  it('the app stops highlighting that moment once the user sends a new request @prove', async () => {
+  it('the highlight on the violation’s cause is cleared when the user sends a new request @prove', async () => {
     const { state, until } = await shown();
     const phone = get.region(/^Asha/);
     click(/check the balance/, phone);

@@ -27,7 +27,7 @@ async function open(system: string, seconds: number) {
   return { house, eventually: house.eventually };
 }
 
-it('of the four overload designs in the train booking case study, only AP sells a berth twice @prove', async () => {
+it('the train booking case study compares four ways to handle overload, and only AP sells a berth twice @prove', async () => {
   await open('irctc', 0);
   fireEvent.click(await find.button('Compare all'));
   const table = within(await screen.findByRole('table'));
@@ -92,7 +92,7 @@ it('the train booking case study lets the user choose which three of its four de
   }
 });
 
-it('in the online sale case study, changing when or whether a waiting room opens updates the payment counts @prove', async () => {
+it('in the online sale case study, rescheduling or removing the waiting room (admission control) updates the payment counts @prove', async () => {
   const { house, eventually } = await open('big-billion-days', 38);
   fireEvent.click(await find.button('Decisions'));
   const panel = await find.dialog('Decisions');

@@ -22,7 +22,7 @@ test.each([
   ['http://192.0.2.127:4173/', null],
   ['https://localhost.example/', null],
 ])(
-  'the page URL %s is shared unchanged, with its reachability reported as %s',
+  'share links use the page URL %s unchanged, and its network reach is classified as %s',
   async (url, reach) => {
     expect(await findPageAddress(url)).toEqual({ url, reach });
     expect(answer).toHaveBeenCalledTimes(reach === 'loopback' ? 1 : 0);

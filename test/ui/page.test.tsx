@@ -73,7 +73,7 @@ describe('the app outside the guided intro', () => {
   });
 
   it('a slow replay after a mode change shows its progress and can be cancelled @prove', async () => {
-    // These fake clock speeds slow the replay down to about one simulated second per frame.
+    // `lookMs` and `frameMs` set the fake clock so that the replay advances about one simulated second per frame.
     const house = await renderApp({ free: true, lookMs: 7, frameMs: 200 });
     house.until(({ playhead }) => playhead > 1_100_000);
     act(() => {
@@ -305,7 +305,7 @@ describe('the guided intro’s closing screen', () => {
     },
   );
 
-  it('“Show it to a room” restarts the guided intro in presenter view @prove', async () => {
+  it('the “Show it to a room” button restarts the guided intro in presenter view @prove', async () => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');

@@ -13,7 +13,7 @@ describe('the panel registry', () => {
     expect(await loadPanelComponent(id)).toBeTypeOf('function');
   });
 
-  it('has a panel for every menu row and a menu row for every panel shortcut', () => {
+  it('every menu item has a panel, and every panel with a keyboard shortcut has a menu item', () => {
     expect(ids).toEqual(expect.arrayContaining(Object.keys(PANEL_LABELS)));
     for (const id of ids) if (descriptorOf(id).place) expect(PANEL_LABELS).toHaveProperty(id);
     for (const [, panel] of PANEL_KEYS) expect(PANEL_LABELS).toHaveProperty(panel);

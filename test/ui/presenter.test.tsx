@@ -145,7 +145,7 @@ it('in presenter view, PageDown steps through the guided intro and then through 
     house.actions.setSpeed(1);
     await screen.findByText(`${title}. ${see}`);
     house.until(({ playing }) => playing);
-    // Each press advances to the demo's next step without skipping any.
+    // Each PageDown must advance the demo by one step. Steps scheduled for the same time count as one.
     const moments = new Set(steps.map(({ after }) => after)).size;
     if (id !== 'guess') {
       for (let presses = 0; presses < moments; presses++) {

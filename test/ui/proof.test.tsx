@@ -95,7 +95,8 @@ describe('the diagram that proves a linearizability violation in a simulated run
         const ids = operations.map(({ id }) => id);
         expect(ids[0]).toBe(reader);
         expect(ids).toContain(missed);
-        // The `after` arrow points from the conflicting operation (`clash`) to the wrongly answered one (`misled`).
+        // The arrow for "must come after" points from the conflicting operation (`clash`) to the one with the bad reply
+        // (`misled`).
         const [one] = picture.arrows.filter(({ half }) => half === 'after');
         expect(picture.bars[one!.to]!.part).toBe('misled');
         expect(picture.bars[one!.from]!.part).toBe('clash');

@@ -20,11 +20,12 @@ describe('the sides of a partition, as labelled in the UI', () => {
   });
 
   it('each side is named by its actual compass direction, regardless of the names in the scenario', () => {
-    // The cut's id says "western", but it isolates the northernmost site, so the sides are North and South.
+    // This predefined cut is called "western-suburbs", but it isolates the northernmost site, so the sides are North
+    // and South.
     const cut = mumbai.cuts.find(({ id }) => id === 'western-suburbs')!;
     expect(called(mumbai, cut.fibres).toSorted()).toEqual(['North', 'South']);
     expect(called(mumbai, mumbai.cuts[0]!.fibres).toSorted()).toEqual(['North', 'South']);
-    // A side that is not the furthest north, south, east or west is named after its sites instead, here BKC.
+    // A side with no clear compass direction is named after its sites instead. Here that is the central site, BKC.
     const odd = { ...cut, groups: [{ name: 'west', hosts: ['bkc'] }] };
     const around = mumbai.fibres.filter(({ a, b }) => [a, b].includes('bkc')).map(({ id }) => id);
     expect(called({ ...mumbai, cuts: [odd] }, around)).toContain('BKC');

@@ -188,7 +188,7 @@ describe('the space-time diagram', () => {
     expect(panel).toHaveTextContent(
       /Asha’s payment of ₹400 and Ravi’s payment of ₹300 cannot both be right\. \S+ had not heard of the first\./,
     );
-    // Horizontal and vertical segments join the conflicting payments, and the undelivered message is marked too.
+    // A connector of horizontal and vertical segments joins the two payments. The undelivered message is also marked.
     const fork = panel.querySelector('path.st-clash')!.getAttribute('d')!;
     expect(fork).toMatch(/^(M[\d.]+ [\d.]+H[\d.]+V[\d.]+){2}$/);
     expect(panel.querySelector('.st-untold > path')).not.toBeNull();

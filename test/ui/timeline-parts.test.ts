@@ -104,7 +104,8 @@ test('a comparison of two timeline branches treats payments that differ only in 
   const [one] = paired([there(4), here(5)]);
   expect(one).toMatchObject({ fates: ['declined', 'ok'] });
   expect(sorted([there(4), here(5)]).succeeds).toEqual([one]);
-  // `here(5)` is paired with `there(4)`, the payment nearest in time in the other branch. `there(1)` stays unpaired.
+  // The payment at time 5 is paired with the other branch's nearest payment, at time 4. The one at time 1 stays
+  // unpaired.
   expect(paired([there(1), there(4), here(5)])).toEqual([there(1), one]);
   expect(paired([there(4), here(5, 400)])).toHaveLength(2);
   expect(paired([there(4), here(5, 300, 0)])).toHaveLength(2);

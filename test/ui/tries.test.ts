@@ -76,7 +76,7 @@ describe('while a case study’s scenario is still loading', () => {
     expect(theatre.state().scenario.name).toBe('edge');
   });
 
-  it('a demo waits for the scenario to load, then displays the service that it is about @prove', () => {
+  it('a scripted demo waits for the scenario to load, then switches the view to the demo’s service @prove', () => {
     const theatre = whileLoading();
     const one = edge.tries!.find(({ id }) => id === 'page')!;
     show({ app: theatre.app, screen: createScreen() }, one);
@@ -84,7 +84,7 @@ describe('while a case study’s scenario is still loading', () => {
     expect(theatre.state().scenario).toMatchObject({ name: 'edge', shown: one.view });
   });
 
-  it('“Side by side” compares that case study’s alternative designs, not the CP and AP modes @prove', async () => {
+  it('“Side by side” already compares the new case study’s alternative designs, not the CP and AP modes @prove', async () => {
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
     onTestFinished(() => void vi.unstubAllGlobals());
     const theatre = whileLoading();
@@ -126,7 +126,7 @@ describe.each(BUILT_IN_SYSTEMS)('the scripted demos of the case study $scenario.
         .map((key) => filled(text[key]!, system.readings, values))
         .join(' ');
       expect(ending).toMatch(expected[one.id] ?? /\S/);
-      // A dash would mean that a metric quoted in the text has no value.
+      // The text shows a dash in place of any metric that has no value, so it must contain no dash.
       expect(ending).not.toContain('—');
     },
   );

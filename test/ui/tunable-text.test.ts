@@ -40,7 +40,7 @@ describe('the sentence that says how many replicas the read and write quorums sh
   const shares = async (topology: Scenario, setting: Partial<Setting>) =>
     (await panelText(topology, setting)).sharing.replace(/^.*: /, '');
 
-  it('says “at least” only if two quorums can share more replicas than the stated number', async () => {
+  it('says “at least” only if the size of the overlap depends on which replicas are in the quorums', async () => {
     expect(await shares(five, {})).toBe('the quorums overlap in at least one.');
     expect(await shares(five, { write: 'ALL', read: 'ALL' })).toBe(
       'the quorums overlap in every replica.',
@@ -112,7 +112,7 @@ describe('the quorum panel’s description of a partition', () => {
     );
   });
 
-  it('calls an unnamed side with many sites “everybody else”', async () => {
+  it('refers to a side as “everybody else” if it has no name and too many sites to list', async () => {
     const worli = [{ id: 'worli', fibres: ['coast-road', 'mahim-causeway'], groups: [] }];
     expect((await panelText({ ...five, cuts: worli }, {})).cuts[0]).toBe(
       'If Worli is cut off: Worli (1 of 5) can neither write nor read; everybody else (4 of 5) can do both.',

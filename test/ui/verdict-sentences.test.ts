@@ -19,7 +19,7 @@ import {
 } from './runs.ts';
 import type { ProofCatalogues } from './runs.ts';
 
-/** The guided intro's run under AP: South Mumbai is partitioned, and both clients pay from ₹500. */
+/** The guided intro's run in AP mode: during a partition, two clients pay ₹400 and ₹300 from a shared balance of ₹500. */
 const openingRun: Run = runOf({
   mode: 'ap',
   interventions: [
@@ -179,7 +179,7 @@ describe('the explanation of a stale read', () => {
     ]);
   });
 
-  test('cites an earlier read as proof of staleness if the missed payment was never acknowledged', () => {
+  test('if the missed payment was never acknowledged, proves staleness by citing an earlier read that saw the payment', () => {
     const unsure = [
       ...settings('services.main.dynamo.n', 3),
       ...settings('services.main.write', 'ALL'),
@@ -238,7 +238,7 @@ test('the explanation of a violation in background traffic names the links, repl
   expect(said.at(-1)!.cause).toBe(
     'The Mahim causeway, Dadar-Sion rail and harbour cables were cut, causing a network partition: Andheri could not replicate Customer 8’s ₹35 to Worli, so the replica in Worli answered Customer 4 without it.',
   );
-  // Every violation must be fully explained, not just the first, although the checker resets after each.
+  // The checker resets after each violation. Later violations must still get a full explanation.
   for (const { headline, must } of said) {
     expect(headline).not.toContain('No order');
     expect(must).not.toBeNull();

@@ -77,7 +77,7 @@ describe('the “See why” panel, which explains a run’s linearizability verd
     expect(within(dialog).queryByRole('button', { name: /Certain since/ })).toBeNull();
   });
 
-  it('blames the two conflicting payments, but not the earlier payment that both follow', async () => {
+  it('marks the two conflicting payments as the cause, and an earlier payment as not at fault', async () => {
     const interventions = [EARLIER, { ...CUT, at: ms(2000) }, ...DOUBLE_SPEND.slice(1)];
     const dialog = await seeWhy('ap', interventions, isViolated);
     const rowOf = (asked: string): HTMLElement =>

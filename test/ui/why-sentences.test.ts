@@ -62,7 +62,7 @@ test('when a request is refused before the first election, the explanation says 
   );
 });
 
-/** Runs a strict-quorum operation just after a cut. No peer is suspected yet, so it times out. */
+/** Sends a quorum request just after a partition, before the failure detector notices, so that the request times out. */
 const timedOut = (
   act: (at: number, client: string, amount: number) => Intervention,
   readTimeout: number,

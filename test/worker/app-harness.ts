@@ -39,7 +39,10 @@ export interface AppHarnessOptions {
   readonly saved?: Map<string, string>;
   readonly tab?: Map<string, string>;
   readonly fragment?: string;
-  /** Starts free play with light traffic, as a visitor sees it. Off by default. */
+  /**
+   * If true, runs outside the guided intro start with light background traffic, as they do for real visitors. Off by
+   * default.
+   */
   readonly traffic?: boolean;
   readonly reducedMotion?: boolean;
   readonly languages?: readonly string[];

@@ -4,7 +4,7 @@ import { ISLAND, simulated, runOf } from '../engine/runs.ts';
 import { openAppHarness, freePlay, fragmentOf, linkOf } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
 
-/** Repeats the guided intro's interventions in free play: a partition, a refused payment and a successful one. */
+/** Replays the guided intro's actions outside the intro: a partition, a refused payment and a successful one. */
 function afterCrisis(): AppHarness {
   const harness = freePlay();
   const { actions } = harness.app;
@@ -144,7 +144,7 @@ describe('user actions outside the guided intro', () => {
 });
 
 describe('playback speed and stepping', () => {
-  test('in Auto, playback slows to about 40 simulated ms per real second while a user’s request is in flight', () => {
+  test('at the Auto speed setting, playback slows to about 1/25 speed while a user’s request is in flight', () => {
     const harness = freePlay();
     harness.app.actions.pay('asha', 50);
     harness.until((state) => state.speed.because === 'hand', 1000);
@@ -302,7 +302,7 @@ describe('opening a run from a share link, a file or the autosave', () => {
   });
 });
 
-test('a cut’s position along a network link is rounded to the nearest thousandth', () => {
+test('the point at which a link is cut, given in thousandths of the link’s length, is rounded to an integer', () => {
   const harness = freePlay();
   harness.app.actions.cut(['harbour'], [333.4]);
   harness.until((state) => 'harbour' in state.slice.cuts);

@@ -150,7 +150,7 @@ test('the browser’s Back closes nested panels one at a time, and Forward reope
   flushNavigation();
   go(1);
   expect(page.panel).toBe('keys');
-  // Closing the panel directly pops both history entries.
+  // Closing a nested panel from the UI, instead of with Back, pops its history entry and its parent panel's.
   open('keys', ['more'])();
   flushNavigation();
   expect([at, page.panel]).toEqual([0, null]);
@@ -280,7 +280,7 @@ test('with presenter view and a comparison both open, the browser’s Back close
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);
 });
 
-test('autosave removes the `lab` parameter from the URL, but keeps `embed`', async () => {
+test('autosave removes the panel-opening parameter `?lab` from the URL, but keeps `?embed`', async () => {
   show(null, '', '/?lab&embed');
   const { play } = await load();
   play('1');

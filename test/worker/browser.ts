@@ -1,4 +1,4 @@
-/** A scripted fake Worker. As in browsers, its death is visible only as the release of its Web Lock. */
+/** A fake Worker that tests control. As in browsers, the page can detect its death only by the release of its Web Lock. */
 import { vi } from 'vitest';
 import { holdLifeline } from '../../src/worker/base/lifeline.ts';
 

@@ -77,7 +77,10 @@ function expectInterventions(
   expect(interventionsOf(harness).map((acts) => acts.map(({ kind }) => kind))).toEqual(kinds);
 }
 
-/** Pays during a partition. The main run (AP) replies at once; the compared one (CP) waits for a majority. */
+/**
+ * Makes a payment during a partition. The main run (AP) replies at once; the run compared with it (CP) waits for a
+ * majority.
+ */
 function payWhileCutOff(harness: AppHarness): void {
   const { actions } = harness.app;
   actions.setMode('ap');
@@ -115,7 +118,7 @@ describe('comparing runs side by side', () => {
     expect(verdicts).toEqual(['ok', 'violated', 'ok']);
   });
 
-  test('the same random choice has the same outcome in every compared run @prove', () => {
+  test('random draws with the same purpose and key get the same value in every compared run @prove', () => {
     const harness = compared();
     harness.app.actions.cut(ISLAND);
     playUntil(harness, 3 * SECOND);
@@ -223,8 +226,8 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     playUntil(harness, 5 * SECOND);
     rest(harness);
     const { run, frontier } = harness.state();
-    // Compare with an AP run that lacks the cut. Repeating the cut then takes effect there, but is a no-op in the main
-    // run.
+    // Add an AP run without the cut to the comparison. Making the cut again then affects only that run, because the
+    // main run already has it.
     actions.compare(beside({ ...of(run, 'ap'), interventions: run.interventions.slice(1) }));
     actions.look(3 * SECOND);
     rest(harness);

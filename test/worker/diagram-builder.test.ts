@@ -108,7 +108,7 @@ describe('the space-time diagram builder', () => {
     }
   });
 
-  test('hides repeating messages and compresses the period in which they occur', () => {
+  test('hides repetitive messages, such as failed vote requests, and shortens that part of the time axis', () => {
     // The minority side requests votes unsuccessfully for 10 s.
     const run = runOf({
       interventions: [

@@ -146,7 +146,7 @@ describe('opening a share link made with another revision of the simulation engi
   };
   const newer = ENGINE_REVISION + 1;
 
-  test('shows a notice that compares the time of the first violation in the replay with that in the original run', () => {
+  test('shows a notice with the time of the first violation, both in this replay and in the original run', () => {
     expect(noticeFor(violated, newer, ms(14_100))).toBe(
       'Made with a newer engine. Replayed here: first violation at 2.7\u00a0s (was 14.1\u00a0s).',
     );
@@ -212,7 +212,7 @@ describe('opening a share link made with another revision of the simulation engi
     );
   });
 
-  test('the run takes on the current engine revision, and so do the links shared from it', () => {
+  test('the opened run, and any link shared from it, is stamped with the current engine revision', () => {
     const harness = opened(violated, newer, null);
     expect(harness.state().run.engineRevision).toBe(ENGINE_REVISION);
     expect(linkOf(harness).run.engineRevision).toBe(ENGINE_REVISION);

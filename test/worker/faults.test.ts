@@ -18,7 +18,8 @@ const FAULTS: readonly UntimedIntervention[] = [
   { kind: 'move', client: 'asha', host: 'vashi' },
 ];
 
-// The fake wall clock advances 1 s each time it is read, so the worker never throttles a run summary.
+// The fake wall clock advances 1 s each time it is read, so the worker's rate limit never delays a run summary
+// (`RunSummary`).
 const hosted = () => hostOf(runWith('ap', [], 3), clockOf(1000));
 
 test.each(FAULTS)(

@@ -32,7 +32,7 @@ test('each predefined partition produces exactly its two named sides', () => {
   }
 });
 
-test('a connected network is a single group with no availability label', () => {
+test('without a partition, all replicas form one group, which gets no availability label', () => {
   expect(groupsOf(mumbai, [], 'cp')).toMatchObject([{ copies: 5, of: 5, statement: 'none' }]);
   expect(groupsOf(mumbai, ['harbour'], 'ap')).toMatchObject([{ statement: 'none' }]);
 });
@@ -210,8 +210,8 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
     ['one-rack', 'cannot-decide'],
     ['other-racks', 'can-decide'],
   ]);
-  // With two of Mumbai's three racks cut off, only some cities on the larger side have a local quorum, so that side
-  // gets no overall status.
+  // Cut off two of Mumbai's three racks. On the larger side, Mumbai now lacks a local quorum but the other cities have
+  // one, so that side gets no overall status.
   const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });

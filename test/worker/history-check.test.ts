@@ -53,7 +53,7 @@ describe('checking a history file', () => {
     judge.choose(0);
     judge.judgeAs('register');
     expect(atRest(judge.store.getState())).toBe(false);
-    // The inferred Jepsen model allowed reading nil after a write, but the `register` model does not.
+    // The model inferred for a Jepsen file allows a read of nil after a write. The `register` model does not.
     const { counts, histories } = await until(judge, atRest);
     expect(counts).toMatchObject({ ok: 0, violated: 1 });
     expect(histories[0]).toMatchObject({ finding: 'violated', fits: first.histories[0]?.fits });

@@ -125,7 +125,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
     const question = { runId: 1, question: 1, time: at };
     const withRedo = { ...checkpointAt(plain), undone: [[act]] };
 
-    test('the full engine is loaded when an `adopt` message brings a mode switch into the run', async () => {
+    test('the full engine is loaded when an `adopt` message replaces the run’s interventions with ones that include a mode switch', async () => {
       const { hear, said, settle } = opened();
       hear(load(1, plain));
       hear({ type: 'adopt', ...question, interventions: [act] });
@@ -226,7 +226,7 @@ describe('the page’s `EngineClient`, while its worker is downloading the lazy-
     return { ...line, page, failures, lines: () => lines };
   }
 
-  test('does not time out the worker early if the run that triggered the download is replaced by another run', async () => {
+  test('keeps waiting for the worker, without an early timeout, if the run that needed the download is replaced', async () => {
     const { page, lines, settle } = client();
     page.load(checkpointAt(plain));
     page.load(checkpointAt(strange));

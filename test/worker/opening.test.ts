@@ -91,7 +91,7 @@ describe('the guided intro, played with its fixed random seed', () => {
     expect(harness.state().slice.leader).toBe(OPENING_LEADER);
 
     const agreeing = harness.until(asks('cut'));
-    // This step should take about 6.5 s: two operations in slow motion, plus reading time for the caption.
+    // The `agree` step should take about 6.5 s: two operations in slow motion, plus time to read the caption.
     expect(agreeing).toBeGreaterThan(5500);
     expect(agreeing).toBeLessThan(7500);
     screen += agreeing;
@@ -389,7 +389,8 @@ test(`the guided intro shows a CP run without violations and an AP run with a do
     if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
   }
   expect(seeds.size).toBe(SEEDS);
-  // With about 60% of seeds, the leader is on Ravi's side and his CP payment succeeds. Require only 30%.
+  // For about 60% of seeds, the leader is on client Ravi's side of the partition and his CP payment succeeds. Require
+  // 30%.
   expect(exact).toBeGreaterThan(0.3 * SEEDS);
 });
 

@@ -240,7 +240,10 @@ describe('the chart line that shows the same run under another consistency mode'
 });
 
 describe('replacing the displayed run with another one', () => {
-  /** A worker that takes about 2 s to replay the run, on a device with prefetching off. */
+  /**
+   * Harness options that make replaying the run take about 2 s. Data saver is on, so no other mode is simulated in
+   * advance.
+   */
   const SLOW = {
     lookMs: 0.2,
     mailsPerFrame: 3,

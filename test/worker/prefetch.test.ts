@@ -15,8 +15,8 @@ const AT = ms(6000);
 const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
 const LAPTOP: Device = { hardwareConcurrency: 2 };
 /**
- * The fake clock advances by this many ms each time it is read. That makes the run seem slow enough for the app to
- * prefetch other modes.
+ * The fake clock advances this many ms each time it is read. This makes simulation seem slow enough that the app
+ * simulates the other consistency modes in advance (prefetches them).
  */
 const LOOK_MS = 0.2;
 const SAVING: Device = { ...LAPTOP, connection: { saveData: true } };
@@ -50,7 +50,7 @@ function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
   return { ...harness, begun, rest, choose };
 }
 
-/** Drops the chart data for the other consistency mode, since it is not computed when data saver is on. */
+/** Omits `otherMode` (chart data for a second consistency mode), which the app does not compute in data-saver mode. */
 const ownState = (state: State): State => ({ ...state, otherMode: null });
 
 /** Waits until the other modes are prefetched, cuts the network at an earlier time, then seeks back to `AT`. */
@@ -350,7 +350,7 @@ describe('conditions that limit the prefetching of other modes', () => {
     ['the app is embedded', { embedded: true }],
     ['a single-core device', { device: { hardwareConcurrency: 1 } }],
   ])(
-    'only the mode that the comparison charts need is prefetched when prefetching is limited: %s',
+    'only the current mode and the one that the charts compare it with are simulated, given this condition: %s',
     (_, options) => {
       const { rest, begun } = openAtRest(options);
       rest();

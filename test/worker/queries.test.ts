@@ -40,12 +40,12 @@ test('stepping by `decision` stops at every leader change, and stepping by `even
 
 interface Search {
   readonly found: RunQueryResult | undefined;
-  /** `total` is all the time that the search simulated. `longest` is the most that it simulated without yielding. */
+  /** `total` is the simulated time that the search covered. `longest` is the most that it covered without yielding. */
   readonly total: number;
   readonly longest: number;
 }
 
-/** Searches for the next event of kind `by` after `from`. The user has already played to `from + back`. */
+/** Searches for the next event of kind `by` after `from`. The run has already been played up to `from + back`. */
 function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Search {
   let wall = 0;
   const ports = { createSimulation, wallMs: () => wall++ };
@@ -104,7 +104,8 @@ test('the search for the next event stops at its time limit, even if an event fo
   straight.runUntil(61_000_000);
   while (heard() < 2) straight.runUntil(straight.now + 100);
   const end = straight.now;
-  // Make sure that replicas do change just after `end`, where a search that overruns would find them.
+  // Check that a replica's value changes just after the time limit `end`, so that a search past the limit would find an
+  // event.
   const back = 500;
   straight.runUntil(end - back + STRIDE);
   expect(heard()).toBeGreaterThan(2);

@@ -88,7 +88,7 @@ describe('opening a share link', () => {
     expect(opened(link, { ...options, saved }).state().language).toBe('hi-Latn');
   });
 
-  test('marks the run as shared, and clears the mark when the user goes back to their own run', () => {
+  test('marks the run as received from someone else, and clears the mark when the user returns to their own run', () => {
     const harness = openAppHarness();
     harness.app.actions.skipOpening();
     harness.frames(30);

@@ -17,7 +17,7 @@ function delayedFeatures() {
     late: { now: () => here, load: () => coming },
     come: async () => {
       bring();
-      // The extra `then` lets the app's own callbacks on `coming` run first.
+      // The extra `then` waits until the app's own callbacks on the loading promise (`coming`) have run.
       await coming.then(() => undefined);
     },
   };

@@ -31,7 +31,7 @@ test('under AP, each side of a partition is marked stale because it lacks the ot
   expect(behind('ap', 3.9)).toEqual([['bkc', 'andheri', 'vashi'], { asha: null, ravi: 1 }]);
   const all = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
   expect(behind('ap', 7)).toEqual([all, { asha: 3, ravi: 3 }]);
-  // After the heal, last-write-wins has discarded Asha's payment, so only the balance she last saw is stale.
+  // After the partition heals, last-write-wins discards client Asha's payment. Only her displayed balance stays stale.
   expect(behind('ap', 20)).toEqual([[], { asha: 16, ravi: null }]);
 });
 

@@ -86,7 +86,7 @@ test('an intervention in the past creates a timeline branch, and the original br
   const harness = partitionedRun();
   const { actions } = harness.app;
   const first = harness.state();
-  // The setup saved one branch, with no interventions. `branchesOf` omits it and lists only the current run.
+  // The setup left one saved branch with no interventions. `branchesOf` skips it, so its only entry is the current run.
   expect(first.branches.length).toBe(1);
   expect(branchesOf(first).length).toBe(1);
   actions.look(first.run.interventions[1]!.at - 1000);
@@ -172,7 +172,7 @@ test('undoing an intervention made after “Start again” does not bring back t
   expect(kinds()).toEqual([]);
 });
 
-test('undo saves the undone run as a timeline branch, which an immediate redo discards @prove', () => {
+test('undo keeps the previous run as a timeline branch, and an immediate redo removes that branch @prove', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const before = branchesOf(harness.state()).length;
@@ -311,7 +311,7 @@ function runWithTwoFaults(options: AppHarnessOptions = {}): AppHarness {
   return harness;
 }
 
-test('intervening in a shared run before its last recorded intervention keeps the original run as a timeline branch @prove', () => {
+test('a fault injected partway through a run opened from a share link keeps the original run as a timeline branch @prove', () => {
   const sender = runWithTwoFaults();
   sender.app.actions.look(3_000_000);
   settle(sender);

@@ -181,7 +181,7 @@ describe('a page that the user leaves idle', () => {
     expect(harness.state()).toMatchObject({ playing: false, notice: { key: 'idle' } });
   });
 
-  it('playback resumes on Play or an intervention, but not on a seek @prove', () => {
+  it('after the automatic pause, playback resumes on Play or a new fault, but not on a seek @prove', () => {
     const harness = idle();
     const { app, state, frame } = harness;
     watch(harness, IDLE_PAUSE_MS, STEP_MS);

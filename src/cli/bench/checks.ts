@@ -22,7 +22,7 @@ import { BENCH_GOALS, interleaved, measuredRow } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
 const ROUNDS = 3;
-/** The number of histories generated per entry of `KINDS`. Every second one has a few deliberately wrong results. */
+/** The number of histories generated per entry of `KINDS`. Half of them get a few deliberately wrong results. */
 const GENERATED = 20;
 const KINDS: readonly {
   readonly model: RecordedModel;

@@ -21,7 +21,7 @@ function pendingIn(run: Run): number {
 
 type Guard = (engines: readonly Engine[]) => BenchRow;
 
-/** Defines a regression benchmark. `engines` is [current engine, released engine]. */
+/** Defines a benchmark that checks for a slowdown since the last release. `engines` is [current, released]. */
 const guard =
   (name: RowName, measure: Guard) =>
   async (root: string): Promise<BenchRow> => {

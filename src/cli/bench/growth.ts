@@ -21,7 +21,7 @@ type Model = JudgedModel | 'causal';
 const MODELS: readonly Model[] = [...JUDGED_MODELS, 'causal'];
 const dataOf = (model: Model): JudgedModel => (model === 'causal' ? 'register' : model);
 
-/** Generates an EDN history without our header line, so that `check` must infer the initial values. */
+/** Generates a history in EDN. Strips the header comment with the initial values, so `check` must infer them. */
 function textOf(model: JudgedModel, events: number, seed: number): string {
   // Lose no replies in bank histories: identical transfers with unknown outcomes would leave the check undecided.
   const history = historyOf(model, { events, seed, ...(model === 'bank' && { lost: 0 }) });

@@ -10,8 +10,8 @@ import type { BenchRow } from './rows.ts';
 
 const MINUTE = 60_000_000;
 /**
- * The simulated time at which to measure the heap while both workers still run. Soon afterwards the history grows too
- * long, and the page stops the worker that precomputes another mode.
+ * The page runs a second worker to precompute another consistency mode, but stops it once the history grows too long.
+ * The heap is measured at this simulated time, shortly before that happens.
  */
 const BOTH_UNTIL = 130_000_000;
 

@@ -35,7 +35,7 @@ export function partitioned(run: Run, from: Micros, until: Micros): Run {
   return { ...run, interventions: [...interventions] };
 }
 
-/** Page script that tracks whether workers are busy. `awaited` holds those that have yet to respond. */
+/** Page script that tracks whether workers are busy. `awaited` holds the workers that have yet to reply. */
 const TRACK_WORKERS = `window.heardMs = Infinity;
   window.awaited = new Set();
   window.Worker = class extends Worker {

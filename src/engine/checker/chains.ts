@@ -9,7 +9,7 @@ import { BEFORE } from './zones.ts';
 import type { Block, Cluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, Cluster> {
-  /** Returns evidence that `version` took effect: a chain of updates from it to a version that was read. */
+  /** Proves that the write of `version` took effect, by following its updates to a version that was read. */
   shown(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
     let at = version;
@@ -23,7 +23,7 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return edges;
   }
 
-  /** Returns the chain of updates that connects `version` to the versions in `block`, as evidence. */
+  /** Returns, as evidence edges, the updates that link `version` to the chain of versions in `block`. */
   links(block: Block, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.fVersion, block.sVersion]);
     const edges: EvidenceEdge[] = [];
@@ -37,8 +37,8 @@ export class VersionChains extends Map<VersionId, Cluster> {
   }
 
   /**
-   * Returns the newest version known to exist before event index `call`, among those whose write began at or after
-   * event index `since`.
+   * Returns the newest version that was already known to exist before event index `call`. Ignores versions whose write
+   * began before event index `since`.
    */
   newestBefore(call: number, since: number): Cluster | null {
     let newest: Cluster | null = null;

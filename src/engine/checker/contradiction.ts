@@ -15,7 +15,7 @@ export interface OrderCycle {
 }
 
 export interface Explained {
-  /** The operations in the violation. If `contradiction` is set, each of the first two must precede the other. */
+  /** The operations in the violation. If `contradiction` is set, the first two must each come before the other. */
   readonly operations: readonly OperationId[];
   /** The cycle, as indices into `operations`. Null if the value read was never written or no cycle was found. */
   readonly contradiction: OrderCycle | null;
@@ -80,8 +80,8 @@ export function reindexCycle(order: readonly number[], { after, before }: OrderC
 }
 
 /**
- * Converts a simulated operation to the format of imported histories. An update that read a version outside `ids`
- * becomes a plain write.
+ * Converts a simulated operation to the format of imported histories. An update becomes a plain write if the operation
+ * whose value it read is not in `ids`.
  */
 function asRecorded(
   { id, process, op, outcome, seen, invokedIndex, finishedIndex }: OperationRecord,

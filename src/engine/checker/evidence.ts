@@ -90,8 +90,8 @@ export function staleInChain(
 }
 
 /**
- * Builds the violation in which two chains of updates, `u` and `v`, must each precede the other. The operation at fault
- * began at `call` and read `version` from `u`. `links` are the chains' own edges.
+ * Builds the violation for two chains of updates, `u` and `v`, that must each come before the other. The offending
+ * operation began at event index `call` and read `version` from `u`. `links` are the edges within the chains.
  */
 export function blockConflict(
   event: HistoryEvent,
@@ -116,7 +116,7 @@ export function blockConflict(
   );
 }
 
-/** Returns reads-from edges to two operations of `block`: the first to complete and the last to be invoked. */
+/** Returns reads-from edges for two operations that saw this chain's versions: the first to end, the last to start. */
 function endsOf(block: Block): EvidenceEdge[] {
   return [
     [block.fVersion, block.fOp, 'reads-from'],
@@ -150,8 +150,8 @@ export function readOfRetired(
 }
 
 /**
- * Builds a generic violation for two versions that cannot be ordered, for when no more specific kind fits. `shown` is
- * the evidence that `other` was written.
+ * Builds a generic violation, for two versions whose ordering conflict fits no more specific kind. `shown` is the
+ * evidence that the version `other` was written.
  */
 export function disorder(
   event: HistoryEvent,

@@ -16,14 +16,14 @@ export interface JudgedEdge {
 }
 
 /**
- * A minimal non-linearizable set of operations. It becomes linearizable if any operation is removed along with its
- * dependent reads.
+ * A minimal counterexample to linearizability. Removing any one operation, together with the reads that depend on it,
+ * leaves a linearizable history.
  */
 export interface Witness {
   readonly operations: readonly number[];
   /** The ordering constraints that form a cycle among the operations. Empty if no cycle was found. */
   readonly edges: readonly JudgedEdge[];
-  /** The operation that conflicts with the others. `fine` lists the results that it could validly have had. */
+  /** The operation whose result breaks linearizability. `fine` lists results that would have been valid. */
   readonly blame: number;
   readonly fine: readonly unknown[];
 }

@@ -19,7 +19,7 @@ class Node {
   readonly parent: Node;
   readonly jump: Node;
   readonly root: Node;
-  /** The highest ancestor linked to this node only through first children. It speeds up `isAncestorOf`. */
+  /** The ancestor reached by moving up for as long as each node is a first child. It speeds up `isAncestorOf`. */
   readonly line: Node;
   private isCarriedOn = false;
 

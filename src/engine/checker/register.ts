@@ -107,7 +107,8 @@ export class RegisterChecker {
       return null;
     }
     if (event.f === 'read') {
-      // A declined update counts as a read, so discard the version that it would have written (`own`).
+      // A declined update read a value but wrote nothing. Treat it as a read, and discard the version that it would
+      // have written (`own`).
       const dismissed = own ? this.dismiss(event, own) : null;
       if (dismissed || event.version === undefined) return dismissed;
       return this.observe(event, event.version, call);
@@ -179,7 +180,7 @@ export class RegisterChecker {
     return this.clash(event, version, call, block);
   }
 
-  /** Records that an update read `seen` and wrote `behind`'s version, so no write can come between the two. */
+  /** Records that an update read version `seen` and wrote version `behind`, so no write can come between them. */
   private follow(
     event: HistoryEvent,
     seen: VersionId,
@@ -258,8 +259,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Looks up the version that an operation saw, or returns a violation if it cannot have been current. Null if the
-   * version and the operation both predate the checker's last reset.
+   * Looks up the version that an operation saw. Returns a violation if that version cannot have been current. Returns
+   * null if both the version and the operation predate the checker's reset after its last violation.
    */
   private find(event: HistoryEvent, version: VersionId, call: number): Cluster | Violation | null {
     const cluster = this.clusters.get(version);

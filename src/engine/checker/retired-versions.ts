@@ -8,7 +8,7 @@ import type { Cluster } from './zones.ts';
 
 export interface RetiredVersion {
   readonly version: VersionId;
-  /** The checker's epoch when this version was retired. Each violation starts a new epoch, which invalidates `proof`. */
+  /** The checker's epoch when it retired this version. A violation starts a new epoch and invalidates older proofs. */
   readonly epoch: number;
   readonly failed: boolean;
   readonly next: VersionId | null;

@@ -11,15 +11,15 @@ import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
  */
 export interface Floor {
   readonly version: VersionId;
-  /** The other session's write through which this session depends on `version`. Null for a direct dependency. */
+  /** If the session depends on `version` only through another session's write, that write. Otherwise null. */
   readonly via: VersionId | null;
   /** Links to another `Floor` for the same key. A key has several if its versions are concurrent. */
   readonly beside: Floor | undefined;
 }
 
 /**
- * How one version's age compares with another's. There are two ways to be older: `values` if what clients saw proves
- * it, and `versions` if the servers' version order does.
+ * The result of comparing one version's age with another's. `values` and `versions` both mean older: proved by the
+ * values that clients saw, or by the servers' version order, respectively.
  */
 export type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
@@ -112,7 +112,7 @@ export class SessionState {
   /** Version vector: how many of each client's reads and writes are in this session's causal past. */
   known: number[] = [];
   readonly duties: Readonly<Record<Guarantee, GuaranteeState>>;
-  /** The values of `duties` as an array, for fast iteration on every read. */
+  /** The per-guarantee states in `duties` as an array, because every read iterates over them. */
   readonly allDuties: readonly GuaranteeState[];
 
   constructor(duties = perGuarantee((guarantee) => new GuaranteeState(guarantee))) {

@@ -90,7 +90,7 @@ export class SessionChecker {
     return perGuarantee((guarantee) => session.status(guarantee));
   }
 
-  /** When cloning a whole simulation, pass the clone's `order`. By default, the copy shares this one's. */
+  /** When cloning a whole simulation, pass the clone's version `order`. By default, the copy shares this checker's. */
   clone(order: VersionOrder = this.order): SessionChecker {
     const copy = new SessionChecker(order, this.readers);
     copy.lineage = this.lineage.clone();

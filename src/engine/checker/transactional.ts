@@ -28,7 +28,7 @@ export interface IsolationJudgement extends Judgement {
   readonly isUnproven?: true;
 }
 
-/** The first violating event is searched for only in histories of up to this many operations. */
+/** In a history with more operations than this, skip the search for the event that causes the first violation. */
 const MOST_TO_DATE = 20_000;
 const STEPS_TO_DATE = 100_000;
 /** The search for a serial order may take this many steps per transaction, plus `LEAST_STEPS`. */

@@ -52,8 +52,8 @@ export interface SessionViolation {
   readonly blame: OperationId;
   readonly returned: VersionId;
   /**
-   * The newer version that the client should have seen. For monotonic writes and writes-follow-reads, the client did
-   * see a write, `via`, that depends on this version.
+   * The newer version that the client should have seen. For monotonic writes and writes-follow-reads, that is because
+   * the client saw `via`, a write that depends on this version.
    */
   readonly expected: VersionId;
   readonly via: VersionId | null;

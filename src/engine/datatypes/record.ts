@@ -37,8 +37,8 @@ export interface ActField {
 
 export interface ChangeContext {
   /**
-   * Identifies the change's author: a replica id or, under Raft, an id derived from the term. An author must have seen
-   * all of its own earlier changes.
+   * The id of the change's author: a replica id or, under Raft, an id derived from the term. Whoever uses an id must
+   * have seen all earlier changes made under that id.
    */
   readonly replica: ReplicaId;
   /** The number of replicas. Absent if the change is applied from a replicated log, such as Raft's. */
@@ -162,7 +162,7 @@ export interface Kind {
   readonly initial: (written: number) => Content;
   /** Applies a change and returns the new content, or null to refuse it. Must be deterministic. */
   readonly change: (seen: Content, change: Change, at: ChangeContext) => Content | null;
-  /** Says which limit caused a change to be refused. If absent or null, the reason was insufficient funds. */
+  /** Returns the limit that made this data type refuse `change`. Absent or null means insufficient funds. */
   readonly limited?: (seen: Content, change: Change) => Limited | null;
   /**
    * Merges concurrent contents; must be commutative, associative and idempotent. If absent, or not enabled by the
@@ -191,9 +191,9 @@ export interface Kind {
    * deduplicate operations themselves, which requires a replicated log.
    */
   readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
-  /** Builds a change that cancels operation `id` in advance. Null if the operation has already arrived. */
+  /** Builds a change that cancels operation `id` before it arrives. Null if it has already arrived. */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
-  /** Returns the change to apply instead when `change` is over the rate limit. Null if it is never limited. */
+  /** Returns the change to apply in place of `change` if the rate limit is exceeded. Null if `change` is exempt. */
   readonly decline?: (change: Change) => Change | null;
   /** Lists the other services that `change` will call. Empty if its operation (`id`) has already started. */
   readonly needs?: (

@@ -39,7 +39,7 @@ export interface YearCost extends OutcomeCosts {
   readonly level: DecisionLevel;
   readonly machines: number;
   readonly total: number;
-  /** How many hours a year a data centre must be cut off for `level` to cost the same as the baseline level. */
+  /** The yearly hours of data centre isolation at which `level` costs the same as the baseline consistency level. */
   readonly breakEven: Crossing | null;
 }
 

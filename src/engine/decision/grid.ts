@@ -46,7 +46,7 @@ export function planGrid(decision: DecisionInput): GridPlan {
   const rows = levels.map((level) => {
     const run = levelRun(decision, level, { traffic, keys, readShare: 0.5 });
     const places = placesIn(run.scenario as Scenario);
-    // Slow down the replica that hurts most: the Raft leader, or else a coordinator in the busiest data centre.
+    // Slow down the most critical replica: the Raft leader, or else a coordinator in the busiest data centre.
     const slow = places[level === 'RAFT' ? leaderSite : busiest]!.hosts[0];
     const failures = failuresOf(run.scenario as Scenario, FAILURE_SPAN, slow).filter(
       ({ kind }) => hasPairs || kind !== 'apart',

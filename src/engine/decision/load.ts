@@ -18,8 +18,8 @@ const TO = 7 * SECOND;
 /** Interval between samples of the hosts' queues. A prime, so that it does not align with any timer. */
 const LOOK_EVERY: Micros = 1999;
 /**
- * A machine counts as overloaded from this utilization up. Below it, missed deadlines may be an artefact of a load test
- * with too few clients.
+ * The utilisation at which a machine counts as overloaded. Below it, missed deadlines may only mean that the load test
+ * has too few clients.
  */
 const SATURATED = 0.8;
 
@@ -63,7 +63,7 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const answered = sent.filter(isServed);
   const share = answered.length / Math.max(1, sent.length);
   const busy = Math.max(...working) / Math.ceil((TO - FROM) / LOOK_EVERY);
-  // Requests that a client abandoned to send its next one. They indicate too few clients, not overload.
+  // Requests abandoned early because the client's next one was due. They indicate too few clients, not overload.
   const cutShort = sent.filter(
     (one) => one.outcome === 'unknown' && one.deadline - one.invokedAt < deadline,
   );

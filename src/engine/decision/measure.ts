@@ -50,8 +50,8 @@ export interface GridTask {
 const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
 
 /**
- * Counts messages and records which version each write read. `clone` resets and returns this same object, which is safe
- * because cloned simulations run one at a time.
+ * An observer that counts messages and records which version each write read. Its `clone` makes no copy: it resets and
+ * returns `this`. That is safe because cloned simulations run one at a time.
  */
 class Tally implements Observer {
   messages = 0;
@@ -76,8 +76,8 @@ class Tally implements Observer {
 function lostWritesIn(simulation: Simulation, { parents }: Tally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL]);
   /**
-   * For each key, how far back in time its final version's ancestry can be traced. Earlier writes may be ancestors, so
-   * they do not count as lost.
+   * For each key, the time before which the ancestry of its final version is unknown. Writes before that time may be
+   * ancestors, so they do not count as lost.
    */
   const unknownBefore = new Map<string, Micros>();
   for (const key of Object.keys(simulation.scenario.services['main']!.initial)) {

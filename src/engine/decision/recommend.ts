@@ -6,8 +6,8 @@ import { TROUBLES, breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
 /**
- * The downtime that a consistency level must beat to count as more available: 80% of `hourly`, minus one minute a year.
- * Smaller gains are ties, because the inputs are only assumptions.
+ * To count as more available, another consistency level must have less downtime than this: 80% of `hourly`, minus one
+ * minute a year. Smaller gains count as ties, because the inputs are only assumptions.
  */
 const toBeat = (hourly: Hourly): Hourly =>
   Object.fromEntries(
@@ -94,7 +94,7 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   const [rival = null] = left
     .filter((one) => one !== chosen)
     .flatMap(({ level, unanswered, writeP99 }) => {
-      // The faster consistency level wins ties, so the slower one needs clearly less downtime (`toBeat`).
+      // On similar availability, the faster consistency level wins. The slower one must win by a margin (`toBeat`).
       const isQuicker = writeP99 < chosen.writeP99;
       const own = isQuicker ? chosen.unanswered : toBeat(chosen.unanswered);
       const theirs = isQuicker ? toBeat(unanswered) : unanswered;

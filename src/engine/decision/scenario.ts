@@ -20,7 +20,7 @@ const MEAN_RATE_MAX = 10;
 /** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
 const RATE_MIN = 3;
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
-/** A fallback position in the sea, for a data centre whose city is unknown or already taken. */
+/** A fallback map position at sea, for a data centre whose city is unknown or is used by another data centre. */
 const edge = (nth: number) => ({ lon: (nth % 2 === 0 ? 88 : 66) + (nth % 4), lat: 7 + nth * 0.8 });
 
 const CLASSES =
@@ -31,7 +31,7 @@ const constant = (ms: number): LatencySpec => ({
   micros: Math.max(1, Math.round(ms * 1000)),
 });
 
-/** Converts the user's data centres to sites. Site ids are short, because a link's id contains two of them. */
+/** Converts the user's data centres to sites. Site ids are kept short, because each link id joins two site ids. */
 function hubsOf({ sites }: DecisionInput): Site[] {
   const hubs: Site[] = [];
   let abroad = 0;
@@ -57,8 +57,8 @@ function networkOf(decision: DecisionInput) {
       ? [id]
       : Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // Latency from a replica to its site's hub: a quarter of the site's shortest round trip, as a local round trip has
-  // four such hops. A local round trip of 0 counts as 0.1 ms.
+  // One-way latency from a replica to its data centre's hub. A local round trip is four such hops, so use a quarter of
+  // the data centre's shortest round trip. A local round trip of 0 counts as 0.1 ms.
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas === 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
@@ -74,8 +74,8 @@ function networkOf(decision: DecisionInput) {
   const links = pairs.map(([i, j]): Fibre => {
     const [a, b, latency] = [hubs[i]!.id, hubs[j]!.id, constant(oneWay(i, j))];
     if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
-    // Routing goes by `latency`, so make it equal on all links to prevent detours. The delays that messages actually
-    // get are set in `classes`.
+    // Routing minimises `latency`, so give all links the same value to keep messages on the direct link. The real delay
+    // is set per message class, in `classes`.
     const classes = Object.fromEntries(
       CLASSES.split(' ').map((one) => [one as LatencyClass, latency]),
     );

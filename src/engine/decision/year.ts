@@ -34,8 +34,8 @@ export const yearOf = (hourly: Hourly, hours: DecisionInput['hours']): number =>
   sumBy(TROUBLES, (kind) => hours[kind] * (hourly[kind] - hourly.none));
 
 /**
- * Two consistency levels cost the same if failures of this `kind` last `hours` per year. `more` is true if more hours
- * than that favour the level that was not recommended.
+ * A break-even point: two consistency levels cost the same if this `kind` of failure lasts `hours` per year. `more` is
+ * true if, above that many hours, the level that was not recommended becomes the better one.
  */
 export interface Crossing {
   readonly kind: TroubleKind;

@@ -1,7 +1,6 @@
 /**
- * The event log. Repeated events fold into one line with a count and only the newest lines are kept, so its cost
- * does not grow with the run. As an observer it is cloned and replayed with the simulation, so seeking restores
- * the log exactly.
+ * The event log. Repeats of an event are merged into one line with a count. Only the newest lines are kept, so the cost
+ * does not grow with the run. The log is cloned and replayed with the simulation, so seeking restores it exactly.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
@@ -32,7 +31,7 @@ interface Entry {
   last: Micros;
   count: number;
   readonly telling: LogPolicy;
-  /** Ids of this entry's operations, with 0 in place of background traffic. Empty if all are background. */
+  /** Ids of this entry's operations, with 0 in place of each background operation. Empty if all are background. */
   readonly hands: readonly OperationId[];
   /** `happening` is this entry's latest event; `events` is the operation history's length when it occurred. */
   happening: Happening;
@@ -43,7 +42,7 @@ interface Entry {
   line: LogEvent | null;
 }
 
-/** Split out of `manualIdsIn`, where this closure would make V8 allocate on every call. */
+/** Kept separate from `manualIdsIn`: inlined there, this closure would make V8 allocate on every call. */
 const manualIdsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
   names.map((id) => (history.isManual(id) ? id : 0));
 
@@ -257,8 +256,8 @@ export class EventLog implements Observer {
   }
 
   /**
-   * True if the event may be merged into an earlier log line. A commit or the start of a quorum round keeps its own
-   * line, unless background traffic would flood the log with them.
+   * True if the event may be merged into an earlier log line. Commits and the starts of quorum rounds are merged only
+   * while background traffic is running, as they would then flood the log.
    */
   private mayFold(happening: Happening): boolean {
     const { kind } = happening;

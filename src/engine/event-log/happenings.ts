@@ -146,8 +146,8 @@ const LOG_POLICIES: {
   'lost-leader': { joins: (a, b) => a.leader === b.leader && term(a, b), chorus: true },
   'granted-vote': { joins: (a, b) => term(a, b) && to(a, b), chorus: true },
   'refused-vote': { joins: (a, b) => term(a, b) && why(a, b) && to(a, b), chorus: true },
-  // The event log never groups clients' entries with the entries that Raft itself appends after a mode switch (`id` <
-  // 0).
+  // Do not merge log lines for clients' Raft entries with lines for the entries that Raft itself appends after a mode
+  // switch. The latter have negative ids.
   appended: { joins: (a, b) => a.id < 0 === b.id < 0, names: id },
   'changed-members': { joins: (a, b) => a.index === b.index },
   transfer: { joins: () => false },

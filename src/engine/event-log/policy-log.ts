@@ -1,4 +1,4 @@
-/** Keeps the full history of each replica's active policy rule. The event log cannot, as it drops old lines. */
+/** Records every change of a replica's active policy rule, since the event log keeps only recent lines. */
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { Observer, Slot } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';

@@ -1,4 +1,4 @@
-/** Converts a run's operations to `update-register` history events, as used by exports and the offline checker. */
+/** Converts a run's operations to history events (model `update-register`) for exports and the offline checker. */
 import type { OperationRecord } from './history.ts';
 import type { RecordedEvent } from './recorded.ts';
 

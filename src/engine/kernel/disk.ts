@@ -1,6 +1,6 @@
 /**
- * A host's disk with group commit. One sync runs at a time. For simplicity it flushes all earlier appends, even those
- * that could wait for a periodic sync.
+ * A host's disk with group commit. One sync runs at a time. For simplicity, a sync flushes all earlier appends,
+ * including those that could have waited for the next periodic sync.
  */
 import type { Micros } from '../model.ts';
 import { sampleDelay } from './delay.ts';

@@ -1,6 +1,6 @@
 /**
- * A 4-ary heap of events, ordered by time and then by insertion. Both are packed into one double, which covers only 2.4
- * h of simulated time, so events further ahead wait in a separate list.
+ * A 4-ary heap of events, ordered by time and then by insertion order. Both are packed into one double, which can cover
+ * only 2.4 hours of simulated time. Events further ahead wait in a separate list.
  */
 import type { Micros } from '../model.ts';
 

@@ -18,7 +18,7 @@ export interface Rejections {
 
 export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
 
-/** A hard limit on queued inputs. It is needed because `HostQueue.bound` may limit client requests only. */
+/** A hard limit on all queued inputs, because the configured limit (`bound`) may apply only to client requests. */
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {

@@ -7,7 +7,7 @@ const DEATHS_STAY: Micros = 2_000_000;
 const DEATHS_IN_A_ROW = 256;
 
 export class InFlight {
-  /** Messages in flight, plus lost or delivered ones that a queued event still refers to. */
+  /** Messages in flight. Lost or delivered messages stay here as long as a queued event refers to them. */
   places: (Transit | undefined)[] = [];
   private free: number[] = [];
   /** The newest batch of lost messages. Full batches move to `rows` and never change, so clones share them. */

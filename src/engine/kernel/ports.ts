@@ -73,7 +73,7 @@ export interface Flight {
 }
 
 export interface ClientPort {
-  /** The operations so far. Used to find which version a value belongs to when the user forges a reply. */
+  /** The operations so far. Used to look up a value's version id when the user replies in place of a replica. */
   readonly history?: {
     readonly records: readonly ({
       readonly id: OperationId;
@@ -96,7 +96,7 @@ export interface ClientPort {
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void;
   /** Sets how many requests per second the waiting room (an admission queue) lets through; 0 means no limit. */
   setAdmissionRate(now: Micros, rate: number, out: ClientOut): void;
-  /** Applies a `move` intervention: the client is now at `place` and sends requests to this replica. */
+  /** Applies a `move` intervention: the client moves to site `to.place` and sends its requests to `to.replica`. */
   move(
     client: ClientId,
     to: { readonly slot: Slot; readonly replica: ReplicaId; readonly place: number },

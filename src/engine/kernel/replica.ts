@@ -141,7 +141,7 @@ export class Replica implements ReplicaView {
     this.announced = [...this.announced, { record, number: this.appended, reason }];
   }
 
-  /** Of the records that await a `synced` notification, dequeues those now on disk and returns the newest. */
+  /** Dequeues the records that awaited a `synced` notification and are now on disk. Returns the newest of them. */
   takeAnnounced(): Announced | undefined {
     if (this.announced.length === 0) return undefined;
     const latest = this.announced.findLast(({ number }) => number <= this.onDisk);

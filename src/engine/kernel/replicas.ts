@@ -201,7 +201,7 @@ export class Replicas implements HostPort {
     core.traced(TRACED.synced, host);
     for (const replica of replicas) this.flushSynced(replica);
     this.beginSync(host);
-    // Flush again, because on a disk with zero latency the new sync completes immediately.
+    // Flush again: on a disk with zero latency, the sync that `beginSync` just started has already completed.
     for (const replica of replicas) this.flushSynced(replica);
   }
 
@@ -217,7 +217,7 @@ export class Replicas implements HostPort {
       for (const observer of core.subscribers.crashed)
         observer.crashed(core.now, replica.slot, lost);
     }
-    // Deliver the messages that waited while the host was paused, so that they fail like any sent to a crashed host.
+    // Deliver the messages queued during a pause. The host has now crashed, so they fail in the usual way.
     for (const item of this.deliveryFilter.drain(host))
       if (item instanceof Transit) this.receiveLate(item);
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
@@ -238,8 +238,8 @@ export class Replicas implements HostPort {
       replica.paused = true;
       for (const observer of core.subscribers.paused) observer.paused(core.now, replica.slot);
     }
-    // Move the host's queued messages to the delivery filter, which holds them until the host resumes. For simplicity,
-    // their processing then starts over, ahead of newer messages.
+    // Move the host's queued messages to the delivery filter, which holds them until the host resumes. They are then
+    // processed before newer messages. For simplicity, any partly processed message starts again.
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
       this.deliveryFilter.admits(transit, -1, this.all[transit.to]!);
     }
@@ -285,7 +285,7 @@ export class Replicas implements HostPort {
   switchMode({ service, protocol, succeed }: SwitchIntervention): boolean {
     const protocolChanged = this.protocols[service] !== protocol.name;
     this.protocols[service] = protocol.name;
-    // Tell the old protocol's messages apart by id, not by send time: both protocols can send at this instant.
+    // The old protocol's messages are identified by id, not send time, as both protocols can send at this instant.
     const { sent } = this.transport;
     for (const replica of this.all) {
       if (replica.service !== service) continue;

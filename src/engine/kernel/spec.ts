@@ -91,7 +91,7 @@ export type ResolvedIntervention =
       readonly kind: 'set';
       readonly at: Micros;
       readonly what: 'loss' | 'extra' | 'disk' | 'rate';
-      /** The index of the link (for `loss` and `extra`) or of the host (for `disk`). Always 0 for `rate`. */
+      /** Which link (for `loss` and `extra`) or host (for `disk`) the setting applies to. Always 0 for `rate`. */
       readonly index: number;
       readonly value: number;
     }
@@ -163,7 +163,7 @@ export interface ResolvedMessageIntervention {
   readonly serves: OperationId;
   /** Which of the matching in-flight messages to target, as an index in send order. */
   readonly nth: number;
-  /** Set on the automatic release at the end of a timed hold. `nth` is then a message id, not an index. */
+  /** Set on the automatic release that ends a timed hold. In that case, `nth` is the held message's id. */
   readonly isOwn?: true;
   /** How long to hold the message; Infinity means until released. */
   readonly duration: Micros;

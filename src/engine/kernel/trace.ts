@@ -173,7 +173,7 @@ export class Trace {
     end = this.putNumbers(end, fields);
     for (const name in fields) {
       const field = fields[name];
-      // Skip a CRDT's state (`is`), because its `mark` field already holds a hash of the CRDT's changes.
+      // Skip a CRDT's state (field `is`): the `mark` field beside it already holds a hash of the CRDT's changes.
       if (name === 'is' && 'mark' in fields) continue;
       if (typeof field === 'string' || typeof field === 'object') end = this.putDeeply(end, field);
     }

@@ -113,7 +113,7 @@ export class Transport implements StreamPort {
     for (const observer of this.core.subscribers.resent) observer.resent(packet, message);
   }
 
-  /** Drops a crashed replica's pending retransmissions and the out-of-order messages waiting to be delivered to it. */
+  /** On a crash, drops the replica's pending retransmissions and the out-of-order messages buffered for it. */
   forget(slot: Slot): void {
     const { now } = this.core;
     const { places } = this.inFlight;

@@ -25,8 +25,8 @@ const MACHINES = CITIES.flatMap((city) => [1, 2, 3].map((rack) => `${city}-${rac
 type PlainLevel = Exclude<ConsistencyLevelName, 'SERIAL' | 'LOCAL_SERIAL'>;
 
 /**
- * For each consistency level, 1 if a request in Mumbai should succeed while Delhi is cut off, else 0. Each city has
- * three replicas.
+ * The expected result at each consistency level: 1 if a request in Mumbai succeeds while Delhi is cut off, else 0. The
+ * system has three replicas in each of the two cities.
  */
 const ANSWERS: Readonly<Record<PlainLevel, 0 | 1>> = {
   ONE: 1,

@@ -118,7 +118,7 @@ export const PBS_DISK: Experiment = {
   scenarios: systems('pbs-disk', DISK, [0, 10_000, 52_200], [1, 1], [2, 2], [1, 3]),
 };
 
-/** Two replicas. Replication takes 0 or 10 ms with equal probability; all else is instant. */
+/** An experiment whose result is known exactly: two replicas, and only replication takes time (0 or 10 ms, 50:50). */
 export const PBS_EXACT: Experiment = {
   id: 'pbs-exact',
   source: { paper: PAPER, where: '§4.1' },

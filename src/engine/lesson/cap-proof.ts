@@ -24,7 +24,7 @@ export interface ProofSetup {
 export interface ProofReplies {
   /** In the CAP proof exercise, whether the replica that gets the payment accepts it or refuses it. */
   readonly confirms: boolean;
-  /** The balance that the replica on the other side returns to the read, or null if it refuses. */
+  /** The balance returned by the replica that is cut off from the payment, or null if it refuses the read. */
   readonly tells: number | null;
 }
 
@@ -124,8 +124,8 @@ export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolea
   linearizable && refused.length === 0;
 
 /**
- * Counts the pairs of replies (to a payment and to a read) that keep consistency and availability whether or not the
- * payment is made. `hears` means that the reader's replica can learn of the payment.
+ * Counts the learner's possible answers (a reply to the payment and one to the read) that are consistent and available
+ * both with and without the payment. `hears` is true if the reader's replica can learn of the payment.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

@@ -18,8 +18,8 @@ export interface FigureBox {
     | null;
   readonly note?: 'stale' | 'lost' | 'kept' | 'refused' | 'leader';
   /**
-   * How this box is connected to the previous one. With `out`, messages pass only from that box to this one; with `in`,
-   * only the other way.
+   * How this box is connected to the previous box. `out` is a one-way link from the previous box to this one, and `in`
+   * is the reverse.
    */
   readonly link?: 'next' | 'whole' | 'cut' | 'out' | 'in' | 'plus' | 'equals';
 }

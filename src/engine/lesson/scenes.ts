@@ -16,7 +16,7 @@ export type LessonPart = 'see' | 'bet' | 'do' | 'say';
 export interface Scene extends RunMoment {
   readonly from: Micros;
   readonly part: LessonPart;
-  /** The run that the lesson showed before this one, at the moment when it was replaced. Null if there is none. */
+  /** The lesson's previous run, and the time at which the lesson left it. Null if there was no previous run. */
   readonly before: RunMoment | null;
 }
 

@@ -13,15 +13,15 @@ export type LessonIntervention = Untimed<Intervention>;
 export type TimedLessonIntervention = LessonIntervention & { readonly after: Micros };
 
 export interface BetOption {
-  /** Text key of the option's label. If absent, a label is generated from the first condition. */
+  /** Translation key of the option's label. If absent, a label is generated from the first condition. */
   readonly say?: string;
   /** The option is correct if all these conditions hold at the end of the step. */
   readonly if: readonly Condition[];
-  /** Text key of the feedback shown if the learner picks this option and it is wrong. */
+  /** Translation key of the feedback shown if the learner picks this option and it is wrong. */
   readonly reply?: string;
   /**
-   * Text key of the explanation shown if this option is correct. A learner who picked a wrong option sees that option's
-   * `reply` instead, if it has one.
+   * Translation key of the explanation shown if this option is correct. A learner who picked a wrong option sees the
+   * wrong option's `reply` instead, if it has one.
    */
   readonly why?: string;
 }
@@ -68,14 +68,14 @@ export type FigureKind = (typeof FIGURES)[number];
 /** A diagram of the run, shown at the end of a lesson step. */
 export interface LessonFigure {
   readonly kind: FigureKind;
-  /** Text key of the diagram's title. */
+  /** Translation key of the diagram's title. */
   readonly say: string;
-  /** For a diagram that compares the previous run with the current one: the text keys of their names. */
+  /** For a diagram that compares the previous run with the current one: the translation keys of the runs' names. */
   readonly runs?: readonly string[];
 }
 
 export interface LessonStep {
-  /** Text key of the caption. If absent, one is generated from the lesson step's interventions. */
+  /** Translation key of the caption. If absent, a caption is generated from the lesson step's interventions. */
   readonly say?: string;
   /** If set, the step's caption is shown in the largest font size that fits. */
   readonly large?: true;

@@ -1,6 +1,6 @@
 /**
  * Tracks each version's ancestors, for measurement only. A payment descends only from the version it read. A blind
- * write descends from every version that its client had read or written, or that its coordinator held when it arrived.
+ * write descends from all versions that its client had read or written, and those that its coordinator held on receipt.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { appended, INITIAL } from '../model.ts';

@@ -20,8 +20,8 @@ export class AvailabilityMeter {
   private byPlace: Count[] = [];
   private formal: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
   /**
-   * For each client: its pending operation (`waiting`), and the availability metrics that this operation counts
-   * towards, as `MARK` bits (`holding`).
+   * Indexed by client. `waiting` is its pending operation. `holding` is a bit mask (`MARK`) of the availability metrics
+   * that this operation counts towards.
    */
   private waiting: OperationId[] = [];
   private holding: number[] = [];

@@ -47,7 +47,10 @@ export class CallPaths implements Observer {
   }
 }
 
-/** Updates a service call's record. `answer` is undefined for a retry, 'silent' for a timeout, or else the reply. */
+/**
+ * Returns the record of a call between services, updated after a retry (`answer` is undefined), a timeout ('silent') or
+ * a reply.
+ */
 function after(hop: ServiceCallHop, answer: string | undefined, now: Micros): ServiceCallHop {
   if (answer === undefined) return { ...hop, attempts: hop.attempts + 1 };
   if (answer === 'silent') return { ...hop, silentAt: hop.silentAt ?? now };

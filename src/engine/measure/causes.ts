@@ -111,7 +111,7 @@ export class Causes {
     return copy;
   }
 
-  /** Records that a service switched protocol. Its violations can then have causes other than a Raft bug. */
+  /** Records that a service switched protocol. Its consistency violations are then no longer assumed to be Raft bugs. */
   switched(service: number): void {
     this.weak = new Set([...this.weak, this.world.services[service]!.name]);
   }
@@ -272,20 +272,20 @@ export class Causes {
   }
 
   /**
-   * Finds the cause of a stale read whose replica kept version `by` instead of the write that was missed. If `by` was
-   * acknowledged before that write began, the cause is clock skew.
+   * Finds why a read missed a write when its replica kept version `by` instead. If `by` was acknowledged before the
+   * missed write began, only clock skew can have made `by` win.
    */
   private beaten(miss: Miss, slot: Slot, by: VersionId | null, carrier?: Carrier): ViolationCause {
     const { reader, write, history, orderOf, depth } = miss;
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.sent(carrier) : {};
     if (winner?.id === reader.id) {
-      // The reader's own read-modify-write won over the missed write. So the missed write must have arrived after the
-      // read, and the cause is replication lag.
+      // The version that the replica kept was written by the reader itself, a read-modify-write. The missed write must
+      // have arrived after that operation's read, so the cause is replication lag.
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
-    // No other write replaced the missed one, so this replica must have held it only for hinted handoff.
+    // No other write replaced the missed one, so the replica never applied it. At most, it stored the write as a hint.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
     if (isOlder && carrier?.fate !== 'beaten') return this.outOfReach(miss, slot);

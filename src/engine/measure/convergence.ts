@@ -1,6 +1,7 @@
 /**
- * Measures how long live replicas take to get the data that existed at the last heal, restart or resume (if none, 10 s
- * before the run ends). Timing starts only when no link is cut or blocked.
+ * Measures convergence: how long live replicas take to get the data that existed at the last link heal, host restart or
+ * resume. If there was none, timing starts 10 s before the end of the run. It never starts while a link is cut or
+ * blocked.
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';

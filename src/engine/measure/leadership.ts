@@ -83,7 +83,7 @@ export class LeadershipMeter implements Observer {
     if (!LEADERSHIP_NOTES.has(kind)) return;
     const tally = this.tallies[this.world.slots[slot]!.service]!;
     const isElected = kind === 'became-leader';
-    // Date the leaderless period from the old leader's last message, unless a fault already began the period.
+    // The leaderless period starts at the old leader's last message, unless a fault has already started it.
     if (isElected || (kind === 'stepped-down' && slot === tally.leader))
       tally.since ??= tally.heardAt;
     if (isElected) tally.leader = slot;

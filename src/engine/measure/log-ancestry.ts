@@ -21,7 +21,7 @@ export function learnLog(
     if (ancestry.isBorn(id)) return;
     const seen = write.seen && history.operation(write.seen.id);
     if (seen) {
-      // Record the parent write (`seen`) first. If the two writes overlap, it may come later in the history.
+      // Process the write that this one read (`seen`) first. If the two overlapped, `seen` may be later in the history.
       learn(seen);
       ancestry.descends(id, seen.id);
     }

@@ -40,7 +40,7 @@ export class LostWrites {
   private crashedState = new CrashedState();
   /** Each version's timestamp when it first appeared on a Dynamo replica. */
   stamps = new Stamps();
-  /** Acknowledged writes with no copy or descendant on a live replica. They may still reappear. */
+  /** Possibly lost writes, by key: they were acknowledged, but no live replica has them or a version based on them. */
   private suspects = new Map<Key, Set<VersionId>>();
   /** The possibly lost writes that need rechecking. Checking all would be slow: a partition can leave hundreds. */
   private toRecheck = new Set<VersionId>();
@@ -84,8 +84,8 @@ export class LostWrites {
   }
 
   /**
-   * Called before a coordinator handles a request. A blind write deliberately overwrites the versions held by the
-   * replicas in `there`, so they are recorded as its ancestors.
+   * Called before a coordinator handles a request. `there` lists the replicas whose current version a blind write is
+   * meant to overwrite. Those versions are recorded as the write's ancestors, so that they do not count as lost.
    */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
     // If the request has already created a version, this is a retry at another coordinator. A retry, like a blind
@@ -210,8 +210,8 @@ export class LostWrites {
       // Record that `version` descends from `seen`, the version that its write read. `seen` comes from the replica,
       // because the history lacks it for unacknowledged writes.
       if (seen !== undefined) this.ancestry.descends(version, seen);
-      // Leaving Raft applies several log entries at once, so the version `seen` may be missing from the ancestry graph.
-      // If so, add it as a descendant of the replica's previous version.
+      // A replica that switches away from Raft applies several log entries at once, so `seen` may never have been
+      // recorded. If so, record it as a descendant of the replica's previous version.
       if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.isBorn(seen))
         this.ancestry.descends(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
@@ -299,8 +299,8 @@ export class LostWrites {
   }
 
   /**
-   * Updates the writes suspected of being lost when a replica stores `version`. Its ancestors are cleared of suspicion,
-   * and suspects that every replica has overwritten are queued for a recheck.
+   * Called when a replica stores `version`. Writes that `version` descends from no longer count as possibly lost. Other
+   * possibly lost writes are queued for a recheck if every replica now holds a later timestamp.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
@@ -367,7 +367,7 @@ export class LostWrites {
     watched: LiveRunState,
     causes: Causes,
   ): LostWrite {
-    // Report the write as replaced by a version with a later timestamp or, if none, by the newest one stored.
+    // Name the version that replaced the lost write: one with a later timestamp, or else the newest one stored.
     const newest = holders.reduce((a, b) => (this.stamps.beats(b, a) ? b : a));
     const replacedBy = replaced[0] ?? newest;
     return {
@@ -400,8 +400,8 @@ export class LostWrites {
     // Blame a crash if a replica that acknowledged the overwriting write had lost this write by crashing.
     const madeOf = winner?.reply?.answeredBy.map((replica) => this.slotsOf(write)[replica]!) ?? [];
     if (madeOf.some((slot) => this.crashedState.hasForgotten(slot, write.id))) return 'crash';
-    // A write with no recorded timestamp also counts as beaten. Its coordinator already held a newer version, and so
-    // never stored it.
+    // A write with no recorded timestamp also lost under last-write-wins: its coordinator already held a newer version,
+    // and so never stored the write.
     const beaten = byStamp || this.stamps.get(write.id) === undefined;
     return beaten && older ? 'skew' : 'concurrent-lww';
   }

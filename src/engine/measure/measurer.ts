@@ -55,8 +55,8 @@ export class Measurer implements Observer {
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missed: MissedWrites | null;
   /**
-   * Set to `missed` once stale reads or lost writes become possible, e.g. at a protocol switch. Until then it is null,
-   * which skips the tracking.
+   * The same tracker as `missed`, but null until stale reads or lost writes become possible (e.g. at a protocol
+   * switch). This avoids the cost of tracking before then.
    */
   private activeMissed: MissedWrites | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
@@ -341,8 +341,8 @@ export class Measurer implements Observer {
     const sinceSwitch = later ? later.push(event) : inAll;
     // If the whole run is linearizable, so is the part since the protocol switch. Ignore `sinceSwitch` then.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // Either check can miss a violation, so use both. `inAll` comes from the whole run, and `underRule` from the part
-    // since the last protocol switch.
+    // Either linearizability checker may miss a violation that the other finds. `inAll` is the result for the whole
+    // run, and `underRule` for the part since the last protocol switch.
     const violation = underRule ?? inAll;
     if (!violation) return;
     const cause = this.missed?.causeOf(violation, this.attached()) ?? BUG;

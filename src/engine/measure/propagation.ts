@@ -35,11 +35,11 @@ interface Carried {
   readonly carriers: Carrier[];
 }
 
-/** A `Carried` record at a tenth of the size. A record is packed only if all its messages arrived on time. */
+/** A `Carried` record packed into integers, at a tenth of the size. Used only if all its messages arrived on time. */
 type Packed = readonly number[];
 /**
- * Flag bit in a packed message record: its id and send time are stored. If unset, the message has the previous
- * message's id plus 1, and the same send time.
+ * Flag bit in a packed message record: set if the record includes the message's id and send time. Otherwise the id is
+ * the previous message's id plus 1, and the send time is unchanged.
  */
 const HAS_ID_AND_TIME = 1;
 /**

@@ -28,8 +28,8 @@ export function countOlderThanStated(records: readonly OperationRecord[]): numbe
 }
 
 /**
- * Lists how many acknowledged writes each read missed, grouped by how long the client waits after a write before it
- * reads (`afterOf`).
+ * For clients that write and then read after a delay: lists how many acknowledged writes each read missed, grouped by
+ * that delay. `afterOf` gives a client's delay.
  */
 export function readBack(
   records: readonly OperationRecord[],

@@ -133,8 +133,8 @@ export class SeriesMeter {
   }
 
   /**
-   * The partition side to count an operation under: that of the replica it was sent to. If the client's side has no
-   * replicas, it counts under the client's side instead.
+   * Picks the side of the partition whose availability this operation counts towards. That is the side of the replica
+   * that was contacted, or the client's own side if that side has no replicas.
    */
   private sideOf({ place, service, replica }: OperationRecord): OpenPeriod['sides'][number] {
     const { sides, sideOf } = this.period;

@@ -10,7 +10,7 @@ const ERA = 2 ** 45;
 export const byStamp = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
 
 export class Stamps {
-  /** Each version's timestamp. Null marks a version that is in use (`relyOn`) but has no timestamp yet. */
+  /** Each version's timestamp. Null is a placeholder, set by `relyOn`, for a version that has no timestamp yet. */
   private stamps: ByOperation<Stamp | null>;
   /** Called before a recorded timestamp changes. Not copied to clones. */
   beforeChange: (() => void) | null = null;
@@ -30,7 +30,7 @@ export class Stamps {
     return this.stamps.get(version) ?? undefined;
   }
 
-  /** Ensures that `beforeChange` is called even when `version` gets its first timestamp. */
+  /** Makes `set` call `beforeChange` when `version` gets its first timestamp. Normally only later changes do. */
   relyOn(version: VersionId): void {
     if (this.stamps.get(version) === undefined) this.stamps.set(version, null);
   }

@@ -35,7 +35,7 @@ export function readerOf(
     return { reader: history.operation(staleEdge?.to ?? violation.blame), missed: first };
   }
   if (second === violation.blame || violation.kind === 'order') {
-    // The stale reader is not always the blamed operation, which may only have revealed the violation.
+    // `violation.blame` is the operation that revealed the violation. The stale read may be a different operation.
     return { reader: history.operation(orders[0]?.to ?? violation.blame), missed: second };
   }
   return { reader: history.operation(violation.blame), missed: second };

@@ -2,7 +2,10 @@
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { VoterGroups, Key } from '../model.ts';
 
-/** Returns the newest voter set that these replicas know. Null if all are down or missed a mode switch. */
+/**
+ * Returns the newest voter set that these replicas know. Skips any that are down or still run the old protocol after a
+ * switch; null if none is left.
+ */
 export function votersAmong(replicas: readonly ReplicaView[], key: Key): VoterGroups | null {
   let newest: VoterGroups | null = null;
   for (const { state, protocol, outdated } of replicas) {

@@ -26,7 +26,7 @@ export interface World {
   }[];
   /** For each client, the global index of the replica that it sends requests to. */
   readonly clientSlots: readonly Slot[];
-  /** True for CRDT and ledger keys, which the register checks skip. Null if the scenario has no such keys. */
+  /** True for CRDT and ledger keys, which are not checked for linearizability. Null if the scenario has none. */
   readonly merges: ((service: string, key: Key) => boolean) | null;
   /** Returns a CRDT's displayed value. Absent if the scenario has no CRDT. */
   readonly shows?: (service: string, key: Key, content: Content) => string;

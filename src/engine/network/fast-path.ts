@@ -16,7 +16,7 @@ export interface FastPathHop {
   readonly delay: Delay;
   /** Extra delay for a link between regions. */
   readonly remote: Micros;
-  /** The link's part of the hash that yields a message's random delay. Precomputed for speed. */
+  /** A message's random delay comes from a hash of the link and the message. This is the link's part, precomputed. */
   readonly prefix: number;
 }
 

@@ -64,8 +64,8 @@ const MARGIN = 0.1;
 const PER_HARM = 2;
 
 /**
- * Recommends configurations that would have reduced unanswered or inconsistent requests without breaking a guarantee,
- * best first. `results` has each alternative's outcome, or null for an invalid one.
+ * Recommends the alternative configurations that had fewer unanswered or inconsistent requests and broke no guarantee,
+ * best first. `results` holds each alternative's incident report, or null if that alternative is invalid.
  */
 export function adviceOf(
   incident: Incident,

@@ -102,8 +102,8 @@ function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: b
 }
 
 /**
- * Builds a partition's minority side from `places` (groups of sites). Starting with the first, it adds neighbours as
- * long as the side holds at most half of the hosts in `peers`.
+ * Chooses the minority side of a partition. Starts with the first of `places` (groups of sites), then adds adjacent
+ * places as long as the side holds at most half of the hosts in `peers`.
  */
 function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);

@@ -158,8 +158,8 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
 const clientOf = (one: Intervention): string => ('client' in one ? one.client : '');
 
 /**
- * Shrinks a failing run to fewer requests and fewer, shorter faults. When `goal` is an outage it shrinks less, or else
- * idle time or two separate failovers could be mistaken for one long outage.
+ * Shrinks a failing run to fewer requests and fewer, shorter faults. If `goal` is an outage, shrinking is limited, so
+ * that idle time or two separate failovers are not mistaken for one long outage.
  */
 function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incident | null): Trial {
   let trial = found;
@@ -194,7 +194,7 @@ function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incide
   }
   if (goal === 'outage') {
     shorten(() => true, ['to']);
-    // Remove the requests that the incident report does not count.
+    // Remove a request only if that leaves the incident report's request count unchanged.
     dropRequests(reached(trial)!.requests);
   } else for (const own of trial.faults.keys()) shorten((at) => at === own, ['to', 'from']);
   return trial;
@@ -211,8 +211,8 @@ export function* searchForBreak({
   from = 1,
 }: BreakQuestion): Generator<BreakProgress> {
   const withTraffic = calmOf(given);
-  // Two user-controlled clients that share a key can conflict on their own. In that case, turn off the background
-  // clients to get a smaller counterexample.
+  // If two user-controlled clients share a key, they are enough to cause a conflict. In that case, turn off the
+  // background clients to get a smaller counterexample.
   const phones = phonesOf(withTraffic.scenario);
   const meet = new Set(phones.map(({ service, key }) => `${service}/${key}`)).size < phones.length;
   const quiet =

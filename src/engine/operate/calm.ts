@@ -84,7 +84,7 @@ export function phoneRequestOf(
   return write ?? { kind: 'invoke', at, client, act: { kind: 'check', key } };
 }
 
-/** Generated faults start no earlier than this: about 1 s before the first workload, on a whole second. */
+/** The earliest time for generated faults: 1 s before the first client workload starts, rounded down to a second. */
 export function trafficStartOf({ clients, duration }: Scenario): Micros {
   const starts = clients.flatMap(({ workload }) => workload?.start ?? []);
   const first = Math.min(...starts);

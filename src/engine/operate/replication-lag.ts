@@ -41,7 +41,7 @@ function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
 }
 
 export class LagSampler implements Observer {
-  /** Per service and replica, the sampled states of the data that the replica has yet to reach, oldest first. */
+  /** By service and replica: the samples of the service's data that the replica has yet to catch up with, oldest first. */
   private readonly targets: Map<Slot, Target[]>[] = [];
   private hintedSince = new Map<Slot, Micros>();
 

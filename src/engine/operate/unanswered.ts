@@ -17,7 +17,7 @@ interface Watched {
   readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
 }
 
-/** Failure reasons that mean the system was unavailable. All others mean a limit, such as a spending cap. */
+/** Failure reasons that mean the system was unavailable. Any other counts as hitting a limit, e.g. a spending cap. */
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
 const isLimit = ({ why }: OperationRecord): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
@@ -66,7 +66,7 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
   for (const epoch of epochs) {
     const lack = lackOf(watched, epoch, slot, op.key, op.f === 'read');
     if (lack) return lack;
-    // An adaptive policy may have enlarged the quorum, so also check the size that the reply reports.
+    // Also check the quorum size reported in the reply: a policy rule may have raised it above the configured size.
     const reached = peersOf(slot).filter((peer) => connectivity.reaches(epoch, slot, peer));
     if (reached.length < (reply?.gathered?.need ?? 0)) return 'no-quorum';
     const serves = (from: Slot, to: Slot): boolean =>
@@ -112,8 +112,8 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
   const isWhole = epochs.every((epoch) =>
     epoch.live.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // True if `mishap` dropped messages around the time of the request. An election takes the blame instead if one was
-  // under way while a replica was unreachable.
+  // True if messages were dropped for the reason `mishap` during the request or just before it. False if an election
+  // was under way while a replica was unreachable, since the election is then the cause.
   const dropped = (mishap: Mishap): boolean =>
     befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
   if (dropped('full')) return 'queue-full';

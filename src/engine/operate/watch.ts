@@ -67,7 +67,7 @@ export class Watch {
     return this;
   }
 
-  /** When a request ends unanswered, records the reason at once, since quorum sizes may change later. */
+  /** Records the reason as soon as a request ends unanswered, because quorum sizes may change later. */
   private judgeFinished(): void {
     const { simulation } = this;
     const { operations } = simulation;

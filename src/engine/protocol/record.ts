@@ -70,7 +70,7 @@ export interface ReadWriteAbility {
 /** A replica's state for display in the UI, as plain data of bounded size. */
 export interface ReplicaInspection {
   readonly protocol: string;
-  /** Ids of the operations that this snapshot of the replica mentions. */
+  /** Ids of the client operations that appear in this view of the replica's state. */
   readonly operations: readonly OperationId[];
 }
 
@@ -81,8 +81,8 @@ export interface UpstreamDefault {
   /** The real system whose default setting this is, such as etcd or Cassandra. */
   readonly whose: string;
   /**
-   * Which modes benefit from the simulator's departure from this default: those listed in `modes` (`this`), all other
-   * modes (`others`), or none.
+   * Which modes look better because the simulator's default differs from the real system's. `this`: those listed in
+   * `modes`. `others`: all other modes.
    */
   readonly flatters: 'this' | 'others' | 'nobody';
   /** The settings that reproduce the real system's default. Null if none can; the default is then only documented. */
@@ -112,8 +112,8 @@ export interface RunningRecord {
   /** This key's voters in the initial configuration. Used when no replica is up to report the current voters. */
   readonly deciders: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
   /**
-   * Whether each replica can read and write `key` when only `joined` are reachable. By default, reads and writes need a
-   * majority.
+   * For each replica in `joined`, whether it can read and write `key` if only those replicas are reachable. If absent,
+   * reads and writes need a majority.
    */
   readonly powers?: (
     setup: ProtocolSetup,
@@ -132,7 +132,7 @@ export interface RunningRecord {
 
 /** Builds the replicas of a service that switches to this protocol during a run. */
 export interface Entering {
-  /** The new setup for a replica that already runs this protocol, or null if unchanged. Its state is kept. */
+  /** The new setup for a replica that already runs this protocol and so keeps its state. Null if nothing changes. */
   readonly again: Successor | null;
   /** Builds the setup for a replica that switches from another protocol. `versions` is the replica's data. */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
@@ -157,8 +157,8 @@ export interface ProtocolRecord<Settings extends object = object>
   >;
   readonly heartbeat: (setup: ProtocolSetup) => Micros;
   /**
-   * Upper bounds on the messages per heartbeat and per request, used to reject overly busy scenarios. By default, a
-   * heartbeat sends one per peer and a request takes one round trip per replica.
+   * Upper bounds on the number of messages per heartbeat and per request, used to reject overly busy scenarios. The
+   * defaults are one message per peer for a heartbeat, and one round trip per replica for a request.
    */
   readonly traffic?: (setup: ProtocolSetup) => ProtocolTraffic;
   /** Maximum time that the replicas need to converge without faults, measured on their own clocks. */

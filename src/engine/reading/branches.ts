@@ -4,7 +4,7 @@ import type { Intervention } from '../scenario/types.ts';
 
 /**
  * Simulates each list of interventions on its own clone of `start`, up to `until`. `start` must be at time 0. It is
- * advanced before cloning, so that the shared beginning is simulated only once.
+ * first run to just before the earliest intervention, so that the common part is simulated only once.
  */
 export function* branchesOf(
   start: Simulation,

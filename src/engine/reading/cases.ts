@@ -11,7 +11,9 @@ import { CONFLICTS, discrepancies, storedAt, sum } from './measures.ts';
 import { selectOperations } from './select.ts';
 import type { DiscrepancyFilter, Reading } from './types.ts';
 
-/** A metric lists at most this many cases of each kind (e.g. overdrafts), and this many operations per case. */
+/**
+ * A metric's breakdown lists at most this many items of each kind (e.g. overdrafts), and this many operations per item.
+ */
 export const CASES_MAX = 50;
 
 export interface CaseOperation {
@@ -28,7 +30,7 @@ export interface CaseOperation {
 export interface Case {
   readonly service: string;
   readonly key: Key;
-  /** The operations behind this part of a metric's value. Empty if it is just an account's balance. */
+  /** The operations that make up this item in a metric's breakdown. Empty if the item is just an account's balance. */
   readonly operations: readonly CaseOperation[];
   readonly amount: number;
   /** For an overdraft, the account's balance before the payments that overdrew it. */
@@ -124,7 +126,7 @@ function find(reading: Reading, run: Simulation): Found[] {
         ofAccount(account.split(':')[0]!, account, rupees),
       );
     default:
-      // A metric of stored values gives only totals, which cannot be traced to individual operations.
+      // The `stored` measure reads replica state, so its value cannot be traced to individual operations.
       if (measurementsIn(reading).some(({ measure }) => measure === 'stored')) return [];
       return evaluate(reading, run).operations.map((id) => ofOperation(record(id)));
   }

@@ -26,7 +26,7 @@ export function changesByReplica(run: Simulation, filter: PolicyFilter) {
   });
 }
 
-/** Keeps only the changes that the policy itself decided. Those caused by a crash or mode switch have `seen: null`. */
+/** Keeps only the rule changes that the policy chose. Drops those caused by a crash or mode switch (`seen` is null). */
 export const decided = (changes: readonly PolicyChange[]): readonly PolicyChange[] =>
   changes.filter(({ seen }) => seen !== null);
 

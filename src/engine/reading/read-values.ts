@@ -14,8 +14,8 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
   );
 
 /**
- * Builds a metric: the maximum of `size(read, since)` over all reads. `since` is the read that first showed the client
- * the value returned by its previous read.
+ * Builds a metric: the maximum of `size(read, since)` over all reads. `since` is the earlier read at which the same
+ * client first saw the value that its previous read of this key returned.
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>

@@ -160,7 +160,10 @@ export type Reading =
   | {
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly Operand[];
-      /** For `times` only: a metric's name. If the user edits that metric's `price`, it replaces the last operand. */
+      /**
+       * Only for `times`: the name of a metric. If the user edits that metric's `price`, the new price replaces the
+       * last operand.
+       */
       readonly priceOf?: string;
     }
   | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };

@@ -120,8 +120,8 @@ export function booksIn(run: LedgerSource): readonly AccountBook[] {
       first,
       balance: content.data ?? 0,
       booked: bookedIn(method, content),
-      // True if the payment may still be posted. Card payments and bank transfers are always retried, but a wallet
-      // payment survives only if some replica has it.
+      // True if the payment may still reach the ledger. Card payments and bank transfers are always retried, but a
+      // wallet payment survives only if some replica has it.
       mayCome: (id) =>
         method !== 'wallet' ||
         versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||

@@ -23,7 +23,7 @@ function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, pa
   const originals = Object.fromEntries(Object.entries(calls).filter(([, one]) => !followsUp(one)));
   const unknownName = checkName(originals, 'call', call.of, `${at}.of`);
   if (unknownName || call.of === undefined) return unknownName;
-  // A call that settles or undoes another (`call.of`) must name the same party, key and service, or it does nothing.
+  // A call that settles or undoes an earlier call (`call.of`) has no effect unless its party, key and service match.
   const [own, original] = [call, calls[call.of]!].map((one) => ({ party: 'payer', ...one }));
   const field = (['party', 'key', 'service'] as const).find((one) => own![one] !== original![one]);
   return field && fieldConflict(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`);
@@ -46,7 +46,7 @@ function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): Validat
     : fieldConflict(`${at}.timeout`, 'together', `${at}.onTimeout`);
 }
 
-/** Rejects a cycle of payment stages. A repeated call gets the same result, so a cycle could run forever. */
+/** Rejects a cycle among a payment's stages. Repeating a call gives the same result, so a cycle might never end. */
 function checkLoops({ stages, limit }: FlowTable, path: string): ValidationFailure | null {
   const cleared = new Set<string>();
   const visit = (name: string, before: readonly string[]): ValidationFailure | null => {

@@ -64,8 +64,8 @@ export interface FlowsSeen {
    */
   readonly unfinished: readonly (number | null)[];
   /**
-   * The client id of each request in the last second. `checks` is the same for status polls, and `pending` has the
-   * client id of each operation that is still pending.
+   * Three lists of client ids. `requests` has one entry per request in the last second, `checks` one per status poll in
+   * the last second, and `pending` one per operation that is still pending.
    */
   readonly requests: readonly ClientId[];
   readonly checks: readonly ClientId[];

@@ -21,7 +21,10 @@ export const mergesAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): bool
 const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
   mergesAt(service, key) && !kindsOf(service)(key).mergesWrites;
 
-/** True if the key is checked as a register. CRDTs and data types that deduplicate their own operations are not. */
+/**
+ * True if the key is checked for linearizability as a register: it is not a CRDT, and its data type does not
+ * deduplicate operations itself.
+ */
 export const isRegisterAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   !mergesAt(service, key) && kindsOf(service)(key).told === undefined;
 

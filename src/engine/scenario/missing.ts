@@ -14,8 +14,8 @@ type Join = NonNullable<Kind['join']>;
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
 
 /**
- * For each CRDT key, counts the acknowledged updates that are missing from the replicas. `combine` reduces all replicas
- * to one count, e.g. by taking the worst.
+ * For each CRDT key, counts the acknowledged updates that replicas lack. `combine` turns the replicas' contents into a
+ * single count, e.g. that of the replica that lacks the most.
  */
 function lacking(
   simulation: RunSource,

@@ -86,8 +86,8 @@ function furthestReplica(
 }
 
 /**
- * Returns the leader, unless another running replica has applied more of the log. A follower will not do, as a crashed
- * replica may be ahead of it.
+ * Returns the leader, or undefined if there is none or another running replica has applied more of the log. Followers
+ * are never returned, because a crashed replica may have applied entries that they have not.
  */
 function upToDateLeader(
   replicas: readonly ReplicaView[],

@@ -13,8 +13,8 @@ type KindAt = (service: string, key: string) => Kind | undefined;
 
 function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
   const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
-  // Find a payer whose account cannot take part in payments. An account's data type must store operation results
-  // (`told`) and support every action that a payment needs.
+  // Find a payer whose account cannot take part in payments. The account's data type must record the outcome of each
+  // operation (`told`) and support every action that a payment calls.
   const invalid = payers.find((payer) => {
     const { name, flow } = kindAt(id, payer)!;
     const home = kindAt(bankOf(payer), payer);

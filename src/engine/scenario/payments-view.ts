@@ -28,8 +28,8 @@ export interface PaymentTally {
   /** The last time that a bank's reply resolved a pending payment; 0 if that never happened. */
   readonly lastKnownAt: Micros;
   /**
-   * Counts the payments that do not involve the failing `bank`, starting at its first timeout. Null if no bank has
-   * timed out.
+   * Counts of the payments that do not involve the failing `bank`, from the first time that a call to that bank timed
+   * out. Null if no call to a bank has timed out.
    */
   readonly bystanders:
     | (Pick<PaymentTally, 'asked' | 'answered'> & { readonly bank: string })

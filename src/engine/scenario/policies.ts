@@ -35,7 +35,7 @@ export const policies = {
 
   Log: PolicyLog,
 
-  /** Adapts a protocol's description of who can read and write (`powers`) to the active policy rules. */
+  /** Wraps the protocol's `powers` function (which replicas can read and write) to apply the active policy rules. */
   inForce(record: RunningRecord, replicas: readonly ReplicaView[]): RunningRecord {
     const { powers } = record;
     const rules = replicas.map(({ state }) => ruleOf(state));
@@ -52,7 +52,7 @@ export const policies = {
   },
 };
 
-/** Why a policy rule cannot work in `mode`, as the rule's field and the kind of conflict; null if it can. */
+/** If the policy rule cannot work in `mode`, returns the offending field and the kind of conflict. Otherwise null. */
 function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
   const record = RECORDS[modePreset(mode).protocol]!;
   const level = (['read', 'write'] as const).find((field) => rule[field] !== undefined);

@@ -70,8 +70,8 @@ export interface QuorumAnalysis {
   /** The fewest replicas that any write quorum and read quorum share. Not guaranteed with a sloppy quorum. */
   readonly shared: number;
   /**
-   * Like `shared`, but for a read and a write that start in the same region. It can be higher at levels such as
-   * LOCAL_QUORUM.
+   * The fewest replicas that a write quorum and a read quorum share when both requests start in the same region. At
+   * levels such as LOCAL_QUORUM, this can exceed the minimum over all regions (`shared`).
    */
   readonly sharedAtHome: number;
   /** True if a sloppy quorum may count hosts that do not own the key. */

@@ -38,7 +38,7 @@ export function domainOfRun({
   return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
     // A double booking is two changes based on the same version. CRDTs allow that, so check only registers.
     doubleBooking: where(isRegisterAt),
-    // Check only registers and CRDTs for overselling: other keys, such as orders, hold no balance.
+    // Check only registers and CRDTs for overselling. Other data types, such as orders, have no quantity to oversell.
     overselling: where((service, key) => isRegisterAt(service, key) || mergesAt(service, key)),
   });
 }

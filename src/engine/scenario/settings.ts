@@ -40,7 +40,7 @@ export function writtenScenario(run: Run): Parsed<Scenario> {
     : explicit;
 }
 
-/** The explicit settings that a run keeps when its `asShipped` option applies the real systems' defaults. */
+/** Lists the settings that the run sets explicitly, and that its `asShipped` option (real systems' defaults) keeps. */
 export function asShippedExceptions(run: Run): readonly OwnNumber[] {
   const explicit = scenarioWithSettings(run, true);
   return explicit.ok ? ownNumbers(explicit.value) : [];

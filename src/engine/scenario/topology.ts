@@ -57,7 +57,7 @@ function mergingIn(
   };
 }
 
-/** Returns a service's source of random numbers. Each purpose (`what`) gets one fixed value for the whole run. */
+/** Returns a function that maps a label (`what`) to a random number, fixed for this seed and service. */
 export const drawsOf = (seed: number, service: number): ProtocolSetup['draw'] => {
   const draws = new KeyedRandom(seed);
   return (what) => draws.uniform(purpose(what), service, 0, 0, 0, 0, 0);

@@ -97,7 +97,7 @@ export interface ServiceSettings extends ProtocolSettings {
   initial: Record<Key, number>;
   /** Data types of keys that are not wallets, by key name or key prefix. */
   keys?: Record<Key, KeySettings>;
-  /** How clients poll a pending payment's status. If absent, they check only when the user asks. */
+  /** How clients poll for the status of a pending payment. If absent, they poll only when the user asks. */
   checks?: Checks;
   /** How the service's clients retry after a refusal or timeout. Each attempt has its own deadline. */
   retry?: RetryPolicy;
@@ -187,7 +187,7 @@ export interface Workload {
 /** Generated background clients (`crowd-1`, …) with their own wallets (`family-1`, …). See crowd.ts. */
 export interface Crowd {
   size: number;
-  /** If true, background clients are numbered first, so that adding another client does not change their random draws. */
+  /** If true, background clients are numbered before the others, so adding a client keeps their random draws the same. */
   first?: boolean;
   /** The service that the background clients use. Defaults to the scenario's first. */
   service?: string;

@@ -24,7 +24,8 @@ export function withBlocks(
   const keys = Object.keys(initial).slice(0, dice.between(1, 2));
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
     const { blind: _, removeShare: __, ...drawn } = client.workload!;
-    // The first client makes deposits, so that a declined payment would succeed if a bug ran it again.
+    // The first client makes deposits. If a bug re-executes a declined payment, the payment can then succeed, which
+    // exposes the bug.
     const workload = {
       ...drawn,
       keys,

@@ -280,7 +280,8 @@ function onBlocks(scenario: Scenario, dice: Dice, profile: Profile): Scenario {
 /** Deterministic: the same seed and profile give the same run on every platform. */
 export function drawRun(seed: number, profile: Profile): SwarmRun {
   const dice = new Dice(seed);
-  // A separate random stream, so that these draws do not change a seed's sites, clients or faults.
+  // A separate random stream for clock drift, some Raft options and membership changes, so that these draws do not
+  // change the sites, clients or faults of a seed.
   const more = new Dice(seed, 2);
   const mode = dice.oneOf(profile.modes);
   const places = dice.oneOf(PLACES[modePreset(mode).agreesBy]);

@@ -66,9 +66,9 @@ export interface Profile {
   readonly downtime: Micros | null;
   /** Number of sites, each with one replica; null = random. */
   readonly places: number | null;
-  /** Whether clients stop once the faults are repaired, so that later writes cannot mask a lost write. Null: random. */
+  /** Whether clients stop sending once faults are repaired, so new writes cannot hide a lost one. If null, random. */
   readonly stops: boolean | null;
-  /** Microseconds before the first fault. `pace` is the mean time between faults, or null to choose it at random. */
+  /** `calm` is the fault-free time at the start (µs). `pace` is the mean time between faults, or null for random. */
   readonly calm: Micros;
   readonly pace: Micros | null;
 }

@@ -19,7 +19,7 @@ export const scenarioCarrying = (system: SystemRecord): Scenario => ({
   system: restOf(system),
 });
 
-/** Rebuilds a case study file from the scenario and the file's other fields (`rest`), without validation. */
+/** Rebuilds a case study file from its scenario (`carrying`) and its other fields (`rest`). Does not validate. */
 export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   const { system: _, ...scenario } = carrying;
   const { freePlay, timeline = [], ...others } = rest;

@@ -178,7 +178,7 @@ class Checker {
   private condition([name, , to]: Condition, path: string) {
     const problem = this.reading(name, `${path}.0`);
     if (problem || typeof to !== 'string') return problem;
-    // A string operand names a metric, so reject one that could be mistaken for an outcome, such as `ok`.
+    // A string operand must name a metric. Reject outcome names such as `ok`, which would be ambiguous here.
     if (OUTCOMES.includes(to))
       return refused('out-of-range', `${path}.2`, { expected: 'operand', received: `"${to}"` });
     return this.reading(to, `${path}.2`);

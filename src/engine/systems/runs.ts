@@ -14,7 +14,7 @@ function scenarioUnder(base: Scenario, { only, settings, timeline }: Variant): S
     if (assign(scenario, path, value as Setting['value'])) throw new Error(`no field ${path}`);
   }
   if (only) {
-    // Expand the `crowd` recipe into a list of clients first, so that the `only` filter can keep or drop each one.
+    // Generate the background clients (`crowd`) first, so that the `only` filter can keep or drop each of them.
     const { crowd: _, ...listed } = expandCrowd(scenario);
     scenario = listed;
   }
@@ -75,8 +75,8 @@ function crashLeader(
 }
 
 /**
- * Returns how far to advance the simulation before measuring `claim`, an expected result of a case study. Claims with
- * the same configuration share that simulation.
+ * Returns the time to which the simulation must be advanced before `claim` (an expected result) is measured. One
+ * simulation is shared by all claims that have the same variant and settings preset.
  */
 export function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;
@@ -84,7 +84,7 @@ export function startOf(system: SystemRecord, claim: Claim): number {
   return typeof at === 'object' ? (fault?.from ?? 0) : Math.min(at, fault?.from ?? at);
 }
 
-/** Measures the metric that `claim` predicts; NaN if it cannot be measured. Leaves `begun` unchanged. */
+/** Measures the metric that `claim` predicts; NaN if that is impossible. Does not advance the simulation `begun`. */
 export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
   const { at = begun.scenario.duration } = claim;
   const fault = variantOf(system, claim).crashLeader;

@@ -19,7 +19,7 @@ export interface Poll {
 
 /** How a run differs from the case study's base scenario. */
 export interface Variant {
-  /** Keeps only the listed services. Their clients are kept only at the listed sites. */
+  /** Restricts the scenario to the given services, and to their clients at the given sites. */
   readonly only?: Pick<Filter, 'service' | 'site'>;
   /** Overrides of the scenario's settings. The selected preset (`strategy`) is applied on top of them. */
   readonly settings?: readonly {
@@ -54,7 +54,7 @@ export interface Claim extends Setup {
    * runs. If the range is a single value, every run must have that value.
    */
   readonly range: Range;
-  /** For rare events: the range that the mean must lie in once there are at least 100 runs. */
+  /** A range for the mean over all runs, checked only if there are at least 100 runs. Useful for rare events. */
   readonly mean?: Range;
 }
 

@@ -50,7 +50,7 @@ export interface Inquiry {
   readonly told: string | null;
 }
 
-/** Offsets the client number in a status poll's operation id, so that polls get ids of their own. */
+/** Added to the client number in a status poll's operation id, so that poll ids cannot clash with other ids. */
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
 /**
@@ -102,7 +102,7 @@ export class CheckingClients extends SimulatedClients {
     return this.inquiries[clientOf(id)]?.findLast((one) => one.id === id);
   }
 
-  /** Lists a client once for each status check that it sent in the last second. */
+  /** The clients that polled for a payment's status in the last second. A client appears once per poll. */
   checking(now: Micros): ClientId[] {
     return this.checkedAt.flatMap((times, client) => recent(times, now).map(() => client));
   }

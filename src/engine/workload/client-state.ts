@@ -35,7 +35,7 @@ export interface OpenOperation {
   againAt: Micros;
 }
 
-/** A request in the admission queue. The user's requests are already in the history, so only their ids are queued. */
+/** A request in the admission queue. A manual request is already recorded in the history, so only its id is queued. */
 export type QueuedRequest = Operation | OperationId;
 
 export const NOTHING_SHOWN: ClientState['shown'] = {};

@@ -206,8 +206,8 @@ export class SimulatedClients implements ClientPort {
     const isAnswered = reply.outcome === 'ok' || reply.outcome === 'declined';
     const pause = isAnswered ? undefined : retry?.backoff[open.round];
     if (pause === undefined) {
-      // The request was answered or has no retries left. If it is unanswered and an earlier attempt may have taken
-      // effect, report a timeout (outcome unknown) instead of a failure.
+      // No retry follows: the request was answered, or its retries have run out. If they ran out and an earlier attempt
+      // may have taken effect, report a timeout (outcome unknown) instead of a failure.
       return this.close(now, client, open, open.isInDoubt && !isAnswered ? TIMED_OUT : reply);
     }
     if (open.round++ === 0) this.firstTries.set(open.id, open.id);
@@ -281,8 +281,8 @@ export class SimulatedClients implements ClientPort {
   }
 
   /**
-   * Sends a workload request, via the admission queue if there is one. Without a queue, a busy client abandons its
-   * pending request, or skips the new one if it has a `retry` policy.
+   * Sends a workload request, through the admission queue if one is in use. Otherwise, if the client is busy, its
+   * pending request is abandoned. A busy client with a `retry` policy skips the new request instead.
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {
     if (this.room.isInUse) {

@@ -12,7 +12,7 @@ export const en = {
   scoreboard: { label: 'Scoreboard', good: 'passed', bad: 'failed' },
   cases: {
     title: 'Cases',
-    /** The next three are default names for metrics, used if no case study supplies its own. */
+    /** `reconciliation`, `moneyCreated` and `reading` are default metric names, used if the case study gives none. */
     reconciliation: 'Reconciliation',
     moneyCreated: 'Rupees created',
     reading: 'Reading',

@@ -10,9 +10,9 @@ export interface ValueNounsHi extends ValueNouns {
   readonly deed: Says;
   readonly tried: Says;
   readonly nouns: ByChange<string> & { readonly check: string };
-  /** An amount in the oblique case, for use before का: "2 सीटों". */
+  /** Formats an amount in Hindi's oblique case, as needed before का ("of"), e.g. "2 सीटों" ("2 seats"). */
   readonly before: (n: number) => string;
-  /** A change and its author, for use before का, के or को: "आशा के ₹400 के पेमेंट". */
+  /** Names a change by its author, e.g. "आशा के ₹400 के पेमेंट" (Asha's ₹400 payment), for use before का, के or को. */
   readonly whose: (p: { readonly who: string; readonly amount: number }) => string;
   /** The value after a change, e.g. "₹200 बचे" or "अब 4 मिनट". */
   readonly left: (n: number) => string;

@@ -20,7 +20,7 @@ export interface QuorumShare {
   readonly where: Where;
 }
 
-/** Says where the required replicas must be, e.g. "2 in its own region". Pass `each` for a per-region count. */
+/** Appends the required location to a replica count, e.g. "2 in its own region". Pass `each` for a per-region count. */
 export function ofCopies(copies: string, where: Where, each?: 'each'): string {
   if (where === 'anywhere') return copies;
   if (where === 'own-region') return `${copies} in its own region`;

@@ -11,7 +11,7 @@ export function ofCopies(copies: string, where: Where): string {
   return where === 'own-region' ? `अपने रीजन के ${copies}` : `हर रीजन की majority, यानी ${copies}`;
 }
 
-/** Says that a side is cut off, e.g. "साउथ बाक़ी से अलग है।", with हैं for a plural. */
+/** Says in Hindi that the places named in `cut` are cut off from the rest. The verb agrees in number. */
 export const isApart = (cut: string): string =>
   `${cut} बाक़ी से अलग ${/ और /.test(cut) ? 'हैं' : 'है'}।`;
 

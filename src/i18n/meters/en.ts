@@ -87,7 +87,7 @@ const written = (it: ValueNounsEn) => ({
   hintsNone: 'None are waiting.',
   hintRow: (p: { holder: string; owner: string; n: number }) =>
     `${p.holder} keeps ${plural(p.n, 'hint', 'hints')} for ${p.owner}`,
-  /** Shown after a mode switch, while writes that replica `holder` acknowledged have yet to reach a majority. */
+  /** Shown after a mode switch, while the replica `holder` has acknowledged writes that a majority does not have yet. */
   hintOwn: (p: { holder: string }) =>
     `${p.holder} keeps what it had confirmed until a majority has it`,
   lookInside: (p: { place: string }) => `Inspect ${p.place}`,

@@ -45,7 +45,7 @@ const written = (it: ValueNounsEn) => ({
   cut: 'partition',
   /** `a` and `b` name the two conflicting operations, e.g. "Asha's payment of ₹400". */
   clash: (p: { a: string; b: string }) => `${p.a} and ${p.b} cannot both be right.`,
-  /** Shown after the `clash` text. "The first" is the first operation that `clash` names. */
+  /** Says that the replica at `place` had not yet received the first of two conflicting operations. */
   unheard: (p: At) => `${p.place} had not heard of the first.`,
   neverArrived: 'never arrived',
   neverSent: 'never sent',
@@ -60,7 +60,7 @@ const written = (it: ValueNounsEn) => ({
   paused: 'paused',
   quiet: (p: { lasts: number }) => `${duration(p.lasts)} skipped`,
   empty: 'Nothing of this was sent so far.',
-  /** Shown when the diagram follows the playhead but there have been no new events. */
+  /** Shown when the diagram tracks the current playback time but has no new events, so it still shows older ones. */
   since: 'Nothing was done since: this is what happened last.',
   reading: (p: { at: number }) => `Playing the run again, up to ${fineMoment(p.at)}`,
   failed: 'This run could not be played again. Close the picture and open it once more.',

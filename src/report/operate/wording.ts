@@ -61,8 +61,8 @@ export function suspicionText(w: Wording, { by: host, of }: HostSuspicion): stri
 }
 
 /**
- * Returns up to two sentences: one lists the broken guarantees, the other lists violated invariants that the system
- * does not guarantee.
+ * Describes an incident's violations in up to two sentences. The first lists the guarantees that the system broke. The
+ * second lists violated invariants that it never promised to keep.
  */
 export function guaranteeLines(w: Wording, { broken, breached }: Incident): string[] {
   const { report, guarantees, and } = w.says;
@@ -102,8 +102,8 @@ export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun
     incident.wrong === 0
       ? report.fine({ n: incident.requests })
       : battery.cost({ n: incident.requests, harm: report.harm(incident) });
-  // Always name a broken guarantee. Name an invariant that was never guaranteed only if no reply was inconsistent, to
-  // avoid reporting the same harm twice.
+  // Always mention a broken guarantee. Other violated invariants are left out if there were inconsistent replies,
+  // because the text already reports that harm.
   const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,

@@ -90,8 +90,8 @@ export class Autosave {
   }
 
   /**
-   * Saves the run as text if it is too large for a share link, and otherwise deletes the saved text. Text saved by
-   * another tab is overwritten only if this tab's run has changed (`moved`).
+   * Stores the run as text if it is too large for a share link. Otherwise deletes any stored text. `moved` is true if
+   * this tab's run has changed; only then may it overwrite text that another tab stored.
    */
   private saveRunText(features: LazyFeatures | null, shown: Run, moved: boolean): void {
     const run = features && shown;

@@ -1,6 +1,6 @@
 /**
- * A browser history entry's state. Entries for the same page, with or without overlays, have the same `visit` id.
- * Entries with the same `run` id show one run, so Back and Forward need not reload it.
+ * The state stored in a browser history entry. `visit` identifies the page, and opening an overlay keeps it. `run`
+ * identifies the loaded run, so Back and Forward reload the run only if it differs.
  */
 interface Entry {
   readonly visit?: number;

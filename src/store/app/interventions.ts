@@ -172,8 +172,8 @@ export class InterventionController {
   }
 
   /**
-   * Tells the "repair all" notice whether a storm (temporary delay and loss) is active. Repairing faults does not end a
-   * storm, so the notice must mention it.
+   * Returns the "repair all" notice's `storm` parameter: 1 during a storm (temporary delay and loss), otherwise 0.
+   * Repairing faults does not end a storm, so the notice must mention it.
    */
   private storm(): { readonly storm: number } {
     return { storm: stormy(this.state.slice) ? 1 : 0 };

@@ -6,8 +6,8 @@ import type { Playground } from '../state/destinations.ts';
 import type { State } from '../state/state.ts';
 
 /**
- * Returns the parts of a run that are kept when the user switches to the playground's other map. The quorum settings N,
- * R and W are not kept, because the maps have different numbers of replicas.
+ * Returns what carries over when the user switches maps in free play: the mode and the background traffic settings. N,
+ * R and W do not carry over, because the maps have different numbers of replicas.
  */
 const carriedFrom = (state: State): Partial<Run> => ({
   mode: currentMode(state),
@@ -26,7 +26,7 @@ export function playgroundOpener(
   const panelAtPress = store.getState().panel;
   return () => {
     const state = store.getState();
-    // A read-only run from a share link cannot serve as the playground, so a new run must be opened.
+    // The free-play map now on screen, if any. A read-only shared run does not count, as the user cannot change it.
     const shown = state.lock === 'none' ? playgroundOf(state) : null;
     const map = wanted ?? shown ?? 'mumbai';
     if (map !== shown) openStage(map, shown === null ? {} : carriedFrom(state));

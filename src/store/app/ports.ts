@@ -31,7 +31,7 @@ export interface AppPorts {
   readonly panel?: State['panel'];
   /** The map on which the URL asks to start a new run. Ignored if the URL also holds a run. */
   readonly playground?: Playground | null;
-  /** The device's cores and battery state. If absent, other modes are not simulated in the background. */
+  /** The device's cores and battery state. If absent, the app does not prefetch the run in other consistency modes. */
   readonly device?: Device;
   readonly workshop: LazyModule<LazyFeatures>;
 }

@@ -5,8 +5,8 @@ import type { State } from '../state/state.ts';
 export class SkippedRequests {
   private readonly store: StoreApi<State>;
   /**
-   * How many skipped requests the user has been told about. Null turns these notices off, which is the case unless the
-   * run came from a file or share link.
+   * How many skipped requests the user has been told about. Null disables these notices; they are enabled only for a
+   * run opened from a file or share link.
    */
   private reported: number | null = null;
 

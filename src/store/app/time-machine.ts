@@ -45,8 +45,8 @@ export class TimeMachine {
   /** Id of the latest request to step to another event. Replies to earlier requests are ignored. */
   private asked = 0;
   /**
-   * The latest request to count the events on the timeline. `marked` is the time up to which they have been counted, or
-   * Infinity while a reply is pending.
+   * `marking` is the latest request for the timeline's event counts. `marked` is the time up to which events have been
+   * counted, or Infinity while a reply is pending.
    */
   private marking: (TimelineRequest & { kind: 'marks' }) | null = null;
   private marked: Micros = -1;
@@ -63,14 +63,14 @@ export class TimeMachine {
       if (now.run !== before.run) this.forget(isSameExceptInterventions(now.run, before.run));
       this.mark(now);
       this.count(now);
-      // Moving the playhead clears the cached result that there is no event to step to.
+      // If the playhead moved, an earlier "no event to step to" result is stale and is cleared below.
       const moved = now.playhead !== before.playhead;
       // Seeking or resuming playback cancels pending requests to step to another event.
       const leaves = (moved && parts.session.busy) || (now.playing && !before.playing);
       if (leaves) this.cancelSteps();
       if (moved && now.timelineResults?.stepped?.at === null) this.patch({ stepped: null });
       if (now.timelineResults?.beside == null) return;
-      // Stop comparing branches when the user leaves the timeline panel, unless they open the Share panel.
+      // Keep comparing branches while the timeline or Share panel is open. Switching to any other panel ends it.
       if (now.panel === before.panel || now.panel === 'time' || now.panel === 'share')
         this.compare(now);
       else this.go({ kind: 'compare', branch: null });

@@ -34,8 +34,8 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
     turn: () => {
       app().save();
       const opening = app().store.getState().openingStep !== null;
-      // Add a history entry only if Back can restore the current run. It can restore the guided intro, and any run that
-      // fits in the URL fragment.
+      // Add a history entry only if Back could restore the current run from it. That holds for the guided intro, and
+      // for any run that fits in the URL fragment.
       if (!embedded && (opening || fragmentNow() !== '')) pushRunEntry(urlOf(null), opening);
     },
   };

@@ -6,7 +6,7 @@ import { initialSummary } from '../run/initial.ts';
 import { mainServiceOf } from '../run/main-service.ts';
 import type { State } from '../state/state.ts';
 
-/** The main service's mode at `playhead`, or null if it is the same as the mode that the run started in. */
+/** The mode that the main service has switched to by `playhead`, or null if it is still in its starting mode. */
 function switchedModeAt(run: Run, scenario: Scenario, playhead: Micros): State['mode'] | null {
   const { id, settings } = mainServiceOf(scenario);
   const interventions = [...scenario.timeline, ...run.interventions]

@@ -84,7 +84,7 @@ export class ComparisonRuns {
     for (const compared of this.compared) compared.tick(elapsedMs);
   }
 
-  /** The 1-based numbers of the side-by-side runs in which this client awaits a reply, e.g. "1 3". */
+  /** Lists the side-by-side runs in which this client awaits a reply, by 1-based position, e.g. "1 3". */
   waits(client: string): string {
     if (this.compared.length === 0) return '';
     const isOpen = ({ store }: App): boolean =>
@@ -101,8 +101,8 @@ export class ComparisonRuns {
   }
 
   /**
-   * Checks whether an intervention that did nothing in the main run affects a compared run. If so, adds it to all runs;
-   * if not, calls `otherwise`. Returns false if it cannot check.
+   * Tries an intervention on the side-by-side runs after it had no effect on the main run. If it affects any of them,
+   * it is added to all runs; if not, `otherwise` is called. Returns false if it cannot be tried.
    */
   tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;

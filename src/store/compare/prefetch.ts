@@ -16,7 +16,7 @@ import { PrefetchedRun } from './prefetched-run.ts';
 import { PowerBudget } from './power-budget.ts';
 import type { Device } from './power-budget.ts';
 
-/** A mode that the dashboard does not chart is prefetched only if replaying the run takes at least this long. */
+/** Prefetching a mode pays off only if replaying the run takes at least this long. A charted mode is exempt. */
 const WORTH_MS = 200;
 /** Roughly how many operations to send to the main thread at a time. More would delay a frame. */
 const PART_OPERATIONS = 2500;
@@ -94,7 +94,7 @@ export class ModePrefetcher {
   private alternativesOf(run: Run): Alternatives {
     const { parked, slice } = this.store.getState();
     const { client, leaving } = this.session;
-    // Ignore `slice` while a new run is loading (`leaving`), because it still describes the old run.
+    // While a new run is loading (`leaving`), the summary `slice` describes the old run, so ignore its mode switch.
     const switchedTo = leaving ? null : slice.switched;
     const origin = { run, parked, shown: client.focus, switchedTo };
     return (this.alternatives = this.alternatives?.of(origin) ?? new Alternatives(origin));
@@ -158,7 +158,7 @@ export class ModePrefetcher {
     if (otherMode?.metrics !== state.otherMode?.metrics) this.store.setState({ otherMode });
   }
 
-  /** Picks the background worker that should load `checkpoint` and become the visible run's worker, if any. */
+  /** Picks a background worker to take over as the displayed run's worker and load `checkpoint`, if one is suitable. */
   private hostOf(checkpoint: RunCheckpoint, left: Run): PrefetchedRun | undefined {
     const healthy = this.runs.filter(({ hasFailed }) => !hasFailed);
     const host = healthy.find((one) => one.hosts(checkpoint.run));

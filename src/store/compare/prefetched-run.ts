@@ -97,7 +97,7 @@ export class PrefetchedRun {
     if (this.client.ask(time, true)) this.isNear = time === playhead;
   }
 
-  /** Returns the latest prefetched summary. Null unless `run` matches the prefetched run up to that summary's time. */
+  /** Returns the latest prefetched summary if it is also valid for `run`, i.e. the two runs have not yet diverged. */
   sliceOf(run: Run, shown: Shown): RunSummary | null {
     const { latest } = this;
     if (!latest || latest.shown !== shown) return null;

@@ -15,7 +15,7 @@ const valueOf = (settings: Settings, path: string): unknown =>
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
-  // If the two runs use different presets, the user is comparing those presets, so do not sync that setting.
+  // Do not sync the choice of preset if the two runs already use different presets: the user is comparing them.
   const isCompared = (path: string): boolean =>
     path === STRATEGY && valueOf(own, path) !== valueOf(before, path);
   const paths = new Set(

@@ -6,8 +6,8 @@ import type { Intervention, KeySettings, Scenario } from '../../engine/index.ts'
 import type { FlowTable } from '../../engine/internal.ts';
 
 /**
- * The services that share `key` with service `id`, including `id` itself. Services share a key only if it is a payment
- * address or they pass it in calls to each other.
+ * Lists service `id` and the other services in which `key` names the same thing. Equal key names count as the same
+ * thing only for a payment address, or for a key that the services pass in calls to each other.
  */
 export function keepersOf({ services }: Scenario, id: string, key: string): readonly string[] {
   const keep = Object.keys(services).filter((one) => Object.hasOwn(services[one]!.initial, key));
@@ -54,7 +54,7 @@ export function limitsNaming(
 
 type Call = FlowTable['calls'][string];
 
-/** Maps every service call in the draft's custom multi-step payments through the function `now`. */
+/** Replaces each service call in the draft's custom multi-step payments with `now(call)`. */
 export function withCalls(draft: Scenario, now: (call: Call) => Call): Scenario {
   const each = <T>(all: Readonly<Record<string, T>>, change: (one: T) => T) =>
     Object.fromEntries(Object.entries(all).map(([id, one]) => [id, change(one)]));

@@ -78,8 +78,8 @@ export function syncCutSides(before: Scenario, after: Scenario): Scenario {
 }
 
 /**
- * Creates a cut that isolates one site: the first that has hosts and does not have its own cut yet. Returns null if the
- * draft has no links.
+ * Creates a predefined partition that isolates the first site that has hosts and no such partition yet. Returns null if
+ * the draft has no links.
  */
 export function newCut(draft: Scenario): NamedCut | null {
   const taken = new Set(draft.cuts.map(({ id }) => id));

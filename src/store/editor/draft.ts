@@ -38,7 +38,7 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   return isSystem && system ? { system } : {};
 }
 
-/** The fields of the draft's case study that lost items because the user deleted what they referred to. */
+/** Names the case study fields from which entries were dropped because they referred to something the user deleted. */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {

@@ -205,7 +205,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
       ...entry,
       ...('client' in entry && { client: who }),
       ...('host' in entry && { host: where }),
-      // `hosts` lists Raft voters. Replace deleted ones with the new leader, so that the list is never empty.
+      // `hosts` lists Raft voters. Replace a deleted voter with the entry's own `host`, so the list is never empty.
       ...('hosts' in entry && { hosts: [...new Set(entry.hosts.map((id) => host(id) ?? where))] }),
     },
   ];

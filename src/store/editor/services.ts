@@ -232,7 +232,7 @@ export function withoutWallet(draft: Scenario, id: string, gone: string): Scenar
   return repairServiceReferences({ ...left, services: { ...draft.services, [id]: service } }, id);
 }
 
-/** Returns a copy with one key renamed. Keeps the key order, because the UI shows the first service. */
+/** Returns a copy with one key renamed in place. Order matters: the UI shows the first of a scenario's services. */
 function renamedKey<T>(record: Readonly<Record<string, T>>, from: string, to: string) {
   return Object.fromEntries(
     Object.entries(record).map(([key, value]) => [key === from ? to : key, value]),

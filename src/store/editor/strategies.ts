@@ -107,8 +107,8 @@ export function keepPrefixTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // This wildcard must not start to match the renamed item, so expand it into its current matches. That is not needed
-    // if the item already has the same setting.
+    // The wildcard would match the item's new name but not its old one. Replace it with one setting per current match,
+    // unless the item already has this same setting.
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -137,8 +137,8 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * Returns the key prefixes that need the setting `own` after the rename. Includes the current prefix (`group`) if any
-   * key still matches it, and the key's new name if that key would otherwise lose the setting.
+   * `own` is a setting for all keys with the prefix `group`. Returns the prefixes to apply it to after the rename:
+   * `group` if any key still starts with it, and the key's new name if that key would otherwise lose the setting.
    */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {
@@ -204,7 +204,7 @@ function indexAfterEdit(
   if (stays && isSame(item, after[at])) return at;
   const place = after.findIndex((other) => isSame(item, other));
   if (place >= 0) return place;
-  // No item matches after the edit. If the list's length is unchanged, assume an in-place edit, not a removal.
+  // The item is no longer in the list. If the length is unchanged, assume that it was edited, not removed.
   return stays ? at : null;
 }
 

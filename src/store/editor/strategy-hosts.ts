@@ -20,8 +20,8 @@ function isInLostRule(before: Scenario, after: Scenario, path: string): boolean 
 }
 
 /**
- * Returns `all` plus settings that move each client to the first host of its service, unless the client's host already
- * runs that service.
+ * Returns the preset's settings (`all`), plus one for each client whose host does not run the client's service. The
+ * added setting moves that client to the service's first host.
  */
 function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] {
   let settings = [...all];

@@ -11,7 +11,7 @@ export interface GridState {
   readonly plan: GridPlan | null;
   /** Results by consistency level and failure case; null until a cell's first run finishes. */
   readonly cells: readonly (readonly (CellSummary | null)[])[];
-  /** The number of runs per table cell. Stays 0 until every cell has enough runs for a preliminary result. */
+  /** The number of runs summarised in each table cell. Stays 0 until every cell has enough for a preliminary result. */
   readonly runs: number;
   readonly done: number;
   readonly status: RunsStatus;

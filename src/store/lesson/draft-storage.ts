@@ -1,4 +1,4 @@
-/** Persists a lesson draft across reloads, keyed by its run's seed and first intervention time. */
+/** Persists a lesson draft across reloads. Its run is identified by the seed and the time of the first intervention. */
 import { isLessonDraft } from '../../engine/index.ts';
 import type { LessonDraft, Run } from '../../engine/index.ts';
 import type { Storage } from '../state/storage.ts';

@@ -15,7 +15,7 @@ export class Finished {
     this.storage = storage;
   }
 
-  /** Marks the lesson finished if this is its last step, except in a presentation (`talk`), which skips steps. */
+  /** Marks the lesson finished on its last step. A classroom presentation (`talk`) does not count, as it skips steps. */
   record({ lesson, step, talk }: LessonProgress): void {
     if (!lesson || !NUMBERED.includes(lesson) || talk > 0 || lesson.steps[step + 1]) return;
     this.inMemory.add(lesson);

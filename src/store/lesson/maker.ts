@@ -157,7 +157,7 @@ function optionsOf(reading: string, values: readonly ReadingValue[]): readonly P
   );
   const conditions = sorted.map((value): Condition => [reading, 'is', value]);
   if (known.length === 1) {
-    // Only the right answer is known, so offer "less than" and "more than" as the wrong answers.
+    // There are no wrong answers to offer, so use "less than" and "more than" the right answer.
     if (typeof own === 'number' && own > 0) conditions.unshift([reading, '<=', own - 1]);
     conditions.push([reading, '>=', typeof own === 'number' ? own + 1 : 0]);
   }

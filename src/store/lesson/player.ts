@@ -39,7 +39,7 @@ const isRemark = (step: LessonStep): boolean =>
 const follows = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
 
-/** True if the lesson step needs playback. An exercise that allows only a mode change does not. */
+/** True if the lesson step needs playback. False for an exercise that allows nothing but a mode change. */
 const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.may?.some((free) => free !== 'rule') ?? true;
 
@@ -53,7 +53,7 @@ export class Player {
   private endWalk: (() => void) | null = null;
   private cleanups: (() => void)[] = [];
   private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
-  /** The exercise answer that came in a share link, kept until the exercise's possible answers are graded. */
+  /** An exercise answer received in a share link. It is held until the worker has graded all the possible answers. */
   private sent: Run | null = null;
   /** True while the player itself updates the app, so that `onAppChange` ignores the change. */
   private isActing = false;
@@ -342,7 +342,7 @@ export class Player {
     if (now.comparedRuns.length > 0 && now.comparedRuns !== before.comparedRuns)
       actions.compare([]);
     if (stopAt === null) return;
-    // Restart the lesson step if its run was replaced. If the playhead passed the step's end, seek back.
+    // If the lesson step's run was replaced, restart the step. If the playhead passed the step's end, seek back to it.
     if (now.run !== before.run && !isSameRun(now.run, (this.now.world ?? this.scene).run))
       this.again();
     else if (playhead > stopAt && playhead !== before.playhead) actions.look(stopAt);

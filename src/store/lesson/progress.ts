@@ -82,8 +82,8 @@ export const stepOf = ({ lesson, step }: LessonProgress): LessonStep | undefined
   lesson?.steps[step];
 
 /**
- * True if showing results cannot spoil a prediction question: this step's question is answered, or neither this step
- * nor the next has one.
+ * True if results can be shown without giving away the answer to a prediction question. If this step has such a
+ * question, it must have been answered. Otherwise the next step must not have one.
  */
 export function isBetSettled({ lesson, step, phase }: LessonProgress): boolean {
   if (lesson?.steps[step]?.bet) return phase !== 'waiting';

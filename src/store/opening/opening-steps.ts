@@ -53,7 +53,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     asked: null,
     act: { kind: 'invoke', client: 'ravi', act: { kind: 'check', key: 'wallet' } },
     plays: ms(150),
-    // Pause only 1.5 s for reading, as the previous step already showed the start of this caption.
+    // A short reading pause is enough: the start of this caption was already shown in the previous step.
     reads: 1500,
     until: ({ check }) => isOver(check),
   },

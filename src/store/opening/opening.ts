@@ -39,7 +39,7 @@ export interface Opening {
   readonly facts: OpeningFacts;
   /** The simulated time at which the intro's first run ended. The replay in the other mode stops there too. */
   readonly sameMoment: Micros;
-  /** When the client Asha makes her second payment. The guided intro later replays it in the other mode. */
+  /** The time of client Asha's second payment, which the guided intro later replays under AP. */
   readonly askedAt: Micros;
   readonly passed: readonly Checkpoint[];
 }

@@ -12,7 +12,7 @@ export { TEXT_MAX as TITLE_MAX } from '../../share/values.ts';
 /** With the "earlier" option, a share link starts playback this long before the sender's playhead. */
 export const EARLIER: Micros = 3_000_000;
 
-/** A share link's earliest start time. It skips the first election, unless an intervention occurs during it. */
+/** The earliest start time for a share link: after the first leader election, or 0 if an intervention comes sooner. */
 function beginning({ scenario, run }: State): Micros {
   const interventions = [...scenario.timeline, ...run.interventions];
   return interventions.some(({ at }) => at < CURTAIN) ? 0 : CURTAIN;

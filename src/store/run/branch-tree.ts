@@ -37,8 +37,8 @@ export function divergenceTime(a: Run, b: Run): Micros {
 type Line = Omit<BranchNode, 'leaves' | 'number'>;
 
 /**
- * True if the user only passed through this branch: they neither named it nor intervened, and then changed the
- * scenario, mode, settings or seed. Such a branch is not listed.
+ * True for a branch that is not worth listing: it has no name and no interventions, and the user left it by changing
+ * the scenario, mode, settings or seed.
  */
 const isTrial = ({ name, run }: Branch, next: Run): boolean =>
   name === null &&
@@ -55,8 +55,8 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
   for (const [i, branch] of [...branches.entries()].toReversed()) {
     if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
     const { id, name, shownUntil } = branch;
-    // Find an entry in `lines` that this branch duplicates. Prefer an identical run. Otherwise take the oldest that is
-    // the same for as long as the branch was played.
+    // Find an entry in `lines` that this branch duplicates. Prefer an identical run. Otherwise take the oldest entry
+    // that matches this branch up to the furthest time that the branch was played.
     const line =
       lines.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
       lines

@@ -31,7 +31,7 @@ export interface InjectedBugGroup {
 const hasDatatype = ({ keys = {} }: Pick<ServiceSettings, 'keys'>, kind: Bug['kind']): boolean =>
   Object.values(keys).some((one) => one.kind === kind);
 
-/** The services that a bug affects: those with the bug's data type, or the main service if the bug names no type. */
+/** The services that an injected bug affects: all that use the data type `kind`, or the main service if it is unset. */
 function affectedServices(scenario: Scenario, { kind }: Pick<Bug, 'kind'>): readonly string[] {
   if (kind === undefined) return [mainServiceOf(scenario).id];
   return Object.entries(scenario.services).flatMap(([id, one]) =>

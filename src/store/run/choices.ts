@@ -103,8 +103,8 @@ const pathsOf = ({ options }: Control): string[] => [
 ];
 
 /**
- * True if `base` and some option have the same value at `path`. The value in `base` may then come from that option
- * instead of being the default.
+ * True if the base scenario's value at `path` equals the value that one of the options sets. That option may have been
+ * saved into the scenario, so the value cannot be trusted as the default.
  */
 const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
   options.some(({ settings }) =>
@@ -127,7 +127,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const valueNow = (path: string): unknown => {
     if (path === ofMode)
       return options.some(({ mode }) => mode) ? currentMode(state) : valueAt(scenario, path);
-    // Prefer a value from the settings: an event that a setting disables is missing from `scenario` altogether.
+    // Look in the run's settings first, because `scenario` omits any timeline event that a setting has disabled.
     const setting = set.findLast((one) => one.path === path);
     return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.base, path);
   };
@@ -137,7 +137,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // No option matches exactly, so look for one that a single setting identifies, such as an injected bug.
+  // No option matches on all settings. Look for options that are the only match on one setting, e.g. an injected bug.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -155,7 +155,8 @@ export function changesTo(
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // Set the mode if the option names one, or if the run's own `mode` would otherwise override the option.
+  // Set the mode if the option names one. Also set it if the run has an explicit `mode`, which would override the
+  // option.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
   // The settings of the preset that this option selects. Undefined if the scenario has no such preset.

@@ -3,7 +3,7 @@ import type { MessageAction, MessageName, Micros, Scenario } from '../../engine/
 import type { FlightFrame, Frame } from '../../worker/shared/frame.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 
-/** Messages by relevance: those of the user's operations (`hero`), related ones, then background traffic. */
+/** Message priorities, highest first: the user's own operations (`hero`), related messages, background traffic. */
 const ORDER: readonly FlightFrame['weight'][] = ['hero', 'related', 'background'];
 
 export const inFlightMessages = ({ flights }: Pick<Frame, 'flights'>): readonly FlightFrame[] =>

@@ -25,7 +25,7 @@ export function forgetWithRun(store: StoreApi<State>): void {
   });
 }
 
-/** A jump into the past saves a return time (`cameFrom`). This clears it once playback reaches that time. */
+/** Returns a state update that clears the saved return time (`cameFrom`) once playback has caught up with it. */
 export const backAt = ({ moment, cameFrom }: State, playhead: Micros): Partial<State> =>
   moment !== null && cameFrom !== null && playhead >= cameFrom ? NO_WAY_BACK : {};
 

@@ -68,7 +68,7 @@ export function typicalLatency(latency: LatencySpec): Micros {
   }
 }
 
-/** Links with a latency below this fraction of the highest latency do not affect the slow-motion speed. */
+/** When choosing the slow-motion speed, ignore links whose latency is below this fraction of the slowest link's. */
 const WIRING = 0.1;
 
 /** The slow-motion speed (a fraction 1/n) at which the median network hop takes about half a second on screen. */

@@ -9,7 +9,7 @@ import type { Speed } from '../state/state.ts';
 export const RUN_END: Micros = LIMITS.played;
 /** Animation frames further apart than this (a hidden tab, a stall) do not advance playback. */
 export const GAP_MS = 500;
-/** The least simulated time that one press advances in step-by-step playback: about one network hop within Mumbai. */
+/** Minimum simulated time that one press advances step-by-step playback: about one network hop within Mumbai. */
 const STEP: Micros = 18_000;
 
 /**
@@ -71,8 +71,8 @@ export class Pacing {
     const latest = ruleChangedAt === null ? change : Math.max(change ?? 0, ruleChangedAt);
     // Cached, because this runs every frame and the scenario rarely changes.
     if (this.tempo?.of !== scenario) this.tempo = { of: scenario, ...tempoOf(scenario) };
-    // Playback slows down after a cut, repair or mode change, but not under background traffic: too few requests would
-    // finish to show the effect. Lessons slow down regardless.
+    // Playback normally slows down after a cut, repair or mode change. Skip that under background traffic, where too
+    // few requests would finish in slow motion to show the effect. In a lesson, always slow down.
     const hasTraffic = this.tempo.busy && scenario.crowd !== undefined;
     const changedAt = hasTraffic && !inLesson ? null : latest;
     this.pace = nextPace(this.pace, { playhead, outlook, changedAt, ...this.tempo }, this.owedMs);

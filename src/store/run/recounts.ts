@@ -53,7 +53,7 @@ export function leadingViolation({
   return caused ?? violations.find(({ time }) => time >= since) ?? violations[0];
 }
 
-/** Collects the operations that a linearizability violation names, and any that read the same versions. */
+/** Collects the operations involved in a linearizability violation, plus any others that read the same versions. */
 class Witnesses {
   readonly violation: FoundViolation;
   readonly positions = new Set<number>();

@@ -37,8 +37,8 @@ function quickest(
 }
 
 /**
- * Finds a predefined partition that needs just one more link to be cut. Returns that link (`fibre`) and the name of the
- * side that would be cut off (`joins`).
+ * Finds a predefined partition whose links are all cut except one. Returns that link (`fibre`) and the name of the side
+ * that cutting it would isolate (`joins`).
  */
 function oneMore(
   scenario: Scenario,

@@ -68,7 +68,8 @@ export class RunView {
       onInside: (inside) => this.hear({ inside }),
       onReached: (time, metrics) => {
         this.reached = time;
-        // Show progress in the charts only while a changed run is replayed. A plain seek leaves them valid.
+        // Chart partial metrics only while replaying a new or edited run. Seeking in an unchanged run keeps the charts
+        // valid.
         if (!metrics || !this.seek || !(this.seek.anew || this.outdated)) return;
         this.seek.replayed = metrics;
         ports.onProgress?.();
@@ -134,8 +135,8 @@ export class RunView {
   }
 
   /**
-   * Starts a seek within the same run, replacing any seek in progress. Keeps any scenario already received, as the
-   * worker sends it only once.
+   * Starts a seek within the same run, replacing any seek in progress. If the old seek had buffered the scenario, the
+   * new one inherits it, because the worker sends the scenario only once.
    */
   leadWithin(to: Micros): void {
     const { anew = false, held } = this.seek ?? {};

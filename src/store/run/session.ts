@@ -38,7 +38,9 @@ export class RunSession {
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /** While a jump to the next event (`hop`) waits for the worker, this is the latest time it may jump to. */
+  /**
+   * The latest time that a pending jump to the next event (`hop`) may reach. Null unless one is waiting for the worker.
+   */
   private hopGate: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
@@ -276,7 +278,7 @@ export class RunSession {
 
   /** Call once per animation frame. */
   tick(elapsedMs: number, limits: Limits): void {
-    // With no run loaded the worker owes no reply, so do not check it for a timeout.
+    // No run is loaded, so no reply is expected from the worker. Skip its timeout check.
     if (!this.checkpoint) return;
     this.client.watch(elapsedMs);
     this.rewind(elapsedMs);

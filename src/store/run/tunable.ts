@@ -40,7 +40,10 @@ export interface Tunable {
   readonly service: string;
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly key: string;
-  /** `mode` is the run's mode; `rule` is the mode being viewed. Editing a setting switches the run to `rule`. */
+  /**
+   * `mode` is the run's mode; `rule` is the mode whose settings the panel shows. Editing a setting switches the run to
+   * `rule`.
+   */
   readonly mode: Mode;
   readonly rule: Mode;
   readonly values: ModeValues;
@@ -207,8 +210,8 @@ export function changeOf<F extends ModeField>(
 }
 
 /**
- * The setting changes needed to set the read or write level. SERIAL (Paxos) must apply to both levels or neither, and
- * forces strict quorums.
+ * The setting changes needed to set the read or write level. If either level is SERIAL (Paxos), both must be, and
+ * sloppy quorums are turned off.
  */
 export function levelChanges(
   tunable: Tunable,

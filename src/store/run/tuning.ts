@@ -102,8 +102,8 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
- * Returns the run switched to `mode`. Leaving tunable mode moves the quorum settings to `parked`, because they could
- * make AP mode reject requests.
+ * Returns the run switched to `mode`. On leaving Tunable mode, the user's quorum settings are set aside in `parked`. If
+ * they stayed in force, they could make AP mode reject requests.
  */
 export function switched(
   before: Run,

@@ -20,7 +20,7 @@ const REPAIR_KINDS: ReadonlySet<Intervention['kind']> = new Set([
 
 export function undoneNotice(interventions: readonly Intervention[]): Notice {
   const [act] = interventions;
-  // The notice calls a group of undone interventions a repair (`mend`) only if all of them were repairs.
+  // Several interventions were undone together. Call them a repair (`mend`) only if every one was a repair.
   if (interventions.length !== 1 || !act) {
     const kind = interventions.every((one) => REPAIR_KINDS.has(one.kind)) ? 'mend' : 'together';
     return { key: 'undone', parameters: { kind }, action: 'redo' };

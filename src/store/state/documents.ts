@@ -44,8 +44,8 @@ export interface DocumentState {
 
 export interface DocumentActions {
   /**
-   * Opens the run encoded in a URL fragment, or shows an error if it is invalid. If a `story` text is given, also shows
-   * it as a notice, starts playback and opens `panel`.
+   * Opens the run encoded in a URL fragment, or shows an error if it is invalid. If `story` is given, it is shown as a
+   * notice, playback starts and `panel` opens.
    */
   readonly openLink: (fragment: string, story?: string, panel?: PanelId) => void;
   /** Replaces the current run with a lesson's run. Cannot be undone. */

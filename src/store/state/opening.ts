@@ -34,8 +34,8 @@ export interface OperationFact {
   /** The balance in the reply, or null. */
   readonly left: number | null;
   /**
-   * The host that coordinated the request. If it missed its quorum, `gathered` says how many replicas it reached and
-   * needed.
+   * `host` coordinated the request. If the request failed to reach a quorum, `gathered` says how many replicas it
+   * reached and how many it needed.
    */
   readonly host: string;
   readonly gathered: { readonly have: number; readonly of: number; readonly need: number } | null;

@@ -26,7 +26,9 @@ export interface RunState {
   readonly slice: RunSummary;
   /** Metrics of this run replayed under another consistency mode; null if that is not simulated. */
   readonly otherMode: { readonly mode: Mode; readonly metrics: Metrics } | null;
-  /** The scenario and metrics so far of a run that is being replayed up to the playhead, or null if none is. */
+  /**
+   * Progress of a replay up to the playhead: the run's scenario and its metrics so far. Null if no replay is under way.
+   */
   readonly replayed: { readonly scenario: Scenario; readonly metrics: Metrics } | null;
   /** Tunable mode's settings, put aside while another mode is active. */
   readonly parked: Run['settings'];

@@ -30,7 +30,10 @@ export interface TimelineResults {
   readonly comparison: Comparison | null;
   /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
-  /** What each subscribed metric counted, such as its operations. Keyed by the JSON of `{ casesOf: metric }`. */
+  /**
+   * The cases behind each subscribed metric, e.g. the operations it counted. Keyed by the JSON of `{ casesOf: metric
+   * }`.
+   */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
 }
 

@@ -16,7 +16,7 @@ const bare = (words: Messages): Messages => ({
   outcome: { ...words.outcome, sees: ({ sees }) => count(sees) },
 });
 
-/** Maps a kind of value that has a unit, such as minutes, to its unitless equivalent. Rupees are kept. */
+/** Maps a kind of value that has a unit, such as minutes, to its unitless equivalent. `rupees` is returned unchanged. */
 const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
   CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
 
@@ -26,8 +26,8 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
     app.store,
     useShallow(({ scenario }) => {
       const { kept, settings, service, key } = focusOf(scenario);
-      // The stored values are times if any client writes timestamps. Check the settings presets (`strategies`) too,
-      // because they can be shown side by side.
+      // Treat the stored values as timestamps if any client writes timestamps. A settings preset (`strategies`) that
+      // turns this on counts too, because it may be running side by side with this run.
       const isTime =
         scenario.clients.some((one) => one.service === service && one.workload?.writesTime) ||
         Object.values(scenario.strategies ?? {})

@@ -24,7 +24,8 @@ export interface ShellContext {
         /** For a run that is a variant of a case study: the original case study and scenario. */
         readonly base?: { readonly record: SystemRecord; readonly scenario: Run['scenario'] };
         /**
-         * False for a custom scenario that borrows the case study's controls and names but not its demos or narration.
+         * False if a custom scenario reuses a built-in case study's controls, but that study's demos do not work with
+         * it.
          */
         readonly hasStory?: boolean;
       }

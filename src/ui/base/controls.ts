@@ -68,7 +68,7 @@ export function useComparedChoices(): Control {
   return useMemo(() => comparedChoices(record, scenario), [record, scenario]);
 }
 
-/** Names a mode as its button does. For example, the ledgers case study calls CP "Raft". */
+/** The mode's name as shown on its button. A case study may rename a mode, e.g. from CP to "Raft". */
 export function useModeName(mode: Mode | undefined): string | undefined {
   const shell = useShell();
   const choices = useComparedChoices();
@@ -84,7 +84,7 @@ export interface RunName {
   readonly detail: string | undefined;
 }
 
-/** Names a side-by-side run after its mode or preset or, if all runs share that, after its slider values. */
+/** Names a side-by-side run after its mode or preset. If that is the same in all runs, uses its slider values. */
 export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
   const record = shell.system?.record;
   const choices = comparedChoices(record, run.scenario);

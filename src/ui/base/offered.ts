@@ -13,8 +13,8 @@ const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   seats: [1, 2, 4, 6],
 };
 /**
- * Payment amounts that the user can pick. The smallest fits within one replica's share of a balance, and the largest
- * exceeds a card terminal's offline limit.
+ * Payment amounts that the user can pick. The smallest can be paid from one replica's share of a split balance. The
+ * largest is more than a card terminal may approve while offline.
  */
 const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
 /** Transfer amounts. The last exceeds the built-in accounts' balances, so that the user can see a declined payment. */
@@ -58,7 +58,10 @@ export function transfersOf(scenario: Scenario, screen: Screen, client: string) 
   return payees.slice(0, MOST_PAYEES).flatMap((to) => amounts.map((amount) => ({ to, amount })));
 }
 
-/** The index of the selected money transfer in `all`. Defaults to the second, or the first if it is alone. */
+/**
+ * The index of the selected money transfer in `all`. Defaults to the second transfer, or the first if there is only
+ * one.
+ */
 export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
   chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
 
@@ -89,8 +92,8 @@ export function offeredAmount(
     hosts.map((host) => id === owner?.service && host === owner.host),
   );
   const held = frame()?.replicas[slots.indexOf(true)]?.value ?? 0;
-  // Offer at most the whole balance to the first client and half to the second, so that each payment succeeds alone but
-  // the two together can overdraw.
+  // Cap the first client's payment at the whole balance and the second client's at half of it. Each payment then
+  // succeeds alone, but the two together can overdraw the account.
   return held > 0 ? Math.min(wanted, Math.ceil(held / (index + 1))) : wanted;
 }
 

@@ -24,7 +24,7 @@ export interface Screen {
   readonly view: MapViewTransform;
   /** The ids of the two clients whose panels are shown. An empty string selects the default client. */
   readonly cards: readonly [first: string, second: string];
-  /** The client whose payment the user chose to watch. Applies only while `since` is the latest payment's id. */
+  /** The client whose payment the user chose to watch. Expires once a payment newer than `since` (an id) is made. */
   readonly followed?: { readonly client: string; readonly since: number | undefined };
   /** True in presenter view, which enlarges everything. */
   readonly room: boolean;
@@ -54,7 +54,7 @@ export interface Screen {
    * reveal the answer.
    */
   readonly betSettled: boolean;
-  /** The duration (µs) of the area of message loss that the user is placing on the map, or null if none. */
+  /** While the user is placing a message-loss area on the map, how long the loss will last (µs). Otherwise null. */
   readonly storm: number | null;
   readonly subject: string | null;
   readonly term: Term | null;

@@ -31,7 +31,7 @@ function linked(node: ReactNode, isProse: boolean): ReactNode {
   return cloneElement(node, undefined, ...inside);
 }
 
-/** Glossary terms that a custom scenario uses as names. These must not link to the glossary. */
+/** Finds glossary terms in a custom scenario's own names, such as host ids, so that they are not made into links. */
 function termsNamedIn(scenario: State['run']['scenario']): readonly Term[] {
   if (typeof scenario === 'string') return [];
   const { name, services, sites, hosts, clients, fibres, cuts } = scenario;

@@ -8,8 +8,8 @@ import type { ShellContext } from './context.ts';
 import { withPrices } from './prices.ts';
 
 /**
- * True if the scenario may have a case study to load. A custom scenario that declares data types (`keys`) counts too,
- * as it may reuse a built-in case study's controls.
+ * True if the scenario may need a case study's controls to be loaded. This includes a custom scenario that declares
+ * data types (`keys`), because it may reuse those controls.
  */
 export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
   typeof scenario === 'string'

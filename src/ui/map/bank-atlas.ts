@@ -36,7 +36,7 @@ function placements(
 
 export const withBanks = (atlas: SignedAtlas, scenario: Scenario): SignedAtlas => ({
   ...atlas,
-  // Ignore bank hosts when shading the map by partition side, so that cutting off a bank shades no land.
+  // The map shades the land around each host by partition side. Omit bank hosts, so cutting off a bank shades no land.
   rings: atlas.rings.map((ring) => ({
     ...ring,
     hosts: ring.hosts.filter((id) => !id.startsWith('bank-')),

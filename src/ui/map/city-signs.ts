@@ -31,7 +31,7 @@ export function citySigns(
   });
 }
 
-/** Returns the replicas' common value, or "differ". Their label is sized to fit the text in `room`. */
+/** The text of a label shared by replicas: their common value, or "differ". `room` is the text that sets its width. */
 function valueOf(
   { map }: Messages,
   copies: readonly SignModel[],
@@ -51,8 +51,8 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const lamps = new Set(copies.map(({ lamp }) => lamp));
   const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
-  // These replicas share one label, so choose whose value it shows. Skip payment coordinators and other
-  // services' replicas if possible.
+  // Choose which replica's value the shared label shows. Prefer replicas that store data (not payment coordinators) and
+  // that belong to the displayed service.
   const storing = copies.filter(({ isFlow }) => !isFlow);
   const candidates = storing.length > 0 ? storing : copies;
   const own = candidates.filter(({ isOtherService }) => !isOtherService);

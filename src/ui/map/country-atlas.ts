@@ -21,8 +21,8 @@ const LEAST_SPAN = 8;
 type Cities = Record<string, string[]>;
 
 /**
- * Groups hosts by city. A host's city is its site, unless that site's `region` names a site with no hosts. Then the
- * region is the city.
+ * Groups hosts by city. Normally each site is a city. But a site's `region` may name another site that has no hosts of
+ * its own; that other site then counts as the city.
  */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
@@ -53,8 +53,8 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     ...scenario.hosts.map(({ id }) => id).filter((id) => racks[id] === undefined),
   ];
   /**
-   * Returns the id of the map node where a site's links end, normally its first host. Returns the site's id if it has
-   * no hosts, or if one node stands for its several hosts.
+   * Returns the id of the map node that a site's links are drawn to. This is normally the site's first host. It is the
+   * site itself if the site has no hosts, or if its hosts are drawn as a single node.
    */
   const nodeAt = (site: string): string => {
     const [first, ...others] = scenario.hosts.filter((host) => host.site === site);

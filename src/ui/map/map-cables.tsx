@@ -13,7 +13,7 @@ interface CableProps {
   readonly cable: CableModel;
   /** Where the user's drag crosses this link, per mille of its length, or null. */
   readonly marked: number | null;
-  /** True if a message was lost at the cut and a cross is drawn in the gap. */
+  /** True if this link is cut and has just lost a message. A cross is then drawn in the link's gap. */
   readonly died: boolean;
   readonly onPick: (fibre: string) => void;
 }

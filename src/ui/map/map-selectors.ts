@@ -123,7 +123,7 @@ export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
   cut: ReadonlySet<string>,
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
-/** Adds each node without a replica to the partition side that it is connected to, for label placement. */
+/** Updates the label (`chip`) of each partition side to include the side's nodes that have no replica. */
 export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
   const chips = withPlaces(model.chips, layout, new Set(cutPlaces(model.cables).keys()));
   return chips === model.chips ? model : { ...model, chips };
@@ -146,7 +146,7 @@ export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Poi
     return curve ? [pointOnCable(curve, where)] : [];
   });
 
-/** The hosts that `focused` cannot send to: those across a partition, and those in `deafTo(focused)`. */
+/** The hosts that host `focused` cannot send to, because of a partition or of blocked messages (`deafTo`). */
 export const unreachable = (
   layout: MapLayout,
   focused: string | null,

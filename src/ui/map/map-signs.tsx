@@ -328,7 +328,7 @@ export function MapSigns({
         onBlur={() => onFocusHost(null)}
         onKeyDown={(event) => {
           if (event.key !== 'Enter') return;
-          // The menu that opens takes the focus and must not receive this key press too.
+          // Enter opens a menu and focuses it. Stop this key press from also choosing a menu item.
           event.preventDefault();
           onEnterHost(box.host);
         }}

@@ -8,7 +8,7 @@ import { positionIn } from './use-stroke.ts';
 const SLACK = 6;
 const REACH_UNITS = 2.6;
 
-// These helpers are copied on purpose. Importing them would make the bundler add a chunk to the initial page load.
+// These geometry helpers are duplicated on purpose: importing them would add a chunk to the initial page load.
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 const outside = (v: number, from: number, long: number): number =>
   Math.max(from - v, 0, v - from - long);

@@ -41,7 +41,7 @@ const country = lazyModule(async (): Promise<AtlasOf> => {
 const mapFor = (scenario: Scenario) =>
   isAcrossIndia(scenario) && !isAroundMumbai(scenario) ? country : city;
 
-/** Returns the cache key for a scenario's map geometry, which service settings and background clients do not affect. */
+/** Returns the cache key for a scenario's map geometry. The key omits service settings and background clients. */
 const atlasKeyOf = ({ services, clients, ...rest }: Scenario): string =>
   JSON.stringify([
     rest,

@@ -176,7 +176,7 @@ export const useStroke = (options: Options): Stroke => {
       return;
     }
     const fresh = marksNow(held);
-    // If every link crossed was already cut, report them anyway, so that the user is told that nothing changed.
+    // If the user dragged only across links that are already cut, still report those links, so a notice can say so.
     const final = fresh.length > 0 ? fresh : marksNow(held, options.layout.cables);
     finish();
     if (final.length > 0) options.onEnd(final);

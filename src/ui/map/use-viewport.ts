@@ -70,7 +70,7 @@ const useSettledView = (view: MapViewTransform): MapViewTransform => {
 
 const NO_PLATES: Plates = { chips: [], counter: null };
 
-/** Places the partition's side labels and the quorum counter on the map. Reruns only on a text change, zoom or pan. */
+/** Positions the labels of a partition's sides, and the quorum counter. Recomputed on a text change, zoom or pan. */
 export const usePlates = (
   { whole, view, layout }: MapViewport,
   { chips, counter, signs }: MapModel,

@@ -7,7 +7,7 @@ import { operationsWithReplies } from '../text/evidence.ts';
 
 interface Chain {
   readonly operations: readonly OperationRecord[];
-  /** Sort key: the history index of the chain's first completion or last invocation, whichever is earlier. */
+  /** Sort key, as a history index: the earlier of this chain's first completion and its last invocation. */
   readonly at: number;
 }
 

@@ -3,8 +3,8 @@ import type { ProofMessages } from '../../i18n/proof/en.ts';
 
 export interface PictureBar extends ProofBar {
   /**
-   * The operation's role in the proof of a violation. The proof shows that the operation marked `misled` must come both
-   * before and after the one marked `clash`.
+   * The operation's role in a violation's proof. `misled` got the wrong reply. The proof shows that it must come both
+   * before and after the operation marked `clash`, which is impossible.
    */
   readonly part: 'misled' | 'clash' | 'origin' | 'other';
 }

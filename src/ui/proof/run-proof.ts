@@ -65,7 +65,7 @@ export const runHeadline = (evidence: EvidenceContext, violation: FoundViolation
   violationText(evidence, simplify(evidence, violation).told).headline;
 
 interface SimplifiedViolation {
-  /** The violation to show to the user. Its `kind` is narrowed to the most specific one that the proof supports. */
+  /** The violation to show. A generic `kind` is replaced by a specific one, such as a stale read, if the proof allows. */
   readonly told: FoundViolation;
   readonly operations: readonly OperationRecord[];
   readonly contradiction: OrderCycle | null;
@@ -94,8 +94,8 @@ function explained({ operations }: EvidenceContext, violation: FoundViolation): 
 }
 
 /**
- * Uses the proof to refine a generic `order` violation into `fork`, `stale` or `backwards`, which the online checker
- * cannot always tell apart.
+ * Uses the proof to classify a generic `order` violation as a double spend (`fork`), a `stale` read or a read that goes
+ * `backwards`. The online checker cannot always tell these apart.
  */
 function reclassify(
   violation: FoundViolation,

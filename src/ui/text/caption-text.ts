@@ -127,7 +127,8 @@ function refusedText(words: Messages, { facts, slice }: CaptionState): CaptionTe
   const ravi = facts?.ravi;
   const side =
     ravi?.outcome === 'ok' && slice.groups.find(({ hosts }) => hosts.includes(ravi.host));
-  // Once client Ravi has paid, the caption describes his payment instead of client Asha's refused one.
+  // In this intro step, one client's payment was refused. Once the other client (`ravi`) has paid, describe that
+  // instead.
   if (ravi && side) {
     const name = personName(words, ravi.client);
     const where = { side: inGroupName(words, side.name), copies: side.copies, of: side.of };
@@ -248,7 +249,7 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   const since = Math.max(periods.at(-1)!.since, epoch.switched ? epoch.since : 0);
   if (isVoted(currentMode(state))) return null;
   const serial = serialLevelIn(mainService(state.scenario), currentMode(state));
-  // Replication lag cannot cause a violation at level SERIAL.
+  // At consistency level SERIAL, operations go through Paxos, so replication lag cannot cause a violation.
   if (serial === 'SERIAL') return null;
   const isOfLag = ({ time, cause }: FoundViolation): boolean =>
     time >= since && cause.kind === 'lag';

@@ -24,8 +24,8 @@ export function rivalsAmong(
     ({ outcome, op, seen }) => outcome === 'ok' && op.f !== 'read' && seen,
   );
   /**
-   * The blamed payments, grouped by the version that they read. A group may mix wallets, because every wallet's initial
-   * version has the same id.
+   * The payments flagged as double spends, grouped by the version that they read. A group may mix wallets, because
+   * every wallet's initial version has the same id.
    */
   const blamed = new Map<number | undefined, OperationRecord[]>();
   for (const one of payments.filter(({ id }) => blames.has(id))) {
@@ -110,7 +110,7 @@ function headlineOf(
   return verdict.stale({ b, shown, after, a: clientName(evidence, newer), made });
 }
 
-/** Finds an operation that finished before `blame` began and read the version that `blame` then missed. */
+/** Finds an operation that had already read the newer version before the stale read (`blame`) began. */
 function earlierReader(
   { operations }: EvidenceContext,
   { versions, edges }: FoundViolation,

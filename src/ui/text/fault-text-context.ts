@@ -30,8 +30,8 @@ export function faultTextContext(
 }
 
 /**
- * Names the place where `client` is drawn, which is normally at `host`. If `host` is the client's default host but is
- * at another site, the client is drawn at its home instead.
+ * Names the place on the map where `client` is drawn when it uses `host`. This is normally the host's location. It is
+ * the client's own home if `host` is its default host and the two are at different sites.
  */
 export function standsAt(
   { words, scenario, nameOf }: FaultTextContext,

@@ -130,8 +130,8 @@ export function callName(
 }
 
 /**
- * Whether this call took effect. For an undo or a commit (`settle`), the `effect` field describes the original call,
- * not this one.
+ * Whether this call itself took effect. For an undo or a commit (`settle`), this must be derived, because its `effect`
+ * field describes the earlier call that it undoes or commits.
  */
 export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
   if (effect === 'unknown') return effect;
@@ -154,7 +154,7 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
     isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
   ];
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
-  // If a call's reply is overdue, show the call as pending, unless it took effect and will not be retried.
+  // The icon for a call whose reply is overdue: a tick if it took effect and will not be retried, otherwise pending.
   const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
   const mark: MarkKind = answer || effect === 'undone' ? answered : isOverdue ? silent : 'sent';
   return {

@@ -51,7 +51,7 @@ export function isAtHome(id: string, [lon, lat]: LonLat): boolean {
   return home !== undefined && home[0] === lon && home[1] === lat;
 }
 
-/** True if the built-in Mumbai map (`MUMBAI`) has a client with this id at exactly this position. */
+/** True if the client is exactly at the position that the built-in Mumbai map predefines for its id. */
 export function livesAsDrawn({ id, lon, lat }: ClientSettings): boolean {
   const at = MUMBAI.clients[id]?.at;
   return at !== undefined && at[0] === lon && at[1] === lat;

@@ -33,7 +33,7 @@ export function amountAsked(operation: OperationRecord): number {
 
 /** Returns the balance reported in an operation's reply, or null if the reply has none. */
 export function balanceInReply(operation: OperationRecord): number | null {
-  // A list under a key named `<service>:<key>` is a log of forwarded payments, so it has no balance.
+  // A key named `<service>:<key>` that holds a list is a log of forwarded payments. Such a log has no balance.
   const { op, reply, seen } = operation;
   if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
   if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;

@@ -9,7 +9,7 @@ import { placeName } from '../../i18n/names.ts';
 export interface Places {
   /** Returns the host id of the replica with this scenario-wide index (slot), or null if there is none. */
   readonly hostAt: (slot: number) => string | null;
-  /** Returns the host of replica `id` in a service. `slot` is the global index of any replica in that service. */
+  /** Returns the host of a service's replica `id`. `slot` is the global index of any replica in that service. */
   readonly hostOf: (slot: number, id: number) => string | null;
   readonly nameOf: (host: string | null) => string;
 }

@@ -2,7 +2,7 @@ import { BATCH, FLOOR_LIMIT } from '../../engine/index.ts';
 import type { KeySettings, Scenario } from '../../engine/index.ts';
 import { duration, rupees } from '../../i18n/format.ts';
 
-/** Fills in `$limit` (a card terminal's offline limit) and `$batch` (a clearing centre's batch interval). */
+/** Replaces `$limit` in `sentence` with the card terminals' offline limit, and `$batch` with the clearing interval. */
 export function fillInSettings(sentence: string | undefined, { services }: Scenario) {
   const first = (kind: KeySettings['kind']) =>
     Object.values(services)

@@ -48,7 +48,7 @@ export function interventionPhrase(
 
 /** Maximum number of log sentences shown for one instant; the first ones are the most informative. */
 const MAX_SENTENCES = 2;
-/** Number of interventions named before the rest of a long list is summarized as a count. */
+/** A long list of interventions is shortened to this many names, plus a count of the rest. */
 const NAMED = 2;
 
 export function interventionPhrases(
@@ -84,7 +84,7 @@ export function branchDisplayName(
       return called.system;
     case 'mode': {
       const mode = modeOfRun(run) ?? 'cp';
-      // Several branches may all use the tunable mode, so name such a branch by its quorum levels instead.
+      // Name a branch in tunable mode by its quorum levels, since several branches may use that mode.
       const levels = isTuned(mode) ? levelsName(context, run) : null;
       return also(levels ?? called.rule({ rule: words.rules[mode].term }));
     }
@@ -120,9 +120,8 @@ export function branchDisplayNames(
 }
 
 /**
- * Describes the most notable difference between a branch's interventions and those of the run on screen, or returns
- * null if there is none. Faults and repairs matter more than client requests, and large time shifts more than small
- * ones.
+ * Describes how a branch's interventions differ from those of the run on screen, or returns null if they do not. Picks
+ * one difference: faults and repairs come before client requests, and large time shifts before small ones.
  */
 function interventionDifference(
   context: TimelineTextContext,
@@ -136,7 +135,7 @@ function interventionDifference(
       (intervention.kind === 'invoke') === asked;
     const more = there.filter(counts);
     if (more.length > 0) return called.with({ acts: interventionPhrases(context, more) });
-    // Interventions that only the current run has, up to the time at which the other branch ends.
+    // Interventions that the run on screen has and the branch lacks. Ignore any after the branch's end (`until`).
     const less = here.filter((intervention) => intervention.at <= until && counts(intervention));
     if (less.length > 0) return called.without({ acts: interventionPhrases(context, less) });
     const [far] = moved

@@ -31,8 +31,8 @@ function begin(question: Question): void {
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<Question>) => {
-  // A batch blocks the event loop, so first wait for this worker's liveness Web Lock (lifeline.ts). It was requested
-  // earlier, so it is held by the time this dummy lock is granted.
+  // A batch blocks the event loop, so first wait until the worker holds its liveness Web Lock (lifeline.ts). That lock
+  // was requested earlier, so it is held by the time this dummy lock is granted.
   const held = navigator.locks
     ?.request(`${self.name} begins`, () => undefined)
     .catch(() => undefined);

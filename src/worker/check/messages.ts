@@ -48,7 +48,7 @@ export interface JudgedHistory {
   readonly place: number;
   readonly finding: HistoryFinding;
   readonly judged: JudgedRecord;
-  /** The data models that support this history's operations. Empty if a data model was specified. */
+  /** The data models (such as register) that support this history's operations. Empty if the user chose a model. */
   readonly fits: readonly RecordedModel[];
 }
 

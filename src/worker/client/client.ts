@@ -111,8 +111,8 @@ export class EngineClient {
       this.present(before, { type: 'resume', runId: before.runId });
       return;
     }
-    // Keep the old run in the worker, so that returning to it is fast, unless an intervention is still about to change
-    // it.
+    // Keep the old run in the worker, so that returning to it is fast. Drop it instead if it was never shown, or if an
+    // intervention on it is still pending.
     const retain = this.isShown && !this.intervening;
     if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
     if (retain) this.before = current;

@@ -1,4 +1,4 @@
-/** Advances a simulation. Each intervention is added only when due, so a clone never holds a future one. */
+/** Advances a simulation, adding each intervention only when it is due. Clones therefore contain no future ones. */
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
 export function advanceSimulation(

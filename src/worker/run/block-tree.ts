@@ -1,7 +1,7 @@
 import type { Simulation } from '../../engine/index.ts';
 import type { RunSummary, TreeBlock } from '../shared/slice-types.ts';
 
-/** The UI gets no block that is more than this far below the tip of the shortest chain. */
+/** Limits the blocks sent to the UI. Those more than this many blocks below the shortest chain's tip are left out. */
 const HEIGHTS = 60;
 
 /** Returns the recent blocks of a service's running replicas, and each replica's chain tip and status. */

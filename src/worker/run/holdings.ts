@@ -6,7 +6,7 @@ import type { FlowsSeen } from '../../engine/internal.ts';
 import { isFlow, shardsOf, valueKindOfKey } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
 
-/** The key to display for a service: `inView` if the service has that key, else a client's key, else its first key. */
+/** Picks the key to display for a service. Tries `inView`, then a key that a client uses, then the service's first key. */
 function shownKeyOf(
   { services, clients }: Scenario,
   service: string,

@@ -44,8 +44,8 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Check only each replica's last update, as it includes the earlier ones. Checked alone, an add that was later
-    // removed would look missing.
+    // Test each replica's last update first, since its result includes the earlier ones. Testing every update would
+    // wrongly report an item as missing if it was added and later removed.
     .filter((made) => isMissed(made.at(-1)!))
     .map((made) => firstOf(made, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));

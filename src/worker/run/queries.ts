@@ -178,7 +178,7 @@ export class QueryRunner {
     this.report({ kind, question, by, direction, at, lines, end: null });
   }
 
-  /** Reports that there is no event to step to. If `end` is not null, the page may jump to that time. */
+  /** Reports that there is no next or previous event to step to. `end` is a time to jump to instead, or null. */
   private end({ kind, question, by, direction }: Of<'step'>, end: Micros | null): void {
     this.report({ kind, question, by, direction, at: null, lines: [], end });
   }

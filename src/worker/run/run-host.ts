@@ -290,7 +290,7 @@ export class RunHost {
     this.branches = checkpoint.branches;
     this.undone = checkpoint.undone;
     this.frontier = checkpoint.frontier;
-    // The checkpoint counts as a newly loaded run, so reset the update throttle and subscriptions.
+    // Treat the checkpoint as a newly loaded run: reset the summary throttle, the viewed key and the open panels.
     this.slices = new SliceThrottle();
     this.focus = null;
     this.watch(false);
@@ -369,7 +369,10 @@ export class RunHost {
     return { refusal, checkpoint: this.checkpoint };
   }
 
-  /** Saves the run as a branch if it was played past `now` or has later interventions. */
+  /**
+   * If the run was played past `now` or has later interventions, saves it as a timeline branch that the user can
+   * revisit.
+   */
   private fork(now: Micros, leftAt = now): void {
     const ends = now < this.frontier || this.run.interventions.some(({ at }) => at > now);
     if (ends) this.leaveBranch(leftAt);

@@ -1,4 +1,4 @@
-/** Sends at most five run summaries a second, or one a second if only the trace hash needs refreshing. */
+/** Limits run summaries to five a second. If only volatile fields such as the trace hash change, sends one a second. */
 import type { Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
 import { measuredPart } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/slice-types.ts';
@@ -7,7 +7,7 @@ import { sliceKey, takeSlice } from './slice.ts';
 const SLICE_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
 
-/** Divide the history's length by this to get the interval between run summaries, in ms. */
+/** For long histories, the interval between run summaries is 1 ms for every this many operations. */
 const OPERATIONS_PER_MS = 60;
 
 /**

@@ -44,7 +44,8 @@ export class StepReader {
     const decision = [...answers, ...led];
     const event = [...noted, ...asked, ...answers, ...fault, ...contradiction];
     const byHand = run.interventions.map(({ at }) => at).filter(isNew);
-    // With background traffic, pause presenter view only for the user's operations; the rest are too many.
+    // Presenter view pauses at each reply. With background traffic that is too often, so use only the user's
+    // operations.
     const isQuiet = (scenario.crowd?.size ?? 0) === 0;
     const narrated = [
       ...ended.filter((one) => isQuiet || one.byHand).map(({ finishedAt }) => finishedAt),

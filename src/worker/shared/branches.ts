@@ -27,7 +27,7 @@ export function saveBranch(
   return [...branches.slice(1 - MAX_BRANCHES), { id, name: null, run, leftAt, shownUntil }];
 }
 
-/** If the `newest` interventions forked the run, returns the timeline branch that undoing them restores. */
+/** Finds the timeline branch that was saved when the `newest` interventions forked the run. Undo returns to it. */
 export function endedBy(
   newest: readonly Intervention[],
   checkpoint: RunCheckpoint,
@@ -35,7 +35,7 @@ export function endedBy(
   const { run, branches } = checkpoint;
   const interventions = run.interventions.slice(0, -newest.length);
   const leftAt = newest[0]!.at - 1;
-  // Undo also saves branches. Skip those: they are the ones that contain an undone intervention.
+  // Ignore branches that were saved by an undo. They can be recognised by containing an undone intervention.
   const undone = [...checkpoint.undone.flat(), ...newest];
   return branches.findLast(
     (one) =>

@@ -178,8 +178,8 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
 }
 
 /**
- * Returns the key that a user-controlled client acts on: its own key, or the displayed key if the two hold different
- * kinds of value.
+ * Returns the key that a user-controlled client acts on. This is normally the client's own key, but is the displayed
+ * key if that holds a different kind of value (e.g. a count instead of rupees).
  */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
   const { key, settings, kept: valueKind } = focus;

@@ -64,7 +64,7 @@ function levelSize(level: ConsistencyLevelName | number, of: number): number {
 const isLocal = (level: ConsistencyLevelName | number): boolean =>
   level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
 
-/** The hosts that may store data. With `coordinator: 'outside'`, hosts that clients contact only coordinate. */
+/** The hosts that may store data. With `coordinator: 'outside'`, this excludes hosts that clients connect to. */
 function storingHosts(scenario: Scenario): readonly string[] {
   const { clients } = scenario;
   const { service: id, settings } = focusOf(scenario);
@@ -97,8 +97,8 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
 }
 
 /**
- * Counts the voters among `hosts` (`have`) and in total (`of`). Under joint consensus, uses the voter group in which
- * `hosts` is further from a majority.
+ * Returns how many of `hosts` are Raft voters (`have`), and the total number of voters (`of`). Joint consensus has two
+ * voter sets; the result is for the set in which `hosts` is further from a majority.
  */
 export function votesOf(
   deciders: Group['deciders'],
@@ -200,7 +200,7 @@ export function patternsOf<S extends Side>(
   const service = mainService(scenario);
   const replicasIn = ({ hosts }: Side): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
-  // Largest first. Ties go to the later side, so that the earlier side keeps its fill pattern if the later one splits.
+  // Sort largest first, and equal sides in reverse order. The first side then keeps its pattern if the other splits.
   const bySize = sides.toReversed().sort((x, y) => replicasIn(y) - replicasIn(x));
   return new Map(bySize.map((side, rank) => [side, rank === 0 ? 2 : rank % 2 === 1 ? 1 : 3]));
 }
@@ -224,7 +224,7 @@ export function groupsOf(
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // Do not say what each side can serve if there is no partition, or if bugs or shards could make it false.
+  // Say which requests each side can serve only in a partition, and only if no injected bug or sharding affects that.
   const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));

@@ -48,8 +48,8 @@ type RunRequest =
   /** Loads a run. If `from` names an earlier run, replaces that one and reuses what it can of its simulation. */
   | { readonly type: 'load'; readonly checkpoint: RunCheckpoint; readonly from?: RunId | undefined }
   /**
-   * Requests the frame at `time`. If the simulation has not got that far, the worker sends its latest frame or, for a
-   * seek (`sought`), progress reports until the requested frame is ready.
+   * Requests the frame at `time`. If the simulation has not got that far, the worker replies with its latest frame. For
+   * a seek (`sought`), it instead sends progress reports until the requested frame is ready.
    */
   | {
       readonly type: 'frame';
@@ -71,8 +71,8 @@ type RunRequest =
       readonly time: Micros;
     }
   /**
-   * Replaces this run's interventions with another run's. They are not validated, because one that has no effect in
-   * this run's mode would be rejected.
+   * Replaces this run's interventions with another run's. Validation is skipped: it would reject an intervention that
+   * had an effect in the other run's consistency mode but has none in this one.
    */
   | {
       readonly type: 'adopt';
@@ -129,8 +129,8 @@ export interface Stepped {
   readonly at: Micros | null;
   readonly lines: readonly LogEvent[];
   /**
-   * Where presenter view jumps if `at` is null. This is the run's start when stepping back, and the last change to a
-   * replica's value when stepping forward.
+   * The time that presenter view jumps to if no event was found (`at` is null). When stepping back, this is the run's
+   * start. When stepping forward, it is the last change to a replica's value.
    */
   readonly end: Micros | null;
 }

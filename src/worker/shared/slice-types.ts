@@ -43,7 +43,7 @@ export interface Group {
   readonly hosts: readonly string[];
   /** Fill pattern: 1 stripes, 2 plain, 3 dots. */
   readonly pattern: 1 | 2 | 3;
-  /** Number of replicas on this side, out of `of` in total. */
+  /** The number of replicas on this side of the partition. The field `of` is the total across all sides. */
   readonly copies: number;
   readonly of: number;
   /** The voters' host ids, as this side knows them: one list, or two during joint consensus. */
@@ -127,8 +127,8 @@ export interface RunSummary extends Holdings {
    */
   readonly signs: readonly (DisplayValue | null)[] | null;
   /**
-   * For each replica, null if it would refuse a read, or else the staleness it would report (µs, rounded down to whole
-   * seconds). Absent if the map shows stored values rather than read results.
+   * What a read would report at each replica: the data's age, in µs rounded down to whole seconds, or null if the read
+   * would be refused. Absent if the map shows stored values rather than read results.
    */
   readonly looks?: readonly (ReplicaReadStatus | null)[];
   /** Each host's role and replication lag. Set only if the service has non-voting replicas or had a forced failover. */
@@ -218,7 +218,7 @@ export interface Holdings {
   readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
   /** Each host's contribution to a counter-like value: the sum of the acknowledged writes sent to that host. */
   readonly contributions?: Readonly<Record<string, number>>;
-  /** How far each host's counter is short of the acknowledged total. Omits hosts that lag by less than 1 s. */
+  /** For each host, the acknowledged amount that its counter is missing. Omits hosts that lag by less than 1 s. */
   readonly lacking?: Readonly<Record<string, number>>;
   /** For each host, the keys whose value on that host is negative. */
   readonly belowZero?: Readonly<Record<string, readonly Key[]>>;

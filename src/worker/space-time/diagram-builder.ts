@@ -82,7 +82,7 @@ export class DiagramBuilder {
 
   private makeRoom(): void {
     const { log, simulation } = this;
-    // Trim the log only once it spans 25% more than `REACH`, so that trimming is rare.
+    // Trim the log to the diagram's look-back limit (`REACH`) only once it is 25% over, so that trimming is rare.
     if (simulation.now - log.since > 1.25 * REACH) log.forget(simulation.now - REACH);
     while (log.size > MAX_LOGGED_MESSAGES) {
       this.crowded = true;

@@ -88,8 +88,8 @@ export interface DiagramNote extends NoteName {
 }
 
 /**
- * On one row of the space-time diagram, the times at which the selected item's causal past ends and its causal future
- * begins. Each is null if it does not reach this row.
+ * For one process (row) of the space-time diagram: `past` is the time of its last event in the selection's causal past,
+ * and `future` that of its first event in the causal future. Each is null if there is no such event.
  */
 export interface CausalRange {
   readonly line: number;

@@ -67,8 +67,8 @@ class Repeats {
   private readonly last = new Map<string, Map<number, Passage>>();
 
   /**
-   * Records a message and returns true if it repeats an earlier one. A non-zero `own` limits the comparison to that
-   * operation's messages.
+   * Records a message and returns true if it repeats an earlier one. If `own` is an operation id rather than 0, the
+   * message is compared only with that operation's messages.
    */
   has(passage: Passage, own: OperationId): boolean {
     const { from, to, kind } = passage.flight;
@@ -102,7 +102,7 @@ function isRepeat({ flight }: Passage, { flight: before }: Passage, own: boolean
   if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
     return false;
   const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;
-  // `own` means that the message serves a displayed client. Always draw such a message if it is a request, or if the
-  // previous one was not dropped.
+  // `own` means that the message serves a client shown in the diagram. Such a message counts as a repeat only if the
+  // previous one was dropped, and never if it is a request.
   return same && (!own || (before.fate === 'died' && flight.messageClass !== 'request'));
 }

@@ -308,7 +308,7 @@ export const INITIAL_FAULTS = [
   { kind: 'hold' as const, at: 700_000, pairs: [['vashi', 'bkc']] as [string, string][] },
 ];
 
-/** Ordered so that each fault's preconditions hold, whichever of the others are skipped. */
+/** The faults to test. Their order ensures that each can be applied, even if a test skips some of the earlier ones. */
 export const FAULT_CASES: readonly FaultCase[] = [
   {
     name: 'isolate',

@@ -254,7 +254,7 @@ async function settledBeats(context: OpeningContext): Promise<void> {
     );
     for (const { id } of mumbai.fibres) await expect(on.cable(visit, id, false)).toBeVisible();
     await expect(on.chip(visit, 'south')).toHaveCount(0);
-    // Asha's client still shows 100, because it has received no reply since.
+    // Client Asha still shows the old balance of ₹100, because she has received no reply since her payment.
     await expectBalance(context, 'asha', 100);
     await expect(on.verdict(visit)).toContainText(words.verdict.paidFrom({ paid: 700, had: 500 }));
     await actions.saw?.('settled');

@@ -170,7 +170,7 @@ export const traffic = ({ page, words }: Visit, level: TrafficLevel): Locator =>
     .getByRole('radiogroup', { name: words.traffic.label })
     .getByRole('radio', { name: words.traffic[level], exact: true });
 
-/** Skips the guided intro and waits for free play. Background traffic is off unless `traffic` is set. */
+/** Skips the guided intro and waits for the playground. Background traffic is off unless `traffic` is set. */
 export async function skip(on: Visit, options: { readonly traffic?: boolean } = {}): Promise<void> {
   if (options.traffic !== true) await withoutTraffic(on);
   await expect(async () => {

@@ -78,7 +78,7 @@ test.each(Object.entries(SERVICE_SETUPS))(
   },
 );
 
-// Ensures that the previous test, which shares these runs, did not pass vacuously.
+// The reconciliation test above uses the same random runs, and would pass vacuously if they had no conflicts.
 test('the randomized reconciliation runs above cover every kind of payment conflict', () => {
   expect([...kindsIn].sort()).toEqual([
     'below-zero',

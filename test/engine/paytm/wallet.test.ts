@@ -58,7 +58,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
     },
   );
 
-  // The balance itself may go negative, because a switch out of CP also applies uncommitted payments.
+  // Checks acknowledged payments only. Leaving CP mode also applies uncommitted ones, which may overdraw the balance.
   test(
     'acknowledged payments never total more than the initial balance, even across a switch to CP and back',
     { timeout: LONG },

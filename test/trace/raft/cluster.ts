@@ -49,7 +49,7 @@ export interface Seat {
   /** While true, the disk does not sync and effects that depend on a sync are blocked. */
   diskHeld: boolean;
   readonly blocked: (() => void)[];
-  /** The latest journal record not yet on disk. Once it is, the replica is notified with a `synced` input. */
+  /** The latest journal record not yet on disk. When it reaches the disk, the replica receives a `synced` input. */
   announced: RaftRecord | null;
   readonly timers: Map<RaftTimer, readonly [Micros, Micros]>;
 }
@@ -62,7 +62,7 @@ export interface ClusterOptions {
   /** Each replica's journal at first boot. */
   readonly journals?: readonly (readonly RaftRecord[])[];
   readonly past?: RaftInitialState;
-  /** Simulates a mode switch to Raft: the versions that each replica held before the switch. */
+  /** The key versions that each replica already holds. Simulates switching to Raft from another protocol mid-run. */
   readonly brings?: readonly (readonly HeldVersion[])[];
 }
 

@@ -27,8 +27,8 @@ interface Transfer {
  */
 const TRIES = 100_000;
 /**
- * No transfer is blamed for a wrong total if more than this many are suspects, because some subset of them would then
- * match the error by chance.
+ * When a total is wrong, blame no transfer if there are more than this many candidates. With so many, some subset would
+ * match the discrepancy by chance.
  */
 const SUSPECTS = 500;
 

@@ -13,7 +13,7 @@ export interface Sequential<State> {
   /** Returns values that must be written before `operation` can apply in `state`. Used only to prune the search. */
   wants?(state: State, operation: RecordedOperation): readonly unknown[];
   gives?(operation: RecordedOperation, want: unknown): boolean;
-  /** The event index after which an operation with an unknown outcome can have no visible effect. Prunes the search. */
+  /** For an operation of unknown outcome, the event index after which it has no visible effect. Prunes the search. */
   expires?(operation: RecordedOperation): number;
 }
 
@@ -52,7 +52,7 @@ export function appendable(init: unknown, operations: Operations): Sequential<st
       const text = f === 'put' ? (asked as string) : `${state!}${asked as string}`;
       return leadsOn(text) ? text : null;
     },
-    // Appends only extend the string. If it is not a prefix of the read's result, a `put` must come first.
+    // Appends only extend the string. So if `state` is not a prefix of the read's result, a `put` must come first.
     wants: (state, { answered }) =>
       state === null || !(answered as string).startsWith(state) ? [answered] : [],
     gives: ({ f, asked }, answer) => f === 'put' && (answer as string).startsWith(asked as string),

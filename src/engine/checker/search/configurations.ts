@@ -11,8 +11,8 @@ export class Configurations {
   /** Offset of each bucket's newest entry; 0 if the bucket is empty. */
   private buckets = new Int32Array(64);
   /**
-   * The hash table's entries, packed one after another. Each holds: the offset of the next entry in its bucket, its
-   * hash, the length of `same`, and then the arrays `same` and `spent` that were passed to `add`.
+   * The hash table's entries, packed one after another. Layout of an entry: offset of the next entry in its bucket,
+   * hash, `same.length`, then the contents of `same` and `spent` (the arguments of `add`).
    */
   private store = new Int32Array(1024);
   /** Counts comparisons with stored configurations, the main cost when many operations have unknown outcomes. */
@@ -21,8 +21,8 @@ export class Configurations {
   private count = 0;
 
   /**
-   * Records a visit to configuration `same`. `spent` counts, per group, the unknown-outcome operations used to reach
-   * it. Returns false if an earlier visit needed no more of them.
+   * Records a visit to the configuration `same`. `spent` counts the unknown-outcome operations used to reach it, per
+   * group of identical ones. Returns false if an earlier visit used at most as many from every group.
    */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);

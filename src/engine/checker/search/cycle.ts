@@ -81,7 +81,10 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
   return order.cycle(blame) ?? [];
 }
 
-/** The write `other` cannot fall between a read and the write that it saw. Adds the edge that this implies. */
+/**
+ * The write `other` cannot fall between a read and the write that it saw. If the known order rules out one side, adds
+ * an edge that puts `other` on the remaining side.
+ */
 function inferOverwrite(order: Order, { by: reader, of }: Observation, other: number): void {
   if (of === null) order.add({ from: reader, to: other, why: 'overwrite' });
   else if (order.path(of, other)) {
@@ -125,8 +128,8 @@ function observationsIn(
       const same = writes.filter(
         (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
       );
-      // The read may have seen any write of this value, except one that was overwritten with the same value before the
-      // read began.
+      // The read may have seen any write of this value. Exclude a write if a later write of the same value completed
+      // before the read began.
       const again = Math.max(
         -1,
         ...same.map(({ call, end }) => (end < operation.call ? call : -1)),

@@ -7,8 +7,8 @@ import { DirectCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 /**
- * A fast linearizability check for a grow-only set. Returns null if the history has a removal or a duplicate add, which
- * need the general search.
+ * A fast linearizability check for a grow-only set. Returns null if the history has a removal or a duplicate add; the
+ * caller must then use the general search.
  */
 export function growingSet(
   init: unknown,

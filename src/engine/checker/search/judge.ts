@@ -112,8 +112,8 @@ export class LinearizabilityJudge {
   }
 
   /**
-   * Binary-searches for the first event that makes the history of `object` non-linearizable. `failed`, the search that
-   * found the violation, supplies the lower bound and first guess.
+   * Binary-searches for the first event that makes the history of `object` non-linearizable. The lower bound and the
+   * first guess come from `failed`, the search that found no linearization.
    */
   private *findFirstBad(
     object: JudgedObject,
@@ -150,7 +150,7 @@ export class LinearizabilityJudge {
     this.witness = query.value;
   }
 
-  /** Runs `search` for up to `turn` steps, yielding whenever the judge has used up its `allowed` steps. */
+  /** Runs `search` for up to `turn` steps. Pauses (yields) whenever the step budget, `this.allowed`, is used up. */
   private *runSearch(search: IncrementalSearch, turn: number): Generator<void, boolean | null> {
     const until = search.steps + turn;
     for (;;) {

@@ -63,8 +63,8 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly frames: Frame[] = [];
   private state: number;
   /**
-   * The memoization key for the current search position: [next operation to complete, model state, ...operations open
-   * at that point]. Operations already linearized are left out.
+   * The memoization key of the current search position: [next operation to complete, model state, ...operations in
+   * progress at that completion]. It includes only operations that are not yet linearized.
    */
   private readonly here: number[] = [];
   /**
@@ -175,8 +175,8 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * Picks the operations of unknown outcome worth trying next: those invoked before event `before` that change the
-   * state and duplicate nothing in `branches`.
+   * Picks the operations of unknown outcome that are worth trying next. Each must be invoked before event `before`,
+   * change the state, and differ from every operation already in `branches`.
    */
   private optionalBranches(branches: readonly number[], before: number): number[] {
     const { machine, state, required } = this;

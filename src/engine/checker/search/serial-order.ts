@@ -1,7 +1,7 @@
 /**
- * Searches for a serial order of register transactions in which every read identifies its writer (Biswas & Enea, OOPSLA
- * 2019). A transaction can go next once the order contains the writers it read from and all other readers of the values
- * it overwrites. If none can, the search learns which choices of write order conflict and backjumps, like a SAT solver.
+ * Searches for a serial order of register transactions, given the writer of each value read (Biswas & Enea, OOPSLA
+ * 2019). A transaction must wait for the writers that it read from, and for all other readers of the values that it
+ * overwrites. At a dead end, the search learns which write orders conflict and backjumps, like a SAT solver.
  */
 import type { SerialUnit } from './reads-from.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
@@ -104,8 +104,8 @@ export class SerialOrder implements IncrementalSearch {
   }
 
   /**
-   * Finds a transaction that can come next in the serial order, among `start` and those that it waits for. If none can,
-   * returns what blocks each.
+   * Finds a transaction that can come next in the serial order. Tries `start`, then the transactions that it waits for.
+   * If all are blocked, returns the constraint that blocks each one.
    */
   private readyFrom(start: number, isTimed: boolean): number | ReadonlyMap<number, Wait> {
     const waits = new Map<number, Wait>();
@@ -128,7 +128,7 @@ export class SerialOrder implements IncrementalSearch {
     for (const { writer } of reads) if (placed[writer] === 0) return always(writer);
     if (isTimed && nodes[this.next]!.end < call) return always(this.next);
     for (const { register, lastRead } of isTimed ? writes : []) {
-      // Other writes that ended before this value was last read must go first, or they would overwrite it.
+      // If another write ended before the last read of this transaction's value began, that write must go first.
       const writer = register.writers.first(placed, at);
       if (writer !== NOBODY && nodes[writer]!.end < lastRead) return always(writer);
     }

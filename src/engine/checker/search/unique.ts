@@ -53,7 +53,7 @@ function hasOrder(register: Register): boolean {
     }
     chains.push(chain);
   }
-  // A value in no chain of updates must lie on a cycle of updates, which is a violation.
+  // Chains start at a blind write or the initial value. A value in no chain means that updates form a cycle.
   return chained === values.size && areOrderable(chains);
 }
 
@@ -96,8 +96,8 @@ function widen(span: Span, s: number, f: number): void {
 }
 
 /**
- * True if chains of updates can be put in a sequence without overlap. Each covers the interval from `f` to `s` if `f <
- * s`, and otherwise any one instant from `s` to `f`.
+ * True if the chains of updates can be ordered without overlapping in time. `f` is a chain's earliest completion and
+ * `s` its latest invocation. It occupies all of [f, s] if f < s, and otherwise one instant in [s, f].
  */
 function areOrderable(chains: readonly Span[]): boolean {
   const lasting = chains.filter(({ f, s }) => f < s).sort((a, b) => a.f - b.f);

@@ -17,7 +17,7 @@ export const KIND = {
   process: 8,
   /** `from` completed before `to` began. */
   realTime: 16,
-  /** An anti-dependency (`rw`) between two versions that are ordered only by real time. */
+  /** An anti-dependency (`rw`) inferred only from the real-time order of two writes. */
   rwInTime: 64,
   /** An anti-dependency (`rw`) inferred only from the order in which one process ran its transactions. */
   rwInSession: 128,

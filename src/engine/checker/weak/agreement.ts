@@ -12,9 +12,9 @@ export interface ReplicaConvergence {
    * node is paused or down, and there has been time to catch up.
    */
   readonly due: boolean;
-  /** True if every live replica holds the newest version of every key, or a successor. */
+  /** True if, for every key, every live replica holds the newest version or a descendant of it. */
   readonly converged: boolean;
-  /** Acknowledged writes that no replica has and no newer write replaced. They break strong eventual consistency. */
+  /** Lost writes: acknowledged, never overwritten, yet on no replica. They break strong eventual consistency. */
   readonly forgotten: readonly OperationId[];
 }
 

@@ -9,8 +9,8 @@ export interface OrderEdge {
   /** On an anti-dependency edge (`from` read a value that `to` overwrote), the operation that wrote that value. */
   readonly replaced?: number;
   /**
-   * Lets a proof rebuild the path that implies this edge. The path runs between `from` and `to`, and uses only the
-   * graph's first `edges` edges.
+   * For an inferred edge, identifies the path that it was inferred from, so that a proof can rebuild it. The path runs
+   * from `rests.from` to `rests.to`, and uses only the first `rests.edges` edges of the graph.
    */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }

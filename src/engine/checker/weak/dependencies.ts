@@ -118,8 +118,8 @@ export class SessionDependencies implements SessionChains {
   }
 
   /**
-   * Returns the transactions that `by` read from. If the outcome of `by` is unknown, the result also includes one of
-   * its readers, as proof that it committed.
+   * Returns the transactions that transaction `by` read from. If the outcome of `by` is unknown, also includes a
+   * transaction that read from `by`, as proof that it committed.
    */
   around(by: number): readonly number[] {
     const writers = this.reads[by]!.map(({ from }) => from);

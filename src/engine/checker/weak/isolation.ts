@@ -23,8 +23,8 @@ export type WeakIsolationLevel =
   | 'weak-causal';
 
 /**
- * Orders transaction `seen` before the writer of the value that `read` returned. This order is required if `seen` also
- * wrote that key and is visible to the reader.
+ * Records that transaction `seen` must come before the writer of the value that `read` returned. This is required if
+ * `seen` also wrote that key and is visible to the reader.
  */
 type Force = (seen: number, read: ExternalRead) => void;
 

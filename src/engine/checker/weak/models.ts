@@ -25,7 +25,7 @@ export const WEAK_MODELS = [
 export type WeakModel = (typeof WEAK_MODELS)[number];
 
 const SEARCH_BUDGET = 1_000_000;
-/** The quick first search for a valid order may take this many steps, plus one per transaction. */
+/** Step limit for the first, quick attempt to find a valid order. One more step is allowed per transaction. */
 const QUICK_BUDGET = 1000;
 const PROOF_BUDGET = 10_000;
 
@@ -68,8 +68,8 @@ export class WeakModels {
   }
 
   /**
-   * Returns a proof that the history is not linearizable, or null if it finds none. Starts from the operations indexed
-   * by `few` and adds related ones until they contradict each other.
+   * Returns a proof that the history is not linearizable, or null if it finds none. `few` holds the indices of the
+   * operations to start from. Related operations are added until their ordering constraints form a cycle.
    */
   proofInTime(few: readonly number[]): ModelProof | null {
     // Skip operations that failed or have no result.

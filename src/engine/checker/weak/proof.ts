@@ -129,8 +129,8 @@ function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycl
 }
 
 /**
- * Returns the cycle and the edges that justify it: those from which its edges were inferred, and reads that prove that
- * a transaction with an unknown outcome did commit.
+ * Returns the cycle with its supporting edges. These are the edges from which the cycle's edges were inferred, and the
+ * reads that prove that a transaction of unknown outcome committed.
  */
 function unfolded(
   all: readonly WeakModelTransaction[],

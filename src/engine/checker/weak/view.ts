@@ -33,7 +33,7 @@ export class SessionView {
     this.propagate(first);
   }
 
-  /** Records that the session has no valid order: `edge` would put a transaction before the initial state. */
+  /** Records that this session's reads fit no order: `edge` would put a transaction before the initial state. */
   refuse(edge: OrderEdge): void {
     this.edges.push(edge);
     this.broken = true;

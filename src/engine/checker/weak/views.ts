@@ -141,7 +141,7 @@ export function saturateEdges(
   }
 }
 
-/** Picks a minimal element of `some` and drops all its successors, as transitivity already orders them. */
+/** Picks an earliest element of `some` and drops those that follow it. By transitivity, they need no edges. */
 function foremost(
   some: readonly number[],
   precedes: (a: number, b: number) => boolean,

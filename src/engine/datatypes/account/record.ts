@@ -17,7 +17,7 @@ export interface Posting {
   /** Change to the balance in rupees; negative for a debit. */
   readonly amount: number;
   readonly fate: PostingStatus;
-  /** How many duplicates of this posting were applied by retries. Undoing the posting does not undo them. */
+  /** How many extra times retries applied this debit or credit. An undo does not reverse those duplicates. */
   readonly repeats?: number;
 }
 
@@ -119,7 +119,7 @@ const forgetsUndos: Partial<Kind> = {
 
 export const account: Kind = {
   name: 'account',
-  // Only other services can call an account. `acts` would list the operations open to clients.
+  // No client actions: only other services can call an account.
   acts: [],
   serves: [...Object.keys(ACTS), 'settle', 'undo'],
   initial: (written) => contentOf({ balance: written, postings: [] }),
@@ -131,7 +131,7 @@ export const account: Kind = {
   mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
 };
 
-/** Rupees that the account spent beyond its own funds, using credits that a saga later cancelled. */
+/** The rupees that the account overspent by relying on incoming payments that a saga later cancelled. */
 export function spentOfCancelled({ postings }: Account, opening: number): number {
   let [balance, cancelled, spent] = [opening, 0, 0];
   for (const posting of postings) {

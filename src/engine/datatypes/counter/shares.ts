@@ -57,8 +57,8 @@ function commonIn(state: Shared): number {
   const { from, log, versions } = state;
   const left = from + total(state);
   if (!log || isWhole(log)) return left;
-  // Sell nothing if a snapshot from the earlier switch to independent selling is missing, because the shares are
-  // computed from all of those snapshots.
+  // Each replica's share is computed from all replicas' snapshots at the earlier switch to independent selling. If a
+  // snapshot is missing, the shares are unknown, so sell nothing.
   if (versions && !isWhole(versions)) return 0;
   const unheard = Array.from({ length: log.copies }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),

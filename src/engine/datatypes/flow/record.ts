@@ -41,7 +41,7 @@ export function calleeOf({ party, key: fixed, service }: FlowCall, payer: Key, p
 const atRisk = ({ stages }: FlowTable, payments: readonly Payment[]): number =>
   payments.reduce((sum, { stage, amount }) => sum + (stages[stage]!.atRisk ? amount : 0), 0);
 
-/** Returns the stage that a payment moves to: `next`, or `onExceeded` if `next` would put too much money at risk. */
+/** Returns a payment's next stage: `next`, or the `onExceeded` stage if `next` would exceed the risk limit. */
 function within(table: FlowTable, others: readonly Payment[], amount: number, next: string) {
   if (!table.limit || !table.stages[next]!.atRisk) return next;
   const { each = Infinity, total = Infinity, onExceeded } = table.limit;
@@ -111,8 +111,8 @@ function returned(table: FlowTable, seen: Content, result: ChangeFields): Conten
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
   const [payment, step] = [paymentIn(seen, parentOperation(call)), ordinalOf(call) % STEPS];
-  // Ignore a result that no payment is waiting for. For `pay-to`, rebuild the unchanged content, because returning
-  // `seen` would alter the trace hashes of existing runs.
+  // Ignore a result that no payment is waiting for. For `pay-to`, return a rebuilt copy of the content, not `seen`
+  // itself: the trace hashes of existing runs depend on that.
   if (!payment || !openSteps(table, payment).includes(step))
     return table.request === 'pay-to' ? contentOf(table, payments) : seen;
   const at = payments.indexOf(payment);
@@ -161,7 +161,7 @@ const transfers = ({ calls }: FlowTable): Partial<Kind> => ({
   needs: (content, payer, asked, id) => {
     const request = actionFieldsOf(asked, 'pay-to');
     if (!request || paymentIn(content, id)) return [];
-    // List the services that the payment calls. Skip undo and commit calls (`of`), which go to the same ones.
+    // List the services that the payment calls. Undo and commit calls (which set `of`) add no new services.
     return Object.values(calls).flatMap((call) =>
       call.of === undefined ? calleeOf(call, payer, String(request['to'])).service : [],
     );

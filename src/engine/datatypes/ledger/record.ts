@@ -97,7 +97,7 @@ function unconfirmed(seen: Content, { replica, others = [] }: ChangeContext): nu
 }
 
 /**
- * Bounds overdrafts: a replica may pay out at most `limit` beyond what all the other replicas have confirmed. Does not
+ * Bounds overdrafts: a replica's payments that have not reached all other replicas may total at most `limit`. Does not
  * apply with a replicated log.
  */
 const within = (limit: number): Partial<Kind> => ({

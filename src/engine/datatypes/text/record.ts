@@ -30,7 +30,7 @@ function written(
   return contentOf(insert(state, graphemes, after, nextTag(state, at.replica), at.client));
 }
 
-/** Counts the occurrences of a string in `letters`, whose creation order keeps each insertion contiguous. */
+/** Counts a string's occurrences in `letters`. Their creation order keeps each inserted string in one piece. */
 const timesWritten = (letters: TextCharacters, textKind: string): number =>
   letters
     .map(({ sign }) => sign)
@@ -38,8 +38,8 @@ const timesWritten = (letters: TextCharacters, textKind: string): number =>
     .split(textKind).length - 1;
 
 /**
- * Counts the characters that acknowledged writes inserted but that are now missing without having been deleted. Looks
- * for each whole string as well as each character, since either can reveal a loss.
+ * Counts the characters that acknowledged writes inserted but that have been lost (not deleted). It counts missing
+ * single characters and missing whole strings separately, and returns the larger character total.
  */
 export function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
@@ -85,8 +85,8 @@ export const textKind: Kind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // Returns the ids of the characters that the client saw, which its edit positions index into. Omits any characters
-    // since lost to last-writer-wins.
+    // Edit positions refer to the text that the client saw, so return the ids of that text's characters. Omit any that
+    // a last-writer-wins merge has since discarded.
     const there = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {

@@ -4,7 +4,7 @@ import { SEED, at, lessonRead, cut, heal } from './builders.ts';
 
 const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const SEATS = 'services.seats.keys.seats.kind';
-/** The clients that send likes stop before the partition heals, so that the replicas converge on an exact sum. */
+/** Settings that stop the clients' likes before the partition heals, so the replicas converge on an exact sum. */
 const FANS_STOP = ['mumbai', 'delhi', 'bengaluru'].flatMap((city) =>
   Array.from({ length: 20 }, (_, i) => ({
     path: `clients.fan-${city}-${i + 1}.workload.end`,

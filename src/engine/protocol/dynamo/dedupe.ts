@@ -1,6 +1,6 @@
 /**
- * Remembers each client's latest writes, so that a retry is not applied twice. Older writes cannot be retried. A real
- * Dynamo-style store would apply the retry again, with a new timestamp.
+ * Remembers each client's latest writes, so that a retry is not applied twice. Clients never retry older writes. Real
+ * Dynamo-style stores do not deduplicate: they apply a retry again, with a new timestamp.
  */
 import { clientOf } from '../../model.ts';
 import type { ClientId, OperationId } from '../../model.ts';

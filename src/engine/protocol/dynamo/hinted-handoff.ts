@@ -46,9 +46,9 @@ export function onHandoffAck(step: DynamoStep, owner: ReplicaId, ids: readonly n
 }
 
 /**
- * Stores a hint for an owner that missed a write, unless that owner has been down longer than the hint window (as in
- * Cassandra). Sloppy-quorum fallbacks bypass this check, because their hints count as acknowledgements. Simplification:
- * the window starts over when this replica restarts.
+ * Stores a hint for a replica (`owner`) that missed a write, unless it has been down longer than the hint window, as in
+ * Cassandra. Sloppy-quorum fallbacks store hints without this check, as their hints count towards the write quorum.
+ * Simplification: the measured downtime resets when this replica restarts.
  */
 export function hintFor(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
   const { state, config, steady, out } = step;

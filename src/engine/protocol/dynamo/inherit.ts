@@ -30,8 +30,8 @@ function versionOf(
 }
 
 /**
- * Builds a replica's initial journal after a switch to Dynamo. Values of keys that it does not own are stored as hints.
- * With hinted handoff on, CRDT values that the switch converted also get hints, to spread quickly.
+ * Builds a replica's initial journal after a switch to Dynamo. Values of keys that it does not own become hints. If
+ * hinted handoff is on, CRDT values converted by the switch are also stored as hints, so that peers get them sooner.
  */
 export function inherit(
   self: ReplicaId,

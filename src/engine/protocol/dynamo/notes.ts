@@ -12,7 +12,7 @@ export type PaxosNote =
   /** A proposer started a Paxos prepare round. `again` is true for every attempt but the first. */
   | (Attempt & { readonly kind: 'paxos-prepared'; readonly again: boolean })
   | (Attempt & { readonly kind: 'paxos-promised'; readonly by: readonly ReplicaId[] })
-  /** A promise reported an accepted proposal that is not known to be committed, so it is proposed again. */
+  /** The proposer learned of an earlier proposal that was accepted but perhaps not committed, and proposes it again. */
   | (Attempt & { readonly kind: 'paxos-finishing'; readonly version: VersionId })
   /** The proposer found that an earlier Paxos attempt had already decided this operation. */
   | (Attempt & { readonly kind: 'paxos-recognised' })

@@ -20,7 +20,7 @@ export interface DynamoScenarioSettings {
   perRegion?: number;
   hintedHandoff?: boolean;
   hintInterval?: Micros;
-  /** When hints are sent. `interval`: only on a timer. `return` (default): also as soon as the target replica is back. */
+  /** `interval`: send hints only on a timer. `return` (default): also send them as soon as their target is back up. */
   handOffAt?: 'return' | 'interval';
   hintWindow?: Micros;
   antiEntropyInterval?: Micros; // 0 disables anti-entropy.

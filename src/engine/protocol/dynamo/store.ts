@@ -160,7 +160,7 @@ export function replay(state: DynamoState, record: DynamoRecord): void {
   }
 }
 
-/** Records a version as seen. Returns true if this replica's version vector for the key already covered it. */
+/** Merges `version` into the key's version vector. Returns true if the vector already included it. */
 function recordSeen(state: DynamoState, version: DynamoVersion): boolean {
   const { key, vector } = version;
   const context = state.contexts.get(key) ?? NO_HISTORY;

@@ -56,8 +56,8 @@ export interface DynamoConfig {
   /** A replica that is silent for longer than this is suspected to be down. */
   readonly suspectAfter: Micros;
   /**
-   * `coordinator` gives a write a timestamp later than any that its coordinator stores for the key. `client` uses the
-   * coordinator's clock alone and breaks ties by client id.
+   * How writes are timestamped. `coordinator`: later than any timestamp that the coordinator stores for the key.
+   * `client`: from the coordinator's clock alone, with ties broken by client id.
    */
   readonly stamp: 'coordinator' | 'client';
   /** If true, writes get the coordinator's clock time even when a stored timestamp is later, as in Cassandra. */
@@ -132,8 +132,8 @@ export interface HintStore {
   /** All hints, oldest first. */
   list: Hint[];
   /**
-   * For each target replica, the highest write id per client stored as a hint so far. A hint with a higher id is new,
-   * so it needs no duplicate check.
+   * By target replica and client: the highest write id stored as a hint so far. A hint with a higher id cannot be a
+   * duplicate, so adding it needs no search.
    */
   readonly latest: Map<ClientId, VersionId>[];
 }

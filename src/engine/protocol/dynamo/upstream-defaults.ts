@@ -88,7 +88,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     sets: { own: { bareClock: true } },
   },
   {
-    // Cassandra runs anti-entropy only on `nodetool repair`, so turn it off. Dynamo (§4.7) runs it automatically.
+    // Cassandra runs anti-entropy only on `nodetool repair`, so disable it here. Dynamo (§4.7) runs it automatically.
     id: 'trees',
     modes: ['tunable'],
     whose: 'cassandra',

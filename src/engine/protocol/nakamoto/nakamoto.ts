@@ -139,7 +139,10 @@ function followIfLonger(state: NakamotoState, tip: LedgerBlock): number {
   return discarded.length;
 }
 
-/** Returns a failure reply if the request fails at both the tip and the newest confirmed block, else null. */
+/**
+ * Tries the request on the balances at the tip and at the newest confirmed block. Returns the failure reply if both
+ * attempts fail, otherwise null.
+ */
 function refusalOf(state: NakamotoState, request: Request): Reply | null {
   const { key } = request.op;
   const replyAt = ({ wallets: { cells } }: Applied): Reply => {
@@ -278,7 +281,7 @@ function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
 }
 
 const branches: Branches<Types> = {
-  // All chains rank equally, since each may yet win. A payment thus counts as lost only if no chain has it.
+  // Rank all forks equally, since any could still become the longest. So a payment is lost only if no fork has it.
   rank: () => 1,
   operations: ({ state, journal }, from) =>
     requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),
@@ -301,7 +304,7 @@ export const nakamotoProtocol: Protocol<Types> = {
     for (const { blocks } of journal) {
       store(state, blocks);
       followIfLonger(state, blocks.at(-1)!);
-      // Drop unaffordable payments at every step of the replay, or a later deposit could make them valid.
+      // Drop unaffordable payments after each replayed record. Otherwise a later deposit could revive a refused one.
       dropConflicts(state);
     }
     return state;

@@ -33,7 +33,10 @@ export interface PolicyConfig {
 export const activeRules = (policy: PolicySettings | undefined): readonly PolicyRule[] =>
   policy && !policy.off ? policy.rules.filter(({ off }) => !off) : [];
 
-/** A third of the shortest failure-detection timeout (`silentAfter`), so reachable replicas never time out. */
+/**
+ * The interval between health checks: a third of the shortest failure-detection timeout (`silentAfter`), so that
+ * reachable peers never time out.
+ */
 export const healthCheckInterval = (policy: PolicySettings | undefined): Micros =>
   Math.min(
     ...activeRules(policy).map(({ when }) =>

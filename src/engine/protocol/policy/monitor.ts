@@ -19,7 +19,7 @@ interface Interval {
 export interface Monitor {
   /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
   readonly intervals: Interval[];
-  /** For each peer: when it was last heard from, and (`awaited`) the send times of requests it has yet to answer. */
+  /** By peer: `heardAt` is when it was last heard from, and `awaited` holds the send times of unanswered requests. */
   readonly heardAt: Micros[];
   readonly awaited: Map<OperationId, Micros>[];
 }

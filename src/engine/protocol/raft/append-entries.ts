@@ -189,7 +189,7 @@ function commitUpTo(
   if (match <= state.commitIndex) return false;
   advanceCommit(state, lead, context);
   if (state.commitIndex < lastIndex(state.log)) return false;
-  // Send the new commit index now, since there is no uncommitted entry left whose replication would carry it.
+  // All entries are committed, so no further append is due to carry the new commit index. Send it now.
   replicate(state, lead, context, serves);
   return true;
 }

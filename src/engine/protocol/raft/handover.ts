@@ -9,14 +9,14 @@ import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * Scales down the timestamps of versions that never reached the Raft log, so that they lose to logged ones at a mode
- * switch. The result is exact, and below 1, the lowest term.
+ * When a service leaves Raft, versions that never reached the log must lose to logged ones. This factor scales their
+ * timestamps to below 1, the lowest Raft term. It is a power of two, so no precision is lost.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 
 /**
- * Exports the data, including uncommitted entries, for a mode switch. Each version's timestamp is its (term, index),
- * which is far below any clock time, so later writes win.
+ * Exports the data, including uncommitted entries, for a switch to another protocol. Each version gets its (term,
+ * index) as its timestamp. That is far below any clock time, so writes made after the switch win.
  */
 export function exportVersions(
   state: RaftState,

@@ -9,7 +9,7 @@ export function resolveReplicaConfigs(setup: ProtocolSetup): readonly RaftConfig
   const config = resolveRaftConfig(setup);
   const { elapsed, start } = setup.settings as RaftScenarioSettings;
   if (elapsed === undefined && start === undefined) return hosts.map(() => config);
-  // At time 0, the replicas last heard from a leader this long ago. Each replica may add its own offset.
+  // How long before the run starts the replicas last heard from a leader. Each replica may add its own offset.
   const common = elapsed ? sampleDelay(elapsed, setup.draw('elapsed')) : 0;
   return hosts.map((host) => {
     const { term, log = [], elapsed: own = 0 } = start?.[host] ?? {};

@@ -5,7 +5,7 @@ import type { RaftTypes } from './state.ts';
 
 export interface OutboundCall {
   readonly call: Call;
-  /** This call is made for a pending request that is stored under this key. */
+  /** The key that stores the pending request for which this call is made. */
   readonly by: Key;
   readonly since: Micros;
   readonly attempts: number;
@@ -76,7 +76,7 @@ export function syncCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // The payment has moved to a new stage but still needs this call, so restart its backoff and timeout.
+      // This call is still needed in the payment's new stage, so restart the call's backoff and timeout.
       const nextAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
     }

@@ -18,7 +18,7 @@ import type { RaftState, RaftTypes } from './state.ts';
 interface Open {
   readonly request: Request;
   readonly until: Micros;
-  /** Set while a refused request awaits a retry. Holds the refusal and the term and leader at that time. */
+  /** Set while a refused request waits to be retried. Holds the refusal, plus the term and leader when it was refused. */
   readonly queued?: {
     readonly reply: Reply;
     readonly term: number;

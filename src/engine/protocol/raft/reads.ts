@@ -16,7 +16,7 @@ function answerRead(
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
-  // A paced learner gets the log in batches and so lags behind. The leader serves its reads instead.
+  // A learner that gets the log in periodic batches (`pace`) lags behind, so the leader serves its reads for it.
   const isPaced = state.role.kind === 'leader' && state.role.progress[origin]!.pace;
   if (context.config.reads === 'follower' && origin !== state.self && !isPaced) {
     // The follower serves the read itself once it has applied this index (follower-reads.ts).

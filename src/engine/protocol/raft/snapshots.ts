@@ -137,8 +137,8 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // Refuse a snapshot from an old term explicitly. Otherwise a sender that has since been re-elected would see its
-    // own term in the reply and assume success.
+    // Explicitly refuse a snapshot from an old term. If its sender has since been re-elected, the reply carries that
+    // sender's current term, and would otherwise look like a success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,

@@ -79,7 +79,7 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   onStored(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
   applyCommitted(state, context);
-  // `install` replaces the state machine. Put the original back, as it knows which keys this step changed.
+  // `install` swaps in a restored state machine. Keep the original, which records the keys that this input changed.
   const { machine } = state;
   install(state, context, takeSnapshot(state, context)!);
   state.machine = machine;
@@ -148,7 +148,8 @@ export function crossesEpochs(
   }
   if (message.kind === 'install-snapshot') {
     if (epoch > state.epoch) join(state, context, from, message);
-    // Keep a takeover announcement (`invitation`) away from Raft, which would mistake its sender for the leader.
+    // An `invitation` snapshot only announces a forced takeover. Hide it from Raft, which would treat its sender as
+    // leader.
     return message.invitation === true;
   }
   if (epoch === state.epoch) return false;

@@ -52,7 +52,8 @@ function advanced(
   const { groups, index } = state.configuration;
   const isInForce = groups.length === 1 && isSameSet(groups[0]!, members);
   if (phase === 'checking') {
-    // Wait for the next leader and new voters to catch up, as an unreachable voter could stall the cluster.
+    // Wait until the next leader and any new voters have caught up. Adding an unreachable voter could stall the
+    // cluster.
     const needed = members.filter((id) => id === to || !groups.at(-1)!.includes(id));
     const isReady = (id: ReplicaId): boolean =>
       lead.progress[id]!.acked >= round && isNear(state, lead, id);

@@ -57,12 +57,12 @@ function outcomeOf(
   return content;
 }
 
-/** Larger than any Raft term, so that `writerOf` plus a term never gives the same id for two different logs. */
+/** Upper bound on Raft terms. `writerOf` reserves this many CRDT author ids for each Raft log, one per term. */
 const TERMS = 2 ** 16;
 
 /**
- * The base to which a Raft leader adds its term to get its CRDT author id. The base is above all replica ids, and is
- * unique to the log that began at time `since`.
+ * A Raft leader changes CRDTs under the author id `writerOf(...) + term`. These ids never clash with replica ids, or
+ * with those of another Raft log. `since` is the time at which this log began.
  */
 export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
 

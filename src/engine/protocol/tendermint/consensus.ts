@@ -140,8 +140,8 @@ const uponPrevotesForBlock: Rule = (state, out) => {
 };
 
 /**
- * Updates the valid block when 2f + 1 prevotes for a past round arrive late (Algorithm 1, lines 42-43). Without this,
- * the replica would propose blocks that locked replicas refuse.
+ * Updates the block to re-propose (the paper's `validValue`) when 2f + 1 prevotes for a past round arrive late
+ * (Algorithm 1, lines 42-43). Otherwise this replica would propose blocks that locked replicas refuse.
  */
 const uponEarlierPrevotes: Rule = (state) => {
   const proposal = proposalsIn(state).find(
@@ -222,7 +222,7 @@ const RULES: readonly Rule[] = [
   uponAnyPrecommits,
 ];
 
-/** Drops messages of old rounds. Even precommits are safe to drop: validators stay locked on a decided block. */
+/** Drops messages of old rounds. Dropping precommits is safe: if they decided a block, replicas stay locked on it. */
 function pruneLog(state: TendermintState): void {
   const isNeeded = ({ round }: Signed): boolean =>
     Math.abs(round - state.round) <= 1 || round === state.valid?.round;

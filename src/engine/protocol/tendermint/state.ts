@@ -65,7 +65,7 @@ export interface TendermintState extends Consensus, Applied {
   readonly mempool: Map<OperationId, Request>;
   /** The requests whose clients wait for this replica's answer. */
   readonly asked: Set<OperationId>;
-  /** Messages from this replica to itself that are still waiting for a disk sync or in the host's input queue. */
+  /** Messages that this replica sent to itself and has not received yet. They await a disk sync or are queued. */
   pending: readonly Signed[];
   /** Messages that arrived early from faster replicas: those for the first round of the next height. */
   early: readonly Signed[];

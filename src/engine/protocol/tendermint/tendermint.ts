@@ -54,7 +54,7 @@ function gossip(state: TendermintState, out: TendermintOut): void {
   const log = isByzantine(state) ? [] : state.log;
   const requests = [...state.asked].map((id) => state.mempool.get(id)!);
   sendToOthers(state, { kind: 'gossip', height: heightOf(state), log, requests }, out);
-  // Resend this replica's undelivered messages to itself, since a full host queue may have dropped them.
+  // A replica also sends its votes and proposals to itself. Resend any not yet received: a full queue may drop them.
   for (const message of state.pending) out.send(state.self, message);
   state.heard = [[], state.heard[0]];
 }

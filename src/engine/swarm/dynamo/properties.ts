@@ -144,7 +144,7 @@ function quorumsOf({ service, scenario }: SwarmConditions) {
   return { owners, writes: asked(config.write), reads: asked(config.read) };
 }
 
-/** True if every `first` quorum overlaps every `second` quorum. Always false for sloppy quorums. */
+/** True if every quorum of kind `first` overlaps every quorum of kind `second`. Always false for sloppy quorums. */
 function quorumsIntersect(
   conditions: SwarmConditions,
   first: 'reads' | 'writes',
@@ -242,7 +242,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   }),
   safety('refused-had-no-effect', { given: noResends, kept: refusedHadNoEffect }),
   safety('changes-happen-once', {
-    // This needs retries to be deduplicated, either by Paxos or by a fixed coordinator in a crash-free run.
+    // Writes are applied at most once only if retries are deduplicated: by Paxos, or by a fixed coordinator in a run
+    // without crashes.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),

@@ -36,7 +36,7 @@ export const PAYMENT_BUG_CASES: readonly Bug[] = [
   }),
   payments('forgets-ids', 'account', 'no-rupee-made-or-gone', { weather: { crash: 30, cut: 20 } }),
   payments('forgets-undos', 'account', 'no-rupee-made-or-gone', {
-    // Pauses expose this bug: a call waits at a paused host while its undo arrives through another host.
+    // Pauses expose this bug: a call to a bank waits at a paused host, and its compensating call overtakes it.
     weather: { ...CALM, pause: 60 },
     pace: 2 * SECOND,
     gap: SECOND / 4,

@@ -87,7 +87,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   'mixed-storm': { settings: [...MIXED_LEVELS, DATAGRAMS], timeline: STORM },
   'one-way': { timeline: ONE_WAY },
   'one-way-slow': { settings: [policy('every', ms(5000))], timeline: ONE_WAY },
-  // A double spend: Meera pays at consistency level ONE between the read and the write of Kabir's payment.
+  // Causes a double spend: client Meera pays at level ONE after client Kabir's payment has read but not yet written.
   money: {
     settings: ALL_AT_ONCE,
     timeline: [pays('meera', 400, ms(2540)), pays('kabir', 300, ms(2500))],
@@ -120,19 +120,19 @@ export const CLAIMS = [
   on('local-quorum')('local-answered', 'answered', [0.995, 1]),
   on('local-quorum')('local-stale', 'stale-share', [50 / 15_000, 200 / 15_000]),
   on('by-load')('load-answered', 'mumbai-at-peak', [0.95, 1]),
-  // This policy keeps half the clients at QUORUM, which gives 50 to 200 fewer stale reads than level ONE.
+  // Choosing the level by load keeps half the clients at QUORUM, so 50 to 200 fewer reads are stale than at ONE.
   on('by-load')('load-stale', 'fewer-stale', [50, 200]),
 
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),
   on(null, 'mixed-storm', AFTER_STORM)('mixed-storm-stale', 'stale', [1, 25]),
 
-  // In 30 s, a replica changes its active policy rule up to 30 times, or 4 with a 10 s minimum per rule.
+  // With no hold time, a replica switches policy rule up to 30 times in 30 s. A 10 s hold time cuts that to 4.
   on('by-lateness', 'peak-no-hold', HALF_MINUTE)('no-hold-changes', 'most-changes', [5, 30]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-changes', 'most-changes', [1, 4]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),
 
   on('quorum', 'storm', AFTER_STORM)('storm-quorum', 'in-storm', [0.33, 0.53]),
-  // The range is wide because the storm takes each link down at random, for 10% ± 2.5% of the time.
+  // The range is wide because links flap at random during the storm fault: each is down 10% ± 2.5% of the time.
   {
     ...on('quorum', 'storm-datagrams', AFTER_STORM)('datagram-quorum', 'in-storm', [0.66, 0.81]),
     mean: [0.7, 0.8] as const,

@@ -3,7 +3,7 @@ import { CITY_ACCESS, ms } from '../../scenario/common.ts';
 import { INDIA_HOSTS, india } from '../../scenario/library/india.ts';
 import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts';
 
-/** The load rises in three phases of this length, with 52, 80 and 120 clients, then drops back to 52. */
+/** Length of each of the three load phases, which have 52, 80 and 120 clients. The load then returns to 52. */
 const BUSY = ms(12_000);
 export const [PEAK, CLOSING] = [2 * BUSY, 3 * BUSY];
 export const REGULARS = 52;

@@ -25,7 +25,7 @@ const switchover = (at: number, to: string): Intervention => ({
 });
 const DRILL = [switchover(10, 'hyderabad'), switchover(20, 'mumbai')];
 
-/** Settings for a standby that is too slow even to forward requests, so clients connect directly to the primary. */
+/** Settings for a standby that is too slow even to forward requests, so all clients connect directly to the primary. */
 const OLD_MACHINE = [
   { path: 'hosts.hyderabad.serviceMicros', value: ms(50) },
   { path: 'clients.customer-*.host', value: 'mumbai' },
@@ -120,8 +120,8 @@ export const CLAIMS: Claim[] = [
   // Synchronous replication prevents split brain: an isolated primary acknowledges no writes and steps down.
   ...about('partition', 'sync', 20, ['lost', 0], ['split-brain', 0]),
   ...about('drill', 'async', 22, ['lost', 0], ['unanswered', 0], ['rto', 0], ['rto-mumbai', 0]),
-  // In a planned switchover a payment takes up to 200 ms: 40 ms to be forwarded, 28 ms more if it is sent back, and 132
-  // ms more waiting for the voters to change.
+  // During a planned switchover, a payment takes at most 200 ms. Forwarding takes 40 ms, a redirect adds 28 ms, and
+  // waiting for the Raft membership change adds 132 ms.
   ...about('drill', 'async', 22, ['slowest', [40, 200]]),
   // The slow standby handles only 20 of the 50 payments per second, which caps availability at about 40%.
   ...about('drill-old', 'async', 20, ['first-unanswered', 0], ['last-availability', [0, 0.45]]),

@@ -7,7 +7,7 @@ import { MERGED_STOCK, PIECES, tapAgain } from './scenario.ts';
 export const SCOREBOARD_READINGS: Readings = {
   paid: { measure: 'ok', service: 'pay', operation: 'write', unit: 'count', price: 250 },
   untold: { measure: 'posted', service: 'pay', outcome: 'unknown', unit: 'count', price: 200 },
-  // Items oversold: confirmed sales beyond the stock or, if more, how far the stock counter is below zero.
+  // Items oversold: the larger of (confirmed sales minus initial stock) and how far the stock counter is below 0.
   oversold: {
     op: 'max',
     of: [

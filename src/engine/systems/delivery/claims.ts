@@ -39,7 +39,7 @@ export const READINGS = {
   availability: { measure: 'availability', operation: 'read', unit: 'share' },
   'cut-off-reads': { measure: 'requests', operation: 'read', ...cutOff, unit: 'count' },
   'cut-off-answers': { measure: 'ok', ...cutOff, unit: 'count' },
-  // How far the riders in cut-off Andheri appear to move, as seen from the Vashi site.
+  // The largest move that readers at the Vashi site see for the delivery riders at the partitioned Andheri site.
   'cut-off-riders': metres({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
   'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL.at, unit: 'ms' },
   'healed-worst': behind(100, { ...asha, from: HEAL.at + ms(7000) }),
@@ -83,7 +83,7 @@ export const CLAIMS = [
   sequence('sequence-back', 'all-back', 0, soonAfter),
   // The position is written every 5 s and read every 3 s, so a reader sees it stand still for 3 s or 6 s.
   sequence('sequence-standstill', 'healed-standstill', [2900, 6100], soonAfter),
-  // The nine clients that are cut off make 10 or 11 reads each, so 90 to 99 in all.
+  // Nine clients are on the minority side. Each makes 10 or 11 reads during the partition, so 90 to 99 in all.
   majority('majority-reads', 'cut-off-reads', [90, 99], atHeal),
   majority('majority-answers', 'cut-off-answers', 0, atHeal),
   majority('majority-riders', 'cut-off-riders', 0, atHeal),

@@ -120,8 +120,8 @@ const [edgeOff, regionOff] = [on('edge-off'), on('region-off')];
 const slow = on('slow-clock', 'home', ms(35_000));
 
 /**
- * The expected share of reads that a cut-off replica answers: a range for each run and one for the mean. The replica
- * answers for about 4 s of the 38.7 s measured, until its data is 5 s stale.
+ * Expected fraction of reads that a partitioned replica answers, as ranges for one run and for the mean of all runs. It
+ * answers only until its data is 5 s stale, which is about 4 s of the 38.7 s measured.
  */
 const FEW = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 

@@ -15,8 +15,8 @@ export const CUT = { from: 12 * SECOND, to: 50 * SECOND };
 export const PRICE = 15_000;
 
 /**
- * Where the number of phones in stock is stored. The UI shows keys with the same prefix together, so buyers' checkout
- * keys also start with `stock:`.
+ * The service and key that hold the number of phones in stock. The buyers' checkout keys share the prefix `stock:`,
+ * because the UI groups keys by prefix.
  */
 export const STOCK = { service: 'stock', key: 'stock:phones' };
 export const PLENTY = { path: `services.stock.initial.${STOCK.key}`, value: 500 };
@@ -44,7 +44,7 @@ const CASH = {
       onTimeout: 'no-stock-reply',
     },
     ordering: { call: ['order'], onOk: 'ordered', onDeclined: 'no-stock-reply' },
-    // Release the stock even though the reservation was declined, since a retry still in flight could succeed.
+    // Release the stock even after a declined reservation, as a duplicate request in flight could still reserve it.
     'sold-out': { call: ['release'], reply: 'insufficient', onOk: 'declined' },
     'no-stock-reply': { call: ['release'], reply: 'timed-out', onOk: 'cancelled' },
     ordered: { reply: 'ok' },

@@ -45,8 +45,8 @@ export const CLAIMS = [
   // and anti-entropy needs at most 2 s more.
   merged('likes-agree', 'convergence', [30, 2500]),
   merged('likes-lost', 'likes-missing', 0),
-  // Last-write-wins loses about 5,100 likes: the 1,500 that each of two cities made during the partition, plus about
-  // 2,100 that were overwritten by concurrent likes at other times.
+  // Last-write-wins loses about 5,100 likes. Two of the three cities each lose the 1,500 likes made there during the
+  // partition. Concurrent updates outside the partition overwrite about 2,100 more.
   lastWriteWins('likes-lost-lww', 'likes-missing', [4900, 5300]),
   // The list is an add-wins set: an item added and concurrently removed is kept, but a plain removal takes effect.
   merged('list-kept', 'lists-merged', ALL, { at: LATER }),

@@ -116,7 +116,7 @@ export const STORY: SystemStory = {
         step(0, cut),
         step(500, writes('meera', 'page', 'write', { text: `${LINES.meera} ` })),
         step(500, writes('kabir', 'page', 'write', { text: `${LINES.kabir} ` })),
-        // Heal only after 5.5 s, so that each city's automatic client has also typed a word on the shared page.
+        // Wait 5.5 s before healing, so that the scripted client in each city has also typed into the shared document.
         step(5500, repair, 'try.page.1'),
       ],
       endings: [{ say: 'end.page' }],

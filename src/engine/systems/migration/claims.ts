@@ -84,8 +84,8 @@ const UNNOTICED: Row[] = [
 ];
 
 export const CLAIMS: Claim[] = [
-  // Copying stops the database for 12 s. Only requests sent in the last 0.3 s get a reply, so about 700 (60 a second
-  // for 11.7 s) go unanswered.
+  // The database is down for 12 s while it is copied. Requests sent in the last 0.3 s of that time are held and then
+  // answered. The rest, about 700 (60 a second for 11.7 s), go unanswered.
   ...about('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),
   // Rolling back loses the writes that the old database never got: 30 payments/s x 20 s.
   ...about('calm', 'stop-and-copy', 'reopened', ['lost', [535, 665]]),

@@ -17,7 +17,7 @@ export const READINGS = {
   'unanswered-on-detour': {
     measure: 'unanswered',
     from: hour(2.5) + ms(1000),
-    // Stop 600 ms before the second cut, so that it cannot fail any request counted here.
+    // End the measurement 600 ms before the second link is cut, so that this cut cannot fail any counted request.
     to: hour(4) - ms(600),
     unit: 'count',
   },
@@ -49,8 +49,8 @@ export const CLAIMS = [
   // With only one link cut, traffic detours through Vashi, so no request in this interval goes unanswered.
   under('story')('detour', 'unanswered-on-detour', 0),
   under('story')('before-ap', 'violations', 0, { at: hour(5) - 1 }),
-  // The cut-off site refuses requests for 25 s of 178 s: about 86% availability. After the switch to AP it accepts
-  // about 100 writes, which are later lost.
+  // The partitioned site refuses requests for 25 s of 178 s, so its availability is about 86%. After the switch to AP,
+  // the site accepts about 100 writes that are later lost.
   ...outcome('story', [0.83, 0.88], 0.97, [80, 140]),
   under('story')('story-violations', 'violations', [150, 250]),
   // Without a mode switch, clients at the cut-off Andheri site are refused for 75 s of 178 s: about 58% availability.

@@ -92,11 +92,11 @@ export const CLAIMS = [
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Only the 20 wallets used on both sides of the partition can be overdrawn. Some of them are not, because on average
-  // only Rs 360 of a wallet's Rs 380 is spent.
+  // Only the 20 wallets used on both sides of the partition can be overdrawn. Not all of them are: on average, a wallet
+  // has Rs 380 left when the partition starts, and the two sides together spend Rs 360.
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
-  // No overdraft exceeds Rs 300: only two cities use each wallet, and during the partition neither may spend more than
-  // the balance or more than Rs 300.
+  // No overdraft exceeds Rs 300. Only two cities use each wallet. During the partition, each may spend at most the
+  // balance, capped at Rs 300, so together they overspend by at most Rs 300.
   merged('merge-beyond-limit', 'overdrafts-beyond-limit', 0),
   merged('merge-forgotten', 'lost-payments', 0),
   // Last-write-wins discards one side's payments from the partition: about 20 wallets × 3 payments × Rs 60 = Rs 3,600.

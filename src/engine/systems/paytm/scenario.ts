@@ -48,13 +48,16 @@ export const NORTH_OFF = [
 ];
 export const CUT = { from: 20 * SECOND, to: 50 * SECOND };
 
-/** A city may pay at most this many rupees from a wallet before all other cities confirm those payments. */
+/** The most rupees that one city may spend from a wallet while other cities have not yet acknowledged the payments. */
 export const LIMIT = 300;
 /** The batch interval, a scaled-down version of the half hour used by NEFT (Indian bank transfers). */
 export const BATCH = 10 * SECOND;
 const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) };
 
-/** The keys of the wallet, card and account that Kabir and Divya share. `IN_WALLET` is the wallet's initial balance. */
+/**
+ * The keys of the wallet, card and bank account that the two user-driven clients, Kabir and Divya, share. `IN_WALLET`
+ * is the wallet's initial balance.
+ */
 export const WALLET = 'wallet';
 export const CARD = 'cards:family';
 export const ACCOUNT = 'neft:family';

@@ -60,13 +60,13 @@ export const CLAIMS = [
   wholeAp('whole-ap-slowest', 'slowest-read', [0, 5]),
   // Few reads are stale, because each of the 11 writes reaches all replicas within 24 ms.
   wholeAp('whole-ap-behind', 'stale-reads', [0, 6]),
-  // Expected requests: 8 passengers × 19.5 s ÷ one read every 2.5 s.
+  // Expect about 62 requests: 8 passengers in the north each read every 2.5 s, for 19.5 s of the partition.
   cutCp('cut-cp-north-asked', 'north-requests', [50, 75]),
   cutCp('cut-cp-north-answered', 'north-ok', 0, BEFORE_HEAL),
   // If the leader was in the north, the south elects a new one within a second.
   cutCp('cut-cp-south-answered', 'south-availability', [0.88, 1]),
   cutAp('cut-ap-north-answered', 'north-availability', 1),
-  // The range is wide because stale reads begin at the first missed announcement, 0 to 6 s after the cut.
+  // The range is wide because reads turn stale only once the north misses a write, 0 to 6 s into the partition.
   cutAp('cut-ap-north-behind', 'north-stale-reads', [38, 70]),
   cutAp('cut-ap-north-oldest', 'north-staleness', [0, 20_000]),
   // Replicas refuse reads once their data may be 10 s old, so they answer for half of the 20 s partition.

@@ -8,7 +8,7 @@ const payments = { operation: 'write' } as const;
 const timedOut = { ...payments, outcome: 'unknown' } as const;
 
 export const OTHER_BANKS = [addressOf('*', 'mumbai'), addressOf('*', 'delhi')];
-/** Payments between banks that stay connected, from the run's first timeout until 10 s after the heal. */
+/** Selects payments between the unaffected banks, from the first timeout until 10 s after the partition heals. */
 const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: ms(85_000), to: ms(110_000) };
 
 export const READINGS = {
@@ -45,7 +45,8 @@ const IN_THE_CUT = { at: ms(90_000) };
 export const CLAIMS = [
   whole('whole-answered', 'payment-availability', [0.99, 1], ALL_FINISHED),
   whole('whole-pending', 'timed-out', 0, ALL_FINISHED),
-  // The median payment should take three commits (24 to 28 ms each), two bank calls and nine messages (5 ms each).
+  // The median latency is about three commits (24 to 28 ms each), two bank calls, and 5 ms each to process nine
+  // messages.
   whole('whole-median', 'payment-median', [150, 350], ALL_FINISHED),
   // About 152 payments time out: those sent in the first 19 s of the 30 s partition, at 8 per second. Later ones
   // succeed on a retry.
@@ -53,7 +54,7 @@ export const CLAIMS = [
   // About half of the timed-out payments complete later: those where the unreachable bank is the payee's.
   cut('cut-paid-late', 'paid-late', [45, 105]),
   cut('cut-open', 'unresolved', 0),
-  // The last payment fails a retry just before the heal, backs off for 20 s and only then resolves.
+  // The last payment resolves about 20 s after the heal: its retry fails just before the heal, then backs off 20 s.
   cut('cut-known', 'last-resolved', [17_000, 23_000]),
   // No money is created, even during the partition: an amount debited but not yet credited counts as in transit.
   cut('cut-money', 'money-created', 0, IN_THE_CUT),

@@ -17,6 +17,6 @@ export const CLAIMS = [
   // three elections of 0.4 to 0.8 s each.
   twoPhase('failover')('successor-frees', 'since-crash', [0, 3000], RELEASED),
   twoPhase('alone')('alone-holds', 'since-crash', [20_000, 60_000], RELEASED),
-  // A payment stays pending if its only coordinator never restarts. This shows that the metric works.
+  // Control case: if the only coordinator never restarts, the `pending` metric must count the stuck payment.
   onOne({ variant: 'alone-gone' })('alone-pending', 'pending', 1),
 ];

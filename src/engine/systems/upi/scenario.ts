@@ -98,7 +98,7 @@ const accountsAt = (city: BankCity, customers: Customers, balance: number) =>
 /** The polling schedules that a client can use to check the status of a Pending payment. */
 export const CHECKS = {
   // UPI's operator (NPCI) reportedly allows three polls, the first 90 s after the payment starts (April 2025 circular).
-  // We assume the others are at 180 s and 360 s. `first` is the delay after the timeout.
+  // We assume the others come at 180 s and 360 s. `first` counts from the payment's timeout.
   rule: { first: 90 * SECOND - DEADLINE, pause: 90 * SECOND, growth: 2, most: 3 },
   growing: { first: SECOND, pause: 2 * SECOND, growth: 2, most: 12 },
   // Aggressive polling without backoff, as banks did in the UPI outage of 12 April 2025 (per NPCI's report).

@@ -55,8 +55,8 @@ export const CLAIMS = [
   wholeAp('radio')('radio-ap-p50', 'payment-p50', about(2.3)),
   wholeCp('straight')('straight-cp-p50', 'payment-p50', about(25)),
   wholeAp('straight')('straight-ap-p50', 'payment-p50', about(2.3)),
-  // Here each network hop takes 1 µs. An AP payment needs 4 hops. A CP payment needs 16: the same 4, plus 6 to reach
-  // the leader and 6 to reach a majority.
+  // Each network hop takes 1 µs in this preset. An AP payment needs 4 hops. A CP payment needs 16: those 4, plus 6 for
+  // the round trip to the leader and 6 for the leader's round trip to a majority.
   wholeCp('nothing')('nothing-cp-p50', 'payment-p50', about(0.016)),
   wholeAp('nothing')('nothing-ap-p50', 'payment-p50', about(0.004)),
 
@@ -65,13 +65,13 @@ export const CLAIMS = [
   wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
   wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
   wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),
-  // A write takes two round trips. A more distant leader adds 5 ms to each with fast mobile links (`radio`), and 3 ms
-  // with straight-line fibre (`straight`).
+  // A CP write takes two round trips. Placing the leader farther away lengthens each by 5 ms in the `radio` preset
+  // (fast mobile links), and by 3 ms in the `straight` preset (straight-line fibre).
   wholeCp('radio', 'bengaluru')('radio-far-leader', 'p50-above-ap', [90, 100]),
   wholeCp('straight', 'delhi')('straight-far-leader', 'p50-above-ap', [23, 33]),
 
-  // A read is stale only if it arrives within the 26 ms that replication takes. That needs fast mobile links (`radio`):
-  // on today's network, the write's reply plus the next read take 36 ms.
+  // Replication takes 26 ms, so only a read that arrives sooner after a write can be stale. On today's network, the
+  // write's reply and the next read take 36 ms. Fast mobile links (`radio`) make stale reads possible.
   wholeAp('today')('today-stale', 'stale-reads', 0),
   wholeAp('radio')('radio-stale', 'stale-reads', [110, 210]),
   wholeAp('nothing')('nothing-stale', 'stale-reads', 0),

@@ -27,7 +27,8 @@ export const CONTROLS: Controls = {
     },
     {
       id: 'extra',
-      // Copy the presets' settings, because a run has only one preset and the `network` slider selects it.
+      // A run can select only one preset, and the `network` slider does that. So this slider copies its presets'
+      // settings.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatif.strategies![id] ?? [],

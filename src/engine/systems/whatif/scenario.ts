@@ -90,8 +90,8 @@ export const whatif: Scenario = {
       ...SATELLITES_STAY_UP,
       ...SATELLITES.flatMap(({ id }) => delay(id, ms(240), ms(250))),
     ],
-    // Quantum entanglement cannot carry messages, but can give the cities a shared coin toss. Here the toss picks which
-    // host is the only Raft voter.
+    // Presets for the two results of a coin toss that the cities share through quantum entanglement, which cannot carry
+    // messages. The toss decides which host is the only Raft voter.
     heads: onlyVoter('delhi-1'),
     tails: onlyVoter('mumbai-1'),
   },

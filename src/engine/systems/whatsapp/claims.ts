@@ -20,7 +20,7 @@ const cutOf = ({ fibres }: NamedCut, ...settings: NonNullable<Variant['settings'
 
 export const VARIANTS: Readonly<Record<string, Variant>> = {
   calm: {},
-  /** Readers wait half a replication interval plus the network delay, so half of their reads are stale. */
+  /** Each post is read half a replication interval (plus network delay) after it is written, so half the reads miss it. */
   'half-batch': {
     settings: [
       ...Object.entries({ near: 160, middle: 1520, far: 10_030 }).map(([who, after]) => ({

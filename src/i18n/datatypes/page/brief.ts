@@ -14,7 +14,7 @@ export const briefly =
       return `${beginning(items.at(-1)!, FITS)}${more}`;
     }
     const said = text.split(/(?<=[.!?।])\s+/u);
-    // If there are several sentences, show only how the last two begin: one word from each.
+    // If the text has several sentences, show only the first word of each of the last two.
     if (said.length > 1) return said.slice(-2).map(firstWord).join(' ');
     const parts = text.split(/\s+/u);
     while (parts.length > 1 && parts.join(' ').length > FITS) parts.shift();

@@ -13,7 +13,7 @@ export const asShipped = {
   what: 'What',
   ours: 'Ours',
   shipped: 'As shipped',
-  /** Marks a column heading in the table of defaults, to show that the run uses that column's values. */
+  /** The heading of the column whose values the run is using, in the table that compares default settings. */
   now: (p: { name: string }) => `${p.name}, now`,
   whose: { etcd: 'etcd', cassandra: 'Cassandra', dynamo: 'Dynamo' },
   /** The label for a behaviour of the real system that the simulator describes but cannot reproduce. */

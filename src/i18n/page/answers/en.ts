@@ -47,8 +47,8 @@ export const en = {
     refusedBy: (p: { place: string }) => `refused by ${p.place}`,
     declined: 'Declined',
     /**
-     * Explains why a request for the amount `asked` was declined. This can happen even if enough is `left`, when each
-     * replica may sell only its own share.
+     * Explains why a request for the amount `asked` was declined. `left` can exceed `asked` under escrow, where each
+     * replica may sell only its own share of the stock.
      */
     onlyLeft: (p: { left: number; asked: number }) => `only ${rupees(p.left)} left`,
     undone: 'Undone',

@@ -12,7 +12,10 @@ const OUTLINES: Readonly<Record<keyof typeof DRAWN, string>> = {
   अ: 'm338-275v275h-41v-275h-36v-36h129v36h-52zm-188-41q28 0 46 10 18 10 26 26 8 17 8 36 0 35-26 57-26 22-85 27l-8-35q31-4 48-11 17-6 24-15 7-10 7-23 0-17-11-27-10-9-31-9-17 0-33 5-16 5-32 15l-13-35q17-10 37-16 20-5 43-5zm88 208q0 37-24 57-24 20-61 20-30 0-54-13-24-13-44-44-21-31-40-84l35-14q21 58 44 88 23 31 55 31 22 0 36-12 13-12 13-33 0-22-16-39-16-16-35-27l22-6 21-5q7 6 16 14 8 8 13 15l5 10q7 9 10 20 4 11 4 22zm10-68q17 0 37-3 20-4 41-13v38q-17 8-35 11-17 3-35 3-13 0-28-3-14-2-28-6l-10-27 3-7q13 4 27 5 15 2 28 2z',
 };
 
-/** SVG paths of Devanagari words. The `<svg>` has zero size, as hiding it would break references to them. */
+/**
+ * An `<svg>` holding the outlines of Devanagari words. It has zero size, since hiding it would break references to
+ * them.
+ */
 export const outlines = (): string =>
   `<svg class="outlines" width="0" height="0" aria-hidden="true">${Object.entries(DRAWN)
     .map(([word, { id }]) => `<path id="${id}" d="${OUTLINES[word as keyof typeof DRAWN]}"/>`)

@@ -137,7 +137,7 @@ export function TrackIcon({ kind }: { readonly kind: Track }) {
   );
 }
 
-/** Mode icons: a railway signal at stop for CP, one at go for AP, and two of three blocks for Tunable. */
+/** Mode icons: a railway stop signal for CP, a go signal for AP, and a two-out-of-three quorum for Tunable. */
 const MODE_ICONS: Readonly<Record<string, ReactNode>> = {
   cp: (
     <g {...line} strokeWidth="2.4">

@@ -28,8 +28,8 @@ export function Panel(props: {
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().room;
-  // Panels normally act as modals by making `.stage` inert. A side-by-side run's panel is itself inside `.stage`, so it
-  // uses a native modal dialog instead.
+  // A panel normally blocks the page by making the main area (`.stage`) inert. In a side-by-side comparison the panel
+  // is inside that area, so it uses a native modal dialog instead.
   const [modal] = useState(() => !modeless && (headless || runIndex !== undefined));
   const covers = !modeless && !modal;
   const { before, left } = use(PanelStackContext);

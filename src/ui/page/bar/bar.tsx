@@ -106,7 +106,7 @@ function OpeningBar() {
   const actions = useActions();
   const [asked, canUndo] = useApp(useShallow((state) => [state.asked, state.canUndo]));
   const label = promptLabel(words, asked);
-  // These prompts get a button here only on a phone. Wider screens highlight the control to press instead.
+  // For the "pay" and "switch mode" prompts, only phones get a button in this bar. Wider screens highlight the control.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
   const room = useScreen((state) => state.room);
@@ -140,8 +140,8 @@ function OpeningBar() {
           type="button"
           className={`button beat ${asked === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {
-            // A double click on Next must not also press the button that replaces Next. So only Next accepts a second
-            // click.
+            // Ignore the second click of a double click unless this button is Next. The first click may have replaced
+            // Next with a different action.
             if (asked === 'next' || detail < 2) actions.proceed();
           }}
         >

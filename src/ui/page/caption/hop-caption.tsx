@@ -62,7 +62,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.slice.time === state.playhead,
     ]),
   );
-  /** The latest text and the playback time when it appeared. Auto-advance waits there for the user to read it. */
+  /** The latest caption and the playback time at which it appeared. That step is not skipped, so the user can read it. */
   const last = useRef({ sentence, caption: '', playhead: -1, captionAt: -1 });
   useEffect(() => {
     if (!isShown) {
@@ -70,7 +70,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       return undefined;
     }
     const { current } = last;
-    // Record new text without waiting for the simulation to catch up, as the user may press Next before then.
+    // Record a new caption at once: the user may press Next before the simulation has reached the playhead.
     const isNew = sentence !== null && sentence !== current.sentence;
     const isNewCaption = caption !== current.caption;
     if (isNew || isNewCaption) {

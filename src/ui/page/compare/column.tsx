@@ -46,7 +46,7 @@ export function ComparisonColumn(place: ColumnProps) {
         {index === 0 && <Trouble />}
         <div className="lane-said">
           {!blank && <Replaying />}
-          {/* Says which past moment the map shows. The first column shows this in the toast area instead. */}
+          {/* While the map shows a past violation, label that moment here. The first run's column uses the toast area instead. */}
           {index > 0 && shown && <shown.MomentPlate {...shown} />}
           {broke && <p className="lane-broke">{text.broke}</p>}
         </div>

@@ -46,7 +46,7 @@ export interface Winners {
   /** How many sides the latest partition has. 0 if there was no partition or a side has had no request yet. */
   readonly sides: number;
   readonly available: readonly number[];
-  /** The lowest availability among the runs that count as `available` (about 95% or more). */
+  /** Among the runs that count as available (about 95% of requests answered, or more), the lowest availability. */
   readonly worstAvailable: Availability | null;
   /** The availability of each run. If there was a partition, it is measured on the run's worst side. */
   readonly lowest: readonly Availability[];

@@ -141,7 +141,7 @@ function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
 function glossOf({ periods }: Metrics) {
   const partition = latestPartition(periods);
   if (partition) return partition.until === null ? 'glossInPartition' : 'glossSinceRepair';
-  // Any link cut restarts the availability count, even if it causes no partition.
+  // A link cut resets the availability figure even without a partition, so its description says "since the cut".
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }
 

@@ -21,7 +21,7 @@ import './dashboard.css';
 
 /** Minimum span of the time axis, so that a new run fills the charts from the left. */
 const LEAST_SPAN: Micros = 10 * SECOND;
-/** How far, in playback time, the run in the other mode may trail the displayed run and count as in sync. */
+/** The displayed run and the comparison run (in another mode) count as in sync within this much playback time. */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
 /** Label widths in percent of the axis. */
 const LABEL_WIDTH = { tick: 12, partition: 30 };
@@ -39,7 +39,7 @@ function useView(messages: DashboardMessages): DashboardView {
   );
   const name = useModeName(other?.mode) ?? '';
   return useMemo(() => {
-    // How far the run in the other mode is ahead of the displayed run, adjusted for playback speed.
+    // How far the comparison run (simulated in another mode) is ahead of the displayed run, scaled by playback speed.
     const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
     const isDrawn = other !== null && lead <= LAG_ALLOWED;
     return {

@@ -41,8 +41,8 @@ export function DashboardFinding({
     if (merges) return isOrdered ? text.consistency.ordered : text.consistency.merging;
     if (!isRegister) return text.consistency.unchecked;
     if (answers === 0 && closed > 0) return verdict.nobodyAnswered;
-    // With no replies yet, suggest turning on background traffic, unless this is a lesson, the scenario has no
-    // background clients, or a request is pending.
+    // If there are no replies yet, suggest turning on background traffic. Show nothing during a lesson, while a request
+    // is pending, or if the scenario has no background clients.
     if (answers === 0) return isLesson || !scenario.crowd || isWaiting ? '' : text.consistency.idle;
     if (metrics.verdict !== 'ok') return verdict.notKnown;
     return text.consistency[metrics.lostWrites > 0 ? 'lostUnseen' : 'explained']({ answers });

@@ -16,8 +16,8 @@ export interface DashboardView {
     readonly name: string;
     readonly metrics: Metrics;
     /**
-     * True while the simulation of the other mode lags behind playback. Its chart lines are then incomplete and its
-     * totals are out of date.
+     * True while the comparison run (simulated in another mode) lags behind playback. Its chart lines are then
+     * incomplete and its totals are out of date.
      */
     readonly isBehind: boolean;
   } | null;

@@ -49,8 +49,8 @@ const TALLY_COLUMNS = 4;
 const endOf = ({ height, tally }: Lane): number => height + (tally ? TALLY_COLUMNS : 0);
 
 /**
- * Names a blockchain fork after the cities whose hosts hold it. A live fork held by a single host is named after that
- * host instead, if its city has other hosts.
+ * Names a blockchain fork after the cities of the hosts that hold it. A live fork held by a single host is named after
+ * that host instead, if its city has other hosts.
  */
 function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lane): string {
   const cityOf = cityIn(scenario);
@@ -212,7 +212,7 @@ function Blocks(
         data-writes={writes > 0 || undefined}
         style={{ gridRow: props.gridRow, gridColumn: height - first + 1 }}
       >
-        {/* Only one label fits, so show the paying clients' initials instead of the block number. */}
+        {/* A block has room for one label. If it holds clients' payments, show their initials instead of its number. */}
         {phones.length > 0 ? (
           <b>{[...new Set(phones)].map((client) => personInitial(words, client)).join('')}</b>
         ) : (

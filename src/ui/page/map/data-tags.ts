@@ -58,7 +58,8 @@ function linkTags(
   return links.flatMap(({ caller, callee, overdue, breaker }) => {
     const theirs = services[callee]?.hosts ?? [];
     const sites = new Set(hosts.filter(({ id }) => theirs.includes(id)).map(({ site }) => site));
-    // Put a call's badges on the called service's host, or on the caller's if that service spans several sites.
+    // Badges about calls between services go on the callee's host, or on the caller's if the callee spans several
+    // sites.
     const host = (sites.size === 1 ? theirs : services[caller]?.hosts)?.[0] ?? '';
     const id = `${caller} ${callee}`;
     const isTripped = breaker === 'open' || breaker === 'half-open';
@@ -156,7 +157,7 @@ function sumTags(
   const isMoney = kept === 'rupees';
   const { belowZero = {}, contributions = {}, lacking = {} } = slice;
   return [
-    // Show the sum of each host's acknowledged writes, unless the map is small and also shows request queues.
+    // Give each host a badge with the sum of the writes it acknowledged. Omit these if a small map also shows queues.
     ...Object.entries(isSmall && settings.serviceMicros && !isBehindFlows ? {} : contributions).map(
       ([host, amount]) =>
         tag(
@@ -169,7 +170,7 @@ function sumTags(
     ),
     ...Object.entries(belowZero).flatMap(([host, keys], i, all) => {
       const isShownKey = keys.length === 1 && keys[0] === key;
-      // True if an earlier replica in the list has negative values for exactly the same keys.
+      // True if an earlier replica has the same keys below zero, so this replica's warning badge would be a repeat.
       const isSaid = all.slice(0, i).some(([, theirs]) => theirs.join() === keys.join());
       if (keys.length === 0 || (isSaid && (isSmall || !isShownKey))) return [];
       const [full, short] = isShownKey

@@ -42,8 +42,8 @@ export function createFrameSource(
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
     const { factor } = speed;
-    // Label messages with their type when paused, or in slow motion if the map has no other details to show. The guided
-    // intro has no such labels.
+    // Label each message with its type while paused. Do so in slow motion too, unless the map also shows multi-step
+    // payments or per-host sums. Never do so in the guided intro.
     const named =
       openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return {

@@ -36,8 +36,8 @@ const loadWaitingRoom = () => import('./waiting-room.tsx');
 const loadServiceSigns = () => import('./service-signs.ts');
 
 /**
- * True if the UI should chart a service's active policy rule. No chart is needed for rules that force a failover or
- * change the voters, because the map shows their effect.
+ * True if the UI should chart which rule of a service's adaptive policy is active. Rules that force a failover or
+ * change the voting members need no chart, because the map shows their effect.
  */
 const hasPolicyChart = ({ slice, scenario }: State): boolean =>
   slice.policyChanges !== undefined &&

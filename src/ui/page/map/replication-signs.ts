@@ -43,7 +43,7 @@ function briefOf(words: Words, now: ReplicationRole): string {
   return now.lag ? words.lagBrief({ seconds: secondsOf(now.lag) }) : words.noPrimaryBrief;
 }
 
-/** A city's replicas share one map label, which describes the replica that this function ranks highest. */
+/** A shared map label describes its highest-ranked replica. The primary ranks highest, then the one that lags most. */
 function rankOf(now: ReplicationRole): number {
   if (now.role === 'down') return -1;
   return now.role === 'primary' ? Infinity : (now.lag?.time ?? Number.MAX_VALUE);
@@ -71,7 +71,7 @@ export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel
         }),
       }));
 
-/** Removes the replication lag from a replica's label, for maps too small to show both lag and data age. */
+/** Hides a follower's replication lag if its label also shows the age of its data. For maps too small for both. */
 export function withOneAge(sign: SignModel): SignModel {
   const { status, age, leader } = sign;
   if (!status || age === undefined || leader) return sign;

@@ -198,7 +198,7 @@ export function MapTraffic(props: TrafficProps) {
     if (retrying.has(client)) return 'refused';
     if (pending.has(client)) return 'unknown';
     const outcome = outcomeOf(last[client]);
-    // If a payment timed out but is no longer pending, its client has since learned the outcome by polling.
+    // A payment that timed out but is no longer pending counts as answered: its client learned the outcome by polling.
     return outcome === 'unknown' && slice.flows && last[client]?.op.f === 'update'
       ? 'answered'
       : outcome;

@@ -175,8 +175,8 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
             name={group}
             checked={view === shown}
             onChange={() => show(index)}
-            // A panel may have switched the display to another key. Clicking the already selected button must switch
-            // back, but fires no `change` event.
+            // Clicking the already selected option fires no `change` event. Handle the click anyway, to show this
+            // option's key again in case a panel has switched the display to another key.
             onClick={() => view === shown && show(index)}
           />
           {names[index]}

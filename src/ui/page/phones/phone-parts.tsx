@@ -85,7 +85,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // An `aria-label` must include the button's visible text. When `label` may lack that text, use `title`.
+      // An `aria-label` must contain the button's visible text. If `label` might not, set it as `title` instead.
       {...{ [shown || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))
@@ -103,7 +103,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
   );
 }
 
-/** Returns a list with the id of the operation whose reply set the phone's balance. Empty if there is none. */
+/** The id of the operation whose reply gave the client its displayed balance, as a list of one. Empty if none. */
 function behindBalance(phone: PhoneState, { scenario, slice }: State): readonly number[] {
   const reply = slice.operations.findLast(
     (one) =>

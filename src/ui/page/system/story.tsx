@@ -22,7 +22,7 @@ export function StoryCard() {
   const isRoom = useScreen(({ room }) => room);
   const name = system ? (system.text['name'] ?? id) : says?.scenarios[id]?.name;
   useSubject(isLesson ? null : (name ?? null));
-  // `key` prevents a remount when the case study loads, which could lose the focus or a click.
+  // The `key` keeps these links mounted when the case study finishes loading, so they lose no focus or click.
   const links = <StoryLinks key="links" />;
   if (!says || !system) return <section>{links}</section>;
   const { tries = [] } = system.record;

@@ -1,6 +1,6 @@
 /**
- * Applies the user's language choice or click on Skip if it came before the script loaded. Native inputs remember these
- * choices, since the content security policy forbids inline handlers.
+ * Applies a language choice or a click on Skip made before the script loaded. Both controls are native inputs that keep
+ * their own state, because the content security policy forbids inline event handlers.
  */
 import type { Language } from '../../../engine/internal.ts';
 import type { Actions } from '../../../store/state/state.ts';

@@ -11,8 +11,8 @@ interface Step {
   /** The step's column in the diagram, from 1. An undo or commit shares the column of the step it applies to. */
   readonly column: number;
   /**
-   * `undo` compensates an earlier call, and `settle` commits one. That earlier call has the role `followed`. Any other
-   * call is a plain `step`.
+   * `undo` is a call that compensates an earlier call, and `settle` is one that commits an earlier call. `followed` is
+   * a call that is later compensated or committed. Any other call is a `step`.
    */
   readonly role: 'step' | 'followed' | 'undo' | 'settle';
   /** The call's status icon. Absent if the call has not been made yet. */
@@ -54,7 +54,7 @@ export function trailSteps(
     return {
       mark,
       state,
-      // With a `plan`, future steps are drawn too and space is tight, so show only the number of attempts.
+      // When upcoming steps (`plan`) are drawn too, space is tight. The only detail shown is then the attempt count.
       details: plan ? (isRetried ? [speech.says.trail.attempts(call.attempts)] : []) : details,
       id: name,
       column: columns.indexOf(of ?? name) + 1,

@@ -9,7 +9,8 @@ import './verdict.css';
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
-  // The current intro step if it needs the verdict, else falsy. Each change of step retries a failed load.
+  // Truthy once the guided intro needs the linearizability result. It is the step id, so each step retries a failed
+  // load.
   const wanted = useApp(({ openingStep }) => !isPrelude(openingStep) && openingStep);
   const { store } = useShell().app;
   // If loading fails, show a notice but leave any open panel open.

@@ -112,7 +112,7 @@ function ConsistencyEvidence({ says: text, slice }: EvidenceProps) {
   );
 }
 
-/** Availability as the theorem defines it: every request to a running replica counts, even a partitioned one. */
+/** Shows availability as CAP defines it: every request to a running replica must be answered, even in a partition. */
 function AvailabilityEvidence({ says: text, slice }: EvidenceProps) {
   const { answered, closed } = slice.formal.total;
   const n = closed - answered;

@@ -39,7 +39,7 @@ function CheckedRun() {
     );
   }
   if (checked === null) return <CheckingModels />;
-  // With no new operations since the check, the result still holds at the current time.
+  // If no operations have occurred since the consistency check ran, report its result as of the current time.
   const at = slice.operations === checked.operations ? slice.time : checked.at;
   const { ladder: report, rules } = checked.promises;
   return (

@@ -8,7 +8,7 @@ import { modelStatusOf } from './model-status.ts';
 
 const WIDTH = 540;
 const HEIGHT = 408;
-/** Y position of the line below which consistency models can stay available during a partition. */
+/** Y position of the diagram's dividing line. The models drawn below it can stay available during a partition. */
 const CUT = 152;
 
 /** Each model's position. A model is drawn above the models that it implies. */

@@ -18,7 +18,7 @@ function numberIn(typed: string): number {
 export function DecisionField(props: {
   readonly text: DecideMessages;
   readonly label: string;
-  /** A note beside the label. Without this prop, the label itself is hidden except from screen readers. */
+  /** A note beside the label. If there is no note, the label is visually hidden and only screen readers get it. */
   readonly hint?: string;
   readonly value: number | null;
   readonly range: readonly [least: number, most: number];

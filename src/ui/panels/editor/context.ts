@@ -28,8 +28,8 @@ export function useEditor(): EditorContextValue {
 }
 
 /**
- * Returns the editor's labels for the fields under `path`, adapted to the kind of value being edited, such as minutes
- * instead of rupees.
+ * Returns the editor's labels for the fields under `path`. Their units match the data being edited, e.g. minutes rather
+ * than rupees.
  */
 export function useMessagesAt(path: string): EditorMessages {
   const { says: text, draft } = useEditor();

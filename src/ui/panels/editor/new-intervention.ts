@@ -107,7 +107,7 @@ export function defaultIntervention(
       return service && last ? { kind, at, service, host: last } : null;
     }
     case 'switch': {
-      // Find a service that can switch mode, which rules out those whose data or policy requires Raft.
+      // Find a service that can switch mode mid-run. A service cannot if its data or its policy requires Raft.
       const service = Object.entries(draft.services).find(
         ([, one]) =>
           !needsLog(one) && !one.policy?.rules.some((rule) => rule.takeover ?? rule.members),

@@ -102,7 +102,7 @@ function Client({ index, client }: { readonly index: number; readonly client: Cl
   );
 }
 
-/** Sends at about the same rate as a background client, starting after the first leader election. */
+/** A new workload for a client: one request every 1.2 to 2 s, starting after the first leader election. */
 const defaultWorkload = (keys: string[]): Workload => ({
   kind: 'open-loop',
   gapMin: 1_200_000,

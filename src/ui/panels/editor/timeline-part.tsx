@@ -95,7 +95,7 @@ function InterventionFields({
   const choose = (kind: string) => {
     const next = defaultIntervention(draft, kind as EditorInterventionKind, act.at);
     if (!next) return;
-    // The event keeps its id, because settings presets and other settings may refer to it.
+    // Keep the event's id when its kind changes, because settings and presets may refer to the event by id.
     const { id, by, off } = draft.timeline[index]!;
     const entry = { ...next, ...(id && { id }), ...(by && { by }), ...(off && { off }) };
     editor.edit(null, (now) => withValue(now, ['timeline', index], entry));

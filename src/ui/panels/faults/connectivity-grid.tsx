@@ -35,8 +35,8 @@ const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): s
 };
 
 /**
- * Builds an intervention that lifts the fault `press` if all `pairs` already have it, and otherwise applies it. `on`
- * lists the host pairs that have the fault now.
+ * Builds an intervention that toggles a block or hold fault (`press`) on the host `pairs`. It removes the fault if
+ * every pair has it, and otherwise applies it. `on` lists the pairs that have the fault now.
  */
 function togglePairs(
   pairs: readonly DirectedHostPair[],

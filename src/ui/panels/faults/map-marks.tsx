@@ -196,8 +196,8 @@ export function linkFaultTexts(
 }
 
 /**
- * Describes a host's faults other than a crash or pause. Map badges (`plates`) do not mention messages blocked to only
- * some peers, because icons already show that.
+ * Describes a host's faults other than a crash or pause. For a map badge (`where` is 'plates'), omits a block that
+ * affects only some peers, because the map already shows it with icons.
  */
 export function hostFaultTexts(
   { says: messages, scenario }: FaultTextContext,

@@ -39,7 +39,7 @@ function Messages({
   const { tongue: context, slice } = breaking;
   const { message: text } = context.says;
   const [all, setAll] = useState(false);
-  // The selected message. Every action clears the selection, so that a double click cannot affect a second message.
+  // The selected message. Applying a fault clears the selection, so that a double click cannot hit a second message.
   const [chosen, setChosen] = useState<number | 'first' | null>('first');
   const flights = inFlightMessages(frame);
   const near = flights.filter(({ weight }) => weight !== 'background');

@@ -64,7 +64,7 @@ const BOTH_PAY = [cut(1.5), pay(3, 'asha', 400), pay(3.2, 'ravi', 300)];
 const STALE = [cut(1.5), pay(3, 'asha', 400), read(3.2, 'ravi')];
 const MISSED = [cut(1.5), pay(3, 'asha', 400), heal(4)];
 const BUSY = mumbaiRun('cp', [cut(4)], TRAFFIC);
-/** Links that, when cut, leave the leader connected only to the replica at the Andheri site. */
+/** Cutting these links leaves the leader connected to just one other replica. */
 const AROUND_LEADER = ['mahim-causeway', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli'];
 const TWO_LEADERS = mumbaiRun('cp', [cut(1.5, AROUND_LEADER), ...BOTH_PAY.slice(1)], BUG);
 /** Two simultaneous payments, when the balance covers only one of them. */

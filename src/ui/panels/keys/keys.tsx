@@ -29,7 +29,7 @@ export function KeysPanel() {
     const does = list[what];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
     const row = text === '' ? [] : [[own[shown] ?? shown, text] as const];
-    // Shortcuts that open a panel are listed before the A key, except this panel's, which precedes Escape.
+    // Insert the shortcuts that open panels before the row for the A key. This help panel's own goes before Escape.
     const panels = PANEL_KEYS.filter(([, panel]) =>
       what === 'a' ? panel !== 'keys' : what === 'escape' && panel === 'keys',
     );

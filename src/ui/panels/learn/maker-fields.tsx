@@ -60,7 +60,7 @@ export function MakerTask(props: LessonMakerProps) {
   const { maker: messages } = context.says;
   const { task } = draft;
   const names = subjectsOf(material, 0);
-  // By default, the learner must get the same value of the metric `reading` as the lesson's author did.
+  // The exercise's default goal: the learner's run must match the author's run on the metric named `reading`.
   const goalOf = (reading: string): DraftGoal => ({ reading, is: 'is' });
   return (
     <div className="maker-act">

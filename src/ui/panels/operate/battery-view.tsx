@@ -26,8 +26,8 @@ function Mark({ of, text }: { readonly of: keyof typeof MARKS; readonly text: st
 }
 
 /**
- * A button that opens a fault test's run at the moment before the fault is repaired. For the restart test, or a test
- * that found a violation, it opens the run at its end.
+ * A button that opens the run of one fault test, just before the fault is repaired. If the test restarts replicas or
+ * found a violation, the run opens at its end instead.
  */
 function Open(props: ViewProps & { plan: BatteryPlan; one: BatteryRun; what: string }) {
   const { w, operate, plan, one, what } = props;

@@ -40,8 +40,8 @@ export function IncidentView(props: ViewProps) {
   if (!live) return !state.failed && <p>{w.says.measuring}</p>;
   const { run, incident } = live;
   const { advice: says } = w.says;
-  // The advice is based on reruns of the incident with other settings. Ignore it if it is for another run or for a
-  // later time.
+  // The stored advice comes from rerunning the incident with other settings. Ignore it if it was computed for a
+  // different run, or for a later point in this run.
   const reruns =
     state.advice?.run === run && state.advice.before.at <= incident.at ? state.advice : null;
   const done = reruns?.incidents.filter((one) => one !== undefined).length ?? 0;

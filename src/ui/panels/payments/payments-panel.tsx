@@ -15,7 +15,7 @@ import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../text/use
 
 /** Infers how a multi-step payment handles timeouts, from the service calls in its definition. */
 function approachOf({ table: { calls, request }, operation }: Trail, scenario: Scenario) {
-  // The timeout handling of a custom payment definition (`flow`) cannot be inferred.
+  // Return null if the scenario defines a custom payment `flow`, because its timeout handling cannot be inferred.
   const { keys = {} } = scenario.services[operation.service]!;
   if (request === 'pay' && Object.values(keys).some(({ flow }) => flow)) return null;
   const all = Object.values(calls);

@@ -52,7 +52,7 @@ export function priceOf(state: State, { took }: PresenterState): DailyPrice | nu
   const voted = isVoted(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.
   if (isTuned(currentMode(state))) return null;
-  // `took` is the latency before the mode switch. If it is unchanged, the new mode is not yet measured.
+  // `took` is the latency before the mode switch. If `now` still equals it, the new mode has not been measured yet.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
     ? { right: now, quick: took.micros, wasCut: false }
@@ -141,7 +141,7 @@ export function watchRun({ app: { store, actions }, screen }: PresenterShell): (
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
     if (now.playing && !before.playing) presenterStore.setState({ offered: false });
-    // After an undo or restart, forget which demo steps were shown. Keep them if a demo is still playing.
+    // After an undo or restart, clear the list of demo steps already shown, unless a demo is still playing.
     const isShown = screen.getState().showing?.over === false;
     if (now.run.interventions.length < before.run.interventions.length && !isShown)
       presenterStore.setState({ shown: [] });

@@ -19,7 +19,7 @@ interface Undelivered {
   /** `from` and `to` are replica indices (slots). */
   readonly from: number;
   readonly to: number;
-  /** The message's time in the diagram. It is no later than the end of the write or of the stale read. */
+  /** When the undelivered message is drawn: the time recorded for the violation's cause, or the write's end if earlier. */
   readonly at: Micros;
 }
 
@@ -56,7 +56,7 @@ function undeliveredOf(
   const { kind, flight = null, replica: to, at = time } = cause;
   const from = cause.holder ?? cause.sender;
   const write = operations.find(({ id }) => id === cause.missed);
-  // Draw only a message that was sent and lost, or one that a partition kept from being sent.
+  // Draw an undelivered message only if it was sent and lost, or if a partition prevented it from being sent.
   if (kind === 'lag' || (flight === null && kind !== 'cut')) return null;
   if (from === undefined || to === undefined || !write) return null;
   return { flight, from, to, at: Math.min(write.finishedAt, at) };

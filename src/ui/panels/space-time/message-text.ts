@@ -99,7 +99,7 @@ class PayloadDescriber {
     const { says: text, words, places } = this.tongue;
     const record = this.operations.get(id);
     if (!record || reply.outcome === 'unknown') return text.says.replyUnknown(this.ends);
-    // Describe the reply's own outcome, since the client may have timed out before it arrived.
+    // Use the outcome in the reply, not in the client's record: the client may have timed out before the reply came.
     const answered: OperationRecord = { ...record, ...reply };
     const { head, tail } = ticketText(words, answered, places.hostAt(this.message.from) ?? '');
     const details = [head, tail].filter((part) => part !== '').join(', ');

@@ -22,7 +22,7 @@ export function shortEndName(context: DiagramTextContext, end: number): string {
   const { words, scenario, places } = context;
   const host = places.hostAt(end);
   const site = scenario.hosts.find(({ id }) => id === host)?.site ?? '';
-  // Only site names have a short form, so abbreviate only a replica that is named after its site.
+  // Abbreviate a replica's name only if it equals its site's name, because only site names have short forms.
   return endName(context, end) === placeName(words, site)
     ? shortPlaceName(words, site)
     : endName(context, end);

@@ -35,7 +35,7 @@ const ON_TOP = ['blocked', 'held', 'storm', 'slow', 'skew'] as const;
 /** Hit radius around a diagram item in pixels, by pointer type. */
 const REACH = { fine: 14, coarse: 26 } as const;
 
-/** The space-time diagram's viewport. `weave` is the diagram's store, and `woven` is the diagram currently shown. */
+/** The visible part of the space-time diagram. Its props include the diagram's store and the diagram to draw. */
 export function DiagramViewport(props: ControlProps & DiagramProps & { readonly wide: boolean }) {
   const { tongue: context, weave: diagramStore, woven: diagram } = props;
   const { says: text } = context;

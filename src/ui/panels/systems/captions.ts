@@ -6,8 +6,8 @@ import type { State } from '../../../store/state/state.ts';
 type Steps = Try['steps'];
 
 /**
- * Returns the index of the latest demo step that has a caption and has taken effect. It never goes back before `shown`,
- * the previous result (-1 for none).
+ * Returns the index of the demo step whose caption to show: the latest captioned step that has taken effect. The result
+ * is never less than `shown`, the index shown so far (-1 for none).
  */
 export function captionStep(done: Steps, shown: number, state: State): number {
   const next = done.findIndex(({ say }, i) => i > shown && say !== undefined);

@@ -89,8 +89,8 @@ interface Board {
 const HIGH = 42;
 
 /**
- * The value shown on a case study's thumbnail before it plays. For multi-step payments, this is the number in progress,
- * so it is 0.
+ * The value on a case study's thumbnail before it animates: the key's initial value. A payment coordinator shows its
+ * number of payments in progress instead, which starts at 0.
  */
 function initialValue(scenario: Scenario): number | null {
   const { isFlow, settings, key } = focusOf(scenario);

@@ -60,7 +60,7 @@ function play({ app, screen }: Led, one: Try): void {
   };
   const begin = (): void => {
     isThere = true;
-    // The demo made this seek, not the user, so do not offer a way back to the previous time.
+    // Do not offer to jump back to the time before this seek, because the demo made it and the user did not.
     store.setState({ cameFrom: null });
     goOn();
     actions.play(true);
@@ -83,7 +83,7 @@ function play({ app, screen }: Led, one: Try): void {
       return;
     }
     if (!isThere) {
-      // Wait for the new run's first summary; until then the screen shows the previous run.
+      // Start the demo only once the worker has reported the new run's state. Until then the previous run is on screen.
       const isHere = now.slice.time === from && !(isAnew && now.slice === slice);
       if (isHere && now.replaying === null) begin();
       return;
@@ -150,7 +150,7 @@ function forgetLater({ app, screen }: Led): void {
  */
 function beginAnew({ store, actions }: App, until: number): boolean {
   const { run, lock, frontier } = store.getState();
-  // Without a restart, a run already played past `until` would show a "viewing the past" notice.
+  // Also restart if the run was played past `until`. Otherwise the demo would trigger the "viewing the past" notice.
   const isTouched =
     frontier >= until ||
     run.mode !== undefined ||

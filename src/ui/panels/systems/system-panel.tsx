@@ -22,8 +22,8 @@ interface Props {
 }
 
 /**
- * Names the option that a case study starts with, or its mode if no option matches. The mode alone could mislead: the
- * "asynchronous replication" option runs in a Raft mode.
+ * Names the settings preset that a case study starts with, or its mode if no preset matches. The preset is preferred
+ * because the mode can mislead: "asynchronous replication" is simulated with a Raft mode.
  */
 function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const { scenario } = record;

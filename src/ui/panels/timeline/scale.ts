@@ -39,7 +39,7 @@ export function evenScale(span: Micros): Scale {
   return { span, x, time, ticks, folds: [], edges: edgesOf(time) };
 }
 
-/** How many µs around each intervention the timeline draws to scale. `AFTER` leaves time for a reply. */
+/** The timeline is linear from `BEFORE` µs before each intervention to `AFTER` µs after it, enough to show a reply. */
 const [BEFORE, AFTER]: readonly Micros[] = [200_000, 800_000];
 /** On the timeline, any idle period longer than this is drawn as if it lasted only this long. */
 const QUIET: Micros = 600_000;

@@ -1,4 +1,4 @@
-/** Selects any control. After a click on one, Space must not activate it again: that could repeat a payment. */
+/** CSS selector for controls. Clicks on them are tracked so that Space does not press one again and repeat a payment. */
 const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]';
 /** Keys that move focus. After one of them, the focused control counts as focused by keyboard. */
 const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);

@@ -5,7 +5,7 @@ import type { DynamoStep } from '../types.ts';
 import type { Proposer } from './types.ts';
 
 const SHORTEST_ROUND: Micros = 2000;
-/** The most round trips that one Paxos attempt takes. The first backoff lasts at most this many. */
+/** The maximum number of round trips in one Paxos attempt. Also the upper limit of the first backoff, in round trips. */
 const ROUNDS = 4;
 
 /** The duration of one Paxos round: the measured round-trip time to the nearest majority of acceptors. */

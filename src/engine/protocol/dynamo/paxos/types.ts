@@ -114,7 +114,10 @@ export interface Delivery {
 
 export interface PaxosState {
   readonly acceptors: Map<Key, Acceptor>;
-  /** Per key, the highest ballot this replica has proposed or seen in a rejection. Only its own are persisted. */
+  /**
+   * Per key, the highest ballot that this replica has proposed or seen in a rejection. Only ballots that it proposed
+   * are persisted.
+   */
   readonly highest: Map<Key, Ballot>;
   readonly proposers: Map<OperationId, Proposer>;
   readonly deliveries: Map<VersionId, Delivery>;
