@@ -5,7 +5,7 @@
 
 const SWARM_RUNS = 5000;
 
-/** Splits a slow test file into two jobs by test title, because one job uses only one core. */
+/** Splits a slow test file into two parallel jobs: the tests whose titles match `titles`, and the rest. */
 const byTitle = (paths, titles, matching, others) => ({
   [matching]: { paths, titles },
   [others]: { paths, titles: `^(?!.*${titles})` },

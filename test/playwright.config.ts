@@ -29,8 +29,7 @@ export default defineConfig({
     // The touch project is listed first because it has the longest tests, which would otherwise finish last.
     {
       name: 'touch',
-      // To save time, tests that the desktop project also runs are repeated with touch input only under `npm run
-      // prove`.
+      // Run only the touch-only tests by default. `npm run prove` also repeats some desktop tests with touch input.
       grep: process.env['PROVE'] ? /@touch/ : /@touch-only/,
       ...(process.env['PROVE'] ? {} : { grepInvert: /@prove/ }),
       use: {

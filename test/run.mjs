@@ -136,7 +136,7 @@ function randomRuns({ skip, runs }) {
   );
 }
 
-/** Returns the test files that `paths` selects and `ending` matches. Without `paths`, returns [], meaning all files. */
+/** Lists the test files under `paths` whose names match `ending`. Returns [] (run everything) if no paths are given. */
 function filesAt(paths, ending) {
   if (!paths) return [];
   const files = readdirSync(join(root, 'test'), { recursive: true })

@@ -26,7 +26,7 @@ export const ABROAD: readonly LandRing[] = land.land.map((steps, i) => ({
   hosts: [],
 }));
 
-/** India's outline, mainland first. `hosts` is filled in from the scenario. */
+/** India's outline: the mainland, then the islands. The caller adds each landmass's `hosts` from the scenario. */
 export const COUNTRY: readonly Omit<LandRing, 'hosts'>[] = states.outline.map((steps, i) => ({
   id: i === 0 ? 'india' : `island-${i}`,
   kind: 'country',
@@ -79,7 +79,7 @@ export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
   },
 };
 
-/** Map layout for scenarios that add a bank to each of three cities. It must fit the value labels of six replicas. */
+/** Map layout for scenarios with three cities and a bank beside each. It leaves room for six replicas' labels. */
 export interface BankDrawing {
   /** Offset of each bank from its city, in drawing units; far enough that the user can cut the link between them. */
   readonly beside: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;

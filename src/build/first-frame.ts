@@ -25,8 +25,8 @@ const withoutStyles: Plugin = {
 };
 
 /**
- * Replaces inline `style` attributes, which the CSP forbids, with stylesheet rules. These rules have lower priority
- * than inline styles, but no other rule sets the same properties.
+ * Moves inline `style` attributes, which the CSP forbids, into stylesheet rules. This lowers their CSS priority, which
+ * is safe because no other rule sets the same properties.
  */
 function extractInlineStyles(frame: string) {
   const found: string[] = [];

@@ -2,8 +2,8 @@
 import type { Rolldown } from 'vite';
 
 /**
- * The startup chunk holds the static imports of `main.tsx`, except the service worker (a separate entry). The engine
- * and d3 are also left out, so that the page loads only the parts it needs.
+ * The chunk loaded at startup: everything that `main.tsx` imports statically. It excludes the service worker, and also
+ * the engine and d3, which are split so that the page loads only the parts it needs.
  */
 export const FIRST_LOAD: Rolldown.CodeSplittingGroup = {
   name: 'first',

@@ -87,7 +87,7 @@ function simulateSeed(share: BatchRunOptions & { readonly run: Run }, index: num
   return {
     scenario: simulation.scenario.name,
     mode: modeOf(simulation.scenario),
-    // Do not average the failure counts (`reasons`): a run omits counts of zero, so their mean would be too high.
+    // Leave out the failure counts (`reasons`). Reports omit zero counts, so a mean over runs would be too high.
     leaves: [...numericLeaves({ ...report, reasons: {} })],
     undone: { ...(skipped && { skipped }), ...(fullKeys && { fullKeys }) },
     read: read.map((micros) => micros / 1000),

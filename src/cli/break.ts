@@ -67,8 +67,8 @@ export async function breakScenario(
   const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
     '\n',
   );
-  // Cutting enough links causes an outage in any strongly consistent system. So an outage gives exit code 1 only if it
-  // was the search's only goal.
+  // An outage counts as a failure (exit code 1) only if the search looked for nothing else. It is no surprise
+  // otherwise: cutting enough links stops any strongly consistent system.
   const isFailure = results.some(
     ({ goal, found }) => found && (goal !== 'outage' || goals.length === 1),
   );

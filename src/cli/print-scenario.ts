@@ -9,7 +9,7 @@ export function scenarioText(run: Run): string {
     (a, b) => a.at - b.at,
   );
   const scenario = withPromisesOf(run, { ...written.value, timeline });
-  // Omit the named presets (`strategies`) if one is already applied, or if the run's settings make them invalid.
+  // Omit the scenario's alternative configurations (`strategies`) if one is in use or they are now invalid.
   const keepsStrategies = strategyOf(run) === null && parseScenario(scenario).ok;
   const file = keepsStrategies ? scenario : withoutStrategies(scenario);
   const indented = `${JSON.stringify(file, null, 2)}\n`;
@@ -18,8 +18,8 @@ export function scenarioText(run: Run): string {
 }
 
 /**
- * Updates each invariant's `promisedIn`, the list of consistency modes that guarantee it. The run's settings can change
- * what its mode guarantees, so that mode is added or removed to match.
+ * Updates each invariant's `promisedIn`, the list of consistency modes that guarantee it. Adds or removes the run's
+ * mode, depending on whether the invariant is still guaranteed with the run's settings.
  */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;

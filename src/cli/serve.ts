@@ -14,7 +14,7 @@ import { pageServer } from './page-server.ts';
 import { UsageError } from './usage.ts';
 import type { CommandPrefix } from './usage.ts';
 
-/** The same address as `npm start`. Browser storage is per origin, so both commands see the same saved run. */
+/** The same address as `npm start`, so that the page has the same origin and finds the same browser storage. */
 const DEFAULTS = { host: '127.0.0.1', port: '4173' };
 
 const OPTIONS = {

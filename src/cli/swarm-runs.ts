@@ -22,7 +22,7 @@ export interface SwarmRequest {
   readonly profile: Profile;
   readonly from: number;
   readonly runs: number;
-  /** If set, check only this property. Used for the property that an injected bug should violate. */
+  /** If set, ignore violations of other properties. Used to check that an injected bug violates this one. */
   readonly only: string | undefined;
   /** Whether to build a share link to the first failing run. This is slow, because the run is shrunk first. */
   readonly links: boolean;

@@ -13,8 +13,8 @@ interface Share<Input> {
 }
 
 /**
- * Returns a function that runs `work` on worker threads and collects the results in order. In a worker thread,
- * `onThreads` calls `work` immediately, so call it last in your module, once everything is initialised.
+ * Returns a function that runs `work` on worker threads and collects the results in order. Call `onThreads` at the end
+ * of your module: a worker loads the same module, and this call then runs `work` at once.
  */
 export function onThreads<Input, Result>(
   role: string,

@@ -26,7 +26,7 @@ export function warningsOf(
   words: CliWords,
 ): readonly Warning[] {
   const scenarioWarnings = scenarioWarningsIn(run);
-  // Show a line number only for warnings that the scenario file also causes without the command-line options.
+  // Give a line number only if the scenario file causes the warning, not if a command-line option does.
   const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
   const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => ({
     text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
@@ -57,7 +57,7 @@ function modeIgnored(
   { mode, settings }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // `--as-shipped` sets consistency levels too. Turn it off, to warn only about levels that the scenario sets.
+  // Warn only about consistency levels that the scenario sets. `--as-shipped` also sets some, so turn it off.
   const ours = [...run.settings, { path: AS_SHIPPED, value: false }];
   const written = writtenScenario({ ...run, settings: ours });
   if (mode === null || !written.ok) return [];

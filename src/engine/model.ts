@@ -240,8 +240,8 @@ export type Input<T extends ProtocolTypes> =
       /** The highest epoch on any replica. The takeover starts a new epoch above it. */
       readonly after?: number;
       /**
-       * Set if the current leader uses a takeover just to change the voters. It then loses to a non-leader's concurrent
-       * takeover.
+       * Set if the current leader is using this forced takeover only to change the voters. A concurrent takeover by
+       * another replica then has priority.
        */
       readonly yields?: true;
     }

@@ -74,7 +74,7 @@ export class HistoryBuilder {
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
-  /** Set if the history starts with a completed transaction, so seems to omit `invoke` events. Thrown if one appears. */
+  /** The error to throw if an `invoke` event appears in a history that began with a completed transaction. */
   private uninvoked: RecordError | null = null;
 
   get length(): number {
@@ -196,8 +196,8 @@ export class HistoryBuilder {
   private absentKeys(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
     if (this.absences.size === 0) return absent;
-    // `existing` holds the keys known to exist, and whether a write or a read proved it. `before` holds, for each
-    // process, what `existing` said about the key of its latest operation when that operation was invoked.
+    // `existing` maps each key known to exist to the evidence: a write or a read. `before` records, per process,
+    // whether its operation's key was already known to exist at invocation.
     const existing = new Map<string | null, 'write' | 'read'>();
     const before = new Map<number | string, 'write' | 'read' | undefined>();
     this.events.forEach(({ process, type, f, key, value }, at) => {

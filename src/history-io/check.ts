@@ -170,8 +170,8 @@ function explanationOf(history: RecordedHistory, judgement: AnyJudgement): Expla
 }
 
 /**
- * The result for a history of CRDTs or payments, which is not checked for linearizability. The verdict is `ok`, or
- * `unknown` if the file declares the legacy data model `merging`.
+ * Builds the result for a history that is not checked for linearizability, such as one of CRDTs or payments. The
+ * verdict is `ok`, except that it is `unknown` for the legacy data model `merging`.
  */
 function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
   const { model, init, events } = history;

@@ -150,15 +150,14 @@ export function explainTransactions(
 }
 
 /**
- * Restates a cycle caused by one stale read in a simpler form: the read must come both after and before the write that
- * it missed.
+ * Simplifies a dependency cycle that is caused by a single stale read. The result says that the read must come both
+ * after and before the write that it missed.
  */
 function asReaderCycle(cycle: readonly Because[], support: readonly Because[]): readonly Because[] {
   const [old, ...others] = cycle.filter(({ reader }) => reader !== undefined);
   if (old === undefined || others.length > 0) return cycle;
   const { from, to, reader } = old;
-  // `to` is the write that the read saw, or negative for the initial value. Only a real write is reported as
-  // `replaced`.
+  // Report which write (`to`) the read returned, unless it returned the initial value (`to` is negative).
   const written = to < 0 ? {} : { replaced: to };
   return [...support, { from: reader!, to: from, why: 'overwrite', ...written }];
 }

@@ -51,8 +51,8 @@ export function initialCandidates(
     if (!origins.wasGiven(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
-      // Jepsen's register model treats a nil read as "unknown". But if the model was inferred rather than specified,
-      // assume that a nil first read means the register started empty.
+      // If the first read returned nil, assume that the register started empty. Skip this if Jepsen's register model
+      // was explicitly specified, because there a nil read means "result unknown".
       if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
         const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
         const doubts = unwritten.map((value) => ({ key, value, isRejected: true }));
@@ -114,8 +114,8 @@ class Origins {
   }
 
   /**
-   * Flags `value` as a doubtful initial value of `key` if it may have leaked from another key. That is the case if it
-   * was written to another key before any read returned it.
+   * Returns a warning if `value`, a candidate initial value of `key`, may have leaked from another key. A leak is
+   * suspected if the value was written to another key before any read returned it.
    */
   doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
     if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;

@@ -98,8 +98,8 @@ export interface Answer {
   readonly value: unknown;
   readonly version: number | undefined;
   /**
-   * Set only if the status text is unrecognised and might mean a timeout. This is the status to use if the text is
-   * taken to be a real reply instead.
+   * A second interpretation of an unrecognised status text, which might mean a timeout: the status to use if the server
+   * did in fact reply.
    */
   readonly ifAnswered?: Status;
 }
@@ -189,8 +189,8 @@ export function answerOf(
   const { status } = outcome;
   const { value } = fields;
   const isOnlyKnown = Object.keys(fields).every((name) => FLAGS.has(name));
-  // Recorded histories often omit an empty `Value`. Treat a missing one as an error only if there is an unrecognised
-  // field that might hold it.
+  // A read with no `Value` field normally means an empty value. But if the output has an unrecognised field, the value
+  // may be in that field, so report an error.
   if (status === 'ok' && reads && value === undefined && !isOnlyKnown) {
     throw new RecordError('missing', line, { field: 'Output.Value' });
   }

@@ -68,7 +68,7 @@ export class RunLog implements Observer {
 
   delivered(flight: Flight): void {
     const passage = this.end(flight, flight.dueAt);
-    // Remember the message, so that `stepped` can correct its logged end time if the replica processes it later.
+    // A replica may process the message later than it arrives. Keep it so that `stepped` can log that later time.
     this.taken = flight.to >= 0 ? passage : null;
   }
 

@@ -3,8 +3,8 @@ import type { ValueKind } from './datatypes/record.ts';
 import type { Language } from './load.ts';
 
 /**
- * A translation module. It exports its messages under the language's name, or exports the function `about` if the
- * messages depend on the data type.
+ * A translation module. It exports either its messages (as `en`, `hiLatn` or `hi`) or a function `about` that builds
+ * them for a kind of stored value, such as rupees or seats.
  */
 type CatalogueFile<T> =
   | { readonly about: (kind: ValueKind) => T }

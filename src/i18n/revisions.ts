@@ -16,8 +16,8 @@ export function revisionText(words: RevisionMessages, replay: Replay): string {
   const differences = names.flatMap(([name, told]) => (since.includes(name) ? [told] : []));
   const isMigrated = replay['migrated'] === 1;
   const made = words.made({ newer }) + (isMigrated ? ` ${words.migrated}` : '');
-  // `same` means only that the replay matched the original up to the share link's playback position. A run migrated
-  // from an older engine revision may diverge after that, so do not tell the user that it is identical.
+  // Say that the replay is identical only if the run was not migrated from an older engine revision. `same` covers only
+  // the part up to the link's playback position, and a migrated run may differ after that.
   if (replay['same'] === 1) return isMigrated ? made : `${made} ${words.same}`;
   return [
     made,

@@ -60,8 +60,8 @@ export function buriedShare(
 }
 
 /**
- * Penalties used to choose a label's position; the lowest total wins. Each step down the list of preferred positions
- * adds 1.
+ * Penalties for choosing a label's position; the lowest total wins. For scale, a position costs 1 more than the one
+ * before it in order of preference.
  */
 const COSTS = { unreadable: 10_000, hidden: 1000, crossed: 20 } as const;
 /** Maximum placement passes. One is not enough, since moving a label can obstruct one placed earlier. */

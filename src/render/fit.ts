@@ -23,7 +23,7 @@ export interface MapFit {
 const LEAST_FOR_SIGNS = 0.55;
 /** Factors by which to shrink the drawn network, tried in order until no overlaid control covers a marker. */
 const SHRINK = [1, 0.97, 0.94, 0.91, 0.88, 0.85, 0.82, 0.78, 0.74, 0.7];
-/** Candidate alignments of the network diagram along one axis of the map: 0 is the start, 0.5 the centre, 1 the end. */
+/** Alignments to try when positioning the network in the viewport, per axis: 0 start, 0.5 centre, 1 end. */
 const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8, 0, 1];
 const POSITIONS = SHARES.flatMap((x) => SHARES.map((y) => ({ x, y }))).toSorted(
   (a, b) => Math.hypot(a.x - 0.5, a.y - 0.5) - Math.hypot(b.x - 0.5, b.y - 0.5),

@@ -46,7 +46,7 @@ export const defaultGroups = (
   }));
 };
 
-/** Adds each map node without a replica, such as a junction, to the partition side that it is still connected to. */
+/** Assigns each ungrouped map node, such as a cable junction, to the partition side that it is connected to. */
 export const withJunctions = <G extends { readonly hosts: readonly string[] }>(
   groups: readonly G[],
   nodes: readonly string[],

@@ -134,7 +134,7 @@ export const kindFor = ({ width, height, letter = 1 }: ViewportSize): LayoutKind
 
 const PRESENTER_SCALE = 1.18;
 
-/** The viewport's scale relative to 360 x 260 px, the smallest size that fits the phone layout's labels. */
+/** Scale factor for the phone layout: 1 in a 360 x 260 px viewport, the smallest in which its labels fit. */
 const onPhones = ({ width, height }: ViewportSize): number => Math.min(width / 360, height / 260);
 
 const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale): number => {
@@ -275,7 +275,7 @@ function arrange(
       ? [{ sign: signSize(text, kind, unit, presenter), usual }]
       : [];
   });
-  // Presenter view's large labels leave as little room as on a phone, so route the cables as on a phone.
+  // Presenter view uses the phone layout's cable routes, because its large labels leave little room.
   const bent = presenter ? 'phone' : kind;
   const project = fitProjection(atlas, spotted, bent, viewport);
   const nodes = Object.fromEntries(
@@ -304,7 +304,7 @@ function arrange(
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  // Count labels whose centre covers another host. Assistive tools click there and could hit the wrong host.
+  // Count the labels whose centre lies over another host's node. A screen reader's click there could hit that host.
   const obstructed = signs.filter((sign) =>
     Object.entries(nodes).some(
       ([host, node]) =>
@@ -337,7 +337,7 @@ export const layOut = (
   const kind = given ?? (presenter === 'part' ? 'phone' : kindFor(size));
   const low = kind === 'phone' && size.height < LOW * size.width;
   const atlas = { ...drawn, ...(kind === 'phone' && drawn.phone), ...(low && drawn.low) };
-  // A larger browser font is equivalent to the default font in a smaller viewport.
+  // To allow for a larger browser font, compute the drawing unit for a smaller viewport, then scale it up.
   const { letter = 1 } = size;
   const normalized = { width: size.width / letter, height: size.height / letter };
   const unit = letter * unitFor(kind, normalized, presenter);

@@ -251,8 +251,8 @@ interface Label {
 }
 
 /**
- * Paints a message's label and adds its bounds to `taken`. A label that only names the message type (`isName`) is
- * skipped if it would cover anything.
+ * Paints a message's label and adds its bounds to `taken`. Skips a label that only gives the message type (`isName`) if
+ * it would overlap a node, a client or another label.
  */
 const paintLabel = (
   ctx: PaintContext,

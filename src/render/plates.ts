@@ -167,7 +167,8 @@ const placeChip = (
     [found] = look(form, beside);
     if (found) break;
   }
-  // If the side's name does not fit, show only its replica count. The label's pattern identifies the side.
+  // If the partition side's name does not fit nearby, try showing only its replica count. The label's pattern still
+  // identifies the side.
   const unnamed = (found || chip.short === '' ? [] : [chip.copies, chip.short]).flatMap((name) =>
     placeChip(layout, { ...chip, name, short: '' }, FORMS.slice(-1), find),
   );
@@ -184,7 +185,7 @@ const placeChip = (
   if (!found) return unnamed.slice(0, 1);
   const { form, rect } = found;
   const statement = (form.states && chip.statement?.[form.states]) ?? null;
-  // The label was placed with room for its longest text. Keep that position, but fit the height to the current text.
+  // The label's position was chosen for its longest possible text. Shrink its height to fit the current text.
   const now: ChipForm =
     statement === null ? { copies: form.copies ?? 'behind', states: null } : form;
   const { height } = chipSize(layout, chip, now);
@@ -279,7 +280,7 @@ export const placePlates = (
   const usual = placeInBestOrder(false);
   if (isNear(usual.counter)) return usual;
   const other = placeInBestOrder(true);
-  // True if placing the quorum counter first (the layout `other`) makes the partition sides' labels worse.
+  // True if placing the quorum counter first (`other`) drops, shortens or misplaces more partition labels.
   const costs =
     other.chips.length < usual.chips.length ||
     statementCount(other) < statementCount(usual) ||

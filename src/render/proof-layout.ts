@@ -209,7 +209,7 @@ function placedArrow(
   return { half, path, head, tag: { x, y: (y1 + y2) / 2 } };
 }
 
-/** Wraps text to `room` pixels, leaving `behind` pixels free on the last line. Words are never split. */
+/** Wraps text into lines `room` pixels wide, without splitting words. Keeps `behind` pixels free on the last line. */
 function wrapped(text: string, room: number, size: number, behind: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {

@@ -1,6 +1,6 @@
 /** Geometry of the space-time diagram: one row per replica or client, with idle time collapsed. */
 
-/** An interval of the time axis. `width` is its drawn length in µs, less than `to - from` if collapsed. */
+/** An interval of the time axis. `width` is the axis length it takes, in µs: less than `to - from` if collapsed. */
 export interface AxisStretch {
   readonly from: number;
   readonly to: number;
@@ -22,7 +22,7 @@ export interface TimeScale {
 const STEPS = [1, 2, 5].flatMap((step) => [1e3, 1e4, 1e5, 1e6, 1e7].map((unit) => step * unit));
 const ASCENDING = STEPS.toSorted((a, b) => a - b);
 
-/** Builds the time axis. `span` is the duration that fills the width; `label` is a tick label's width. */
+/** Maps time onto the x range `left` to `right`, which spans `span` µs. `label` is a tick label's width. */
 export function timeScale(
   stretches: readonly AxisStretch[],
   span: number,

@@ -10,7 +10,10 @@ export interface CableCutMark {
   readonly where: number;
 }
 
-/** The end of the user's cut line snaps to a link within `SNAP` pixels, or to its own start within `CLOSING` pixels. */
+/**
+ * Snap distances in pixels. The end of the user's cut line snaps to a link within `SNAP`, or to its own start within
+ * `CLOSING`.
+ */
 export const SNAP = { mouse: 12, finger: 22 } as const;
 const CLOSING = { mouse: 18, finger: 30 } as const;
 /** Minimum distance of a cut from a node, in thousandths of the link's length, so that both severed ends are visible. */
@@ -113,8 +116,8 @@ export const strokeCuts = (
 };
 
 /**
- * Drops cuts between a city's node and its racks if the user's line also cuts all of that city's links to other cities.
- * The city is then isolated in one piece.
+ * Keeps a city in one piece when the user's line cuts all its links to other cities. Does so by removing from `marks`
+ * the cuts on links between that city and its own racks.
  */
 export const sparingRacks = (
   marks: readonly CableCutMark[],

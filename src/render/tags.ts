@@ -6,12 +6,12 @@ import type { Rect } from './geometry.ts';
 import type { SignBox, ViewportSize } from './layout.ts';
 
 const AIR = 3;
-/** The first 12 candidate positions for a badge are right beside the replica's label, and are preferred. */
+/** How many of a badge's candidate positions touch the replica's label. They are listed first and preferred. */
 const TOUCHING = 12;
 
 /**
- * Finds the best position for a badge beside a replica's label (`sign`). `isFree` is true if the badge covers nothing
- * but cables there.
+ * Finds the best position for a badge beside a replica's label (`sign`). In the result, `isFree` is true if the badge
+ * hides nothing there, not counting cables.
  */
 export function tagSpot(
   sign: Rect,

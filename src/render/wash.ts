@@ -30,8 +30,8 @@ export interface Washes {
 
 const SAMPLE_EVERY = 50;
 /**
- * Distance from a cut to the sample point on each side of it, in thousandths of the link. The map is shaded by nearest
- * sample point, so these two points make the border between partition sides run through the cut.
+ * How far from a link's cut to put a sample point on each side, in thousandths of the link. Land takes the shading of
+ * the nearest sample point, so the border between two shaded areas passes through the cut.
  */
 const BESIDE_CUT = 15;
 
@@ -165,7 +165,7 @@ const washLand = (
       pulls.filter((pull) => pull !== own),
     );
     areas.push({ land: land.id, pattern: group.pattern, area: rings });
-    // Each border is shared by two partition sides, so the last side's borders have all been added already.
+    // Skip the last partition side: it shares all its borders with earlier sides, which have added them.
     if (i === present.length - 1) return;
     seams.push({ land: land.id, lines: rings.flatMap((ring) => borders(grid, ring)) });
   });

@@ -53,7 +53,7 @@ const seenOf = (layout: MapLayout, hosts: readonly string[]): Point[] => {
   return places.length > 0 ? places : ownPoints(layout, hosts).filter(seen);
 };
 
-/** Adds points along a zoomed map's cables, since overlap with labels is tested only at those points. */
+/** Adds more points to a zoomed map's cables. Labels are tested for overlap against points, not whole curves. */
 const closelySampled = (layout: MapLayout): MapLayout => ({
   ...layout,
   cables: layout.cables.map((cable) => ({

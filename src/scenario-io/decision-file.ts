@@ -105,7 +105,7 @@ export interface Resolved {
   readonly warnings: readonly DecisionNote[];
 }
 
-/** Validates the file and makes its round-trip times symmetric, by averaging the known directions of each site pair. */
+/** Validates the file. Each pair of sites gets one round-trip time: the mean of A to B and B to A, if both are given. */
 export function resolveDecision(written: DecisionFile): Noted<Resolved> {
   const parsed = parseDecisionFile(written);
   if (!parsed.ok) return parsed;

@@ -182,8 +182,8 @@ const filled = ({ cells }: Row): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 
 /**
- * In a triangular table of round trips, restores the header row's empty top-left cell if it was lost in pasting.
- * Returns the text of any top-left cells that hold a caption, so that they are not taken for site names.
+ * Repairs the header of a triangular round-trip table whose empty top-left cell was lost in pasting. Returns any
+ * captions found in top-left cells, so that the caller does not read them as site names.
  */
 function restoreCorners(rows: Row[]): Noted<string[]> {
   const corners: string[] = [];

@@ -24,7 +24,8 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
     keysOf(id, Object.keys(initial)),
   );
   const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
-  // Collect the state machines (`flow`) in use. Add those of all built-in data types, as a preset may select any.
+  // Collect the state machines (`flow`) of the services' keys. Add those of every built-in data type, since a preset
+  // may select any of them.
   const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
   const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
   const rules = Object.values(services).flatMap(({ policy }) => policy?.rules ?? []);

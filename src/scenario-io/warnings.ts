@@ -55,7 +55,7 @@ export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[]
   ];
 }
 
-/** Suggests that the time `given` was written in ms instead of µs, if 1000 times its value is at least `least`. */
+/** Suggests a fix for a time written in ms instead of µs: `given * 1000`, provided that this is at least `least`. */
 const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
   given * 1000 >= least ? { perhaps: given * 1000 } : {};
 

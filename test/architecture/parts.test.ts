@@ -41,7 +41,7 @@ test('when the full test suite is split with `--part`, each seed of the randomiz
   expect(next).toBe(everything(true).swarm!.runs);
 });
 
-test('when the full test suite is split into parts, every browser test file is covered by one complete set of shards', () => {
+test('splitting the test suite with `--part` runs every shard of each browser test file exactly once', () => {
   const files = readdirSync(join(root, 'test/e2e'), { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(spec|test)\./.test(name))
     .map((name) => `test/e2e/${name}`);

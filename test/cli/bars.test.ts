@@ -10,7 +10,7 @@ const NORTH = ['bkc', 'andheri', 'vashi'];
 
 const island = (...options: string[]): Promise<BatchReport> =>
   runs('mumbai-island-cut', RUNS, ...options);
-/** Arguments for a fifth of the usual runs. That is enough to check that two configurations give identical results. */
+/** CLI arguments that cut the run count to a fifth, which is enough to compare two configurations for equality. */
 const few = ['--runs', String(Math.ceil(RUNS / 5))];
 
 test(`under a partition, CP mode refuses some requests and has no violation in ${RUNS} runs @prove`, async () => {

@@ -29,7 +29,7 @@ async function refusal(...options: string[]): Promise<string> {
 const CUT_AT = 95_800_000;
 const saved = runOf({ interventions: [{ kind: 'cut', at: CUT_AT, fibres: [...ISLAND] }] });
 
-test('`simulate` plays a run file up to its last user action, and a share link up to its saved playback position', async () => {
+test('`simulate` runs long enough to cover a run file’s last user action, or a share link’s playback position', async () => {
   const file = await simulateJson(put('run.json', saved));
   expect(file.report.simulatedMs).toBe(95_800);
   const link = encodeLink({ run: saved, playhead: 97_000_000 });
@@ -55,7 +55,7 @@ test('`simulate` warns about saved user actions that fall after the end time', a
     'Left out: 1 intervention after 30 s. --until 95.8s plays all.',
   ]);
   expect(lines).toEqual(report.warnings.map((text) => `Warning: ${text}`));
-  // A scenario's scripted events cause no warning when `--until` cuts them off, only when its own `duration` does.
+  // Scripted events after the end time cause a warning only if `duration` set that time, not if `--until` did.
   const draft = smallDraft();
   const cut = { kind: 'cut' as const, at: 20_000_000, fibres: [draft.fibres[0]!.id] };
   const scripted: Scenario = { ...draft, timeline: [cut] };

@@ -67,7 +67,7 @@ test('the JSON Schema agrees with the engine’s validator, except on errors tha
           ...fields(part, [...path, name]),
         ]);
   const paths = fields(RICH);
-  // Replacement values to try. `[]` is left out, because the engine accepts it in place of an empty object.
+  // Invalid and boundary values to put in each field. `[]` is omitted, since the engine accepts it as an empty object.
   const change = fc.constantFrom<unknown>(undefined, null, -1, 0.5, 'x', '', {}, true, 1e9);
   // Engine validation errors that JSON Schema cannot express, so the two may disagree on them.
   const beyond = /unknown-(reference|field)|duplicate|contradicts|unreachable|too-|out-of-range/;

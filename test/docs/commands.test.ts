@@ -35,7 +35,7 @@ const kindOf = (command: string): Kind | undefined =>
 const RUN_HERE: readonly unknown[] = PROVE ? ['quick', 'server', 'slow'] : ['quick'];
 
 function shortened(command: string, code: number): string {
-  // With PROVE=1, do not shorten a command that should fail: it may need all its runs to find a violation.
+  // With PROVE=1, a command that is expected to fail keeps all its runs, which it may need to find a violation.
   if (PROVE && code !== 0) return command;
   // Reduce `--runs` to 1, or to 4 for the `systems` command, which checks averages.
   const runs = `--runs ${command.includes(' systems') ? 4 : 1}`;

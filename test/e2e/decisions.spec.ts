@@ -32,7 +32,7 @@ test('a timeline event moved with its slider keeps its new time after a reload @
   await expect(slider).toHaveAttribute('aria-valuetext', '09:00');
 });
 
-test('on a small screen, clicking a result in the table that compares network conditions opens the run behind it @prove', async ({
+test('on a small screen, clicking a cell in the network comparison table opens that cell’s run @prove', async ({
   page,
 }) => {
   await page.goto('./?systems');

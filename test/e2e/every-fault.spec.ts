@@ -16,7 +16,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 async function applyUndoRedo(user: UserDriver, fault: FaultCase): Promise<void> {
   await fault.act(user);
   if (fault.done !== null) await user.told(fault.done);
-  // A fault entered by keyboard may be several interventions (one per link), so undo each of them.
+  // Undo once per intervention: by keyboard, one fault may be recorded as several (one per link).
   for (const _ of fault.kinds(user.way)) {
     await user.undo();
     await user.told(words.notices.undone({ what: '' }).split(':')[0]!);

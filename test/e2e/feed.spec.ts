@@ -133,7 +133,7 @@ for (const [kind, mode] of PANELS) {
 
 for (const language of ['Hinglish', 'हिन्दी'] as const) {
   const what = 'pass axe and fit the width at 360 x 640';
-  test(`the event log and four other panels are accessible on a phone: they ${what} (${language}) @prove`, async ({
+  test(`on a phone, the event log and four other panels ${what} (${language}) @prove`, async ({
     page,
   }) => {
     await page.setViewportSize({ width: 360, height: 640 });

@@ -96,7 +96,7 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
   await expectReplay(page, ['drop', 'double', 'hold']);
 });
 
-test('dropping a message in the side-by-side view shows a notice on a compared run that lacks that message @prove', async ({
+test('in the side-by-side view, dropping a message shows a notice on a run that does not have that message @prove', async ({
   page,
 }) => {
   await paying(page);

@@ -64,7 +64,7 @@ test('outside the guided intro, a presentation remote steps forward and back thr
   await on.button({ page }, words.bar.more).click();
   await page.getByRole('button', { name: new RegExp(`^${words.doors.room}`) }).click();
   await expect(page.locator('html[data-room]')).toHaveCount(1);
-  // There is no later event to step to, so PageDown only shows a caption that announces the next step of the demo.
+  // No later event exists yet, so PageDown only shows a caption that says what the demo will do next.
   await page.keyboard.press('PageDown');
   await expect(on.caption({ page })).toHaveText('Next: Asha pays ₹100.');
   const play = page.getByRole('button', { name: words.bar.play, exact: true });

@@ -72,8 +72,7 @@ async function offered(page: Page): Promise<Shared> {
   await page.getByRole('button', { name: 'Share' }).click();
   const address = page.getByRole('textbox', { name: 'Link' });
   await address.waitFor();
-  // Tick the option that adds the run's other timeline branches to the link. It is off by default unless comparing
-  // branches.
+  // Include the run's other timeline branches in the link, if the dialog offers that option.
   const others = page.getByRole('checkbox', { name: /other branch/ });
   if ((await others.count()) > 0) await others.check();
   const url = await address.inputValue();

@@ -101,7 +101,7 @@ test('jumping to a violation’s cause and back works by keyboard @prove', async
     await expect(show).toBeFocused({ timeout: 100 });
   }).toPass();
   await page.keyboard.press('Enter');
-  // The write that the stale read missed was never sent, so no single link is to blame. All cut links are highlighted.
+  // All cut links are highlighted: the missed write was never sent, so no single link is to blame.
   await expectLit(page, ISLAND_CITY.length);
   await expect(page.getByRole('button', { name: proofEn.backTo({ at: MOMENT }) })).toBeFocused();
   await page.keyboard.press('Escape');

@@ -9,8 +9,8 @@ import { expect, test } from './steps/test.ts';
 const KILLS = process.env['PROVE'] ? 20 : 3;
 
 /**
- * A worker that the test tracks. `shownMs` is the `performance.now()` of its latest complete frame. `lead` is how far
- * its simulation was ahead of that frame's requested time.
+ * A worker that the test tracks. `shownMs` is when it last delivered a complete frame (`performance.now()`). `lead` is
+ * how far it had then simulated beyond the requested time.
  */
 type Watched = Worker & { shownMs?: number; lead?: number };
 
@@ -60,7 +60,10 @@ function kill(page: Page, frames: number): Promise<number> {
   }, frames);
 }
 
-/** Waits until the app counts the worker as recovered. The app stops restarting it after four deaths with no recovery. */
+/**
+ * Waits until the new worker has caught up and so counts as recovered. The app stops restarting it after four deaths
+ * with no recovery.
+ */
 async function untilRecovered(page: Page): Promise<void> {
   await page.waitForFunction((ahead) => {
     const { born } = window as unknown as { readonly born: Watched[] };

@@ -46,8 +46,8 @@ test('the browser’s trace hash matches Node’s at 30, 60 and 144 Hz, and with
       await page.getByRole('radio', { name: '1x', exact: true }).check();
       await page.keyboard.press('Escape');
       await page.getByRole('button', { name: 'Play', exact: true }).click();
-      // No timeout of its own (the test's still applies): four pages share the CPU and one is throttled, so this is
-      // slow.
+      // Disable this assertion's timeout, leaving only the test's. It is slow because four pages share the CPU and one
+      // of them is throttled.
       await expect(dashboard({ page })).toContainText(live.availability.glossSinceRepair, {
         timeout: 0,
       });

@@ -204,7 +204,7 @@ describe('the waiting room, which queues requests and admits them at a fixed rat
   );
 });
 
-test('when a host’s queue limit counts only client requests, overload causes rejections instead of timeouts', () => {
+test('overload causes rejections instead of timeouts if a host’s queue limit applies only to client requests', () => {
   const [inputs, requests] = (['inputs', 'requests'] as const).map((queueCounts) => {
     const hosts = HOSTS.map((id) => ({ id, site: id, queue: 2, queueCounts }));
     return ran(crowded(60, 500, 8000, { serviceMicros: ms(8) }, { hosts }), 10_000);

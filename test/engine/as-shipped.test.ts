@@ -40,7 +40,7 @@ const own = (service: Partial<ServiceSettings>, base = mumbai): Scenario => ({
 describe.each(MODES)(
   'the `asShipped` setting, which applies the default settings of real databases (mode %s)',
   (mode) => {
-    it('each real-system default, applied on its own, changes the simulator’s configuration', () => {
+    it('each of these defaults changes the simulator’s configuration when applied alone', () => {
       const settings = writtenOut('mumbai', mode);
       const named = UPSTREAM_DEFAULTS.filter(
         ({ modes, sets }) => modes.includes(mode) && sets !== null,
@@ -66,7 +66,7 @@ describe.each(MODES)(
       );
     });
 
-    it('changes the configuration of every built-in scenario when true, and of none when false @prove', () => {
+    it('changes every built-in scenario’s configuration when true, and has no effect when false @prove', () => {
       for (const { name: scenario } of BUILT_IN) {
         expect(shipped({ scenario, mode })).not.toEqual(configOf({ scenario, mode }));
         expect(

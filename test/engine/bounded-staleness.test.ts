@@ -69,7 +69,7 @@ test('clock skew does not change the reported age of a read', () => {
   expect(agesOf([...skewed, ...CUT])).toEqual(agesOf(CUT));
 });
 
-test('a read’s reported staleness accounts for a missed write, even if the write’s coordinator crashed before saving it', () => {
+test('a read does not understate its staleness when its replica missed a write whose coordinator crashed', () => {
   // The write reaches replica `b` but never `c`. Its coordinator `a` crashes before its own disk write completes.
   const timeline: Intervention[] = [
     { kind: 'block', at: SECOND, pairs: [['a', 'c']] },

@@ -39,7 +39,7 @@ test('the linearizability checker uses little memory over a long history, yet st
   expect(violation.operations.filter((id) => !ids.has(id))).toEqual([]);
 });
 
-test('after a mode switch, the checker accepts a read of a value from before the switch only until a newer one is seen', () => {
+test('after a mode switch, reading a pre-switch value is a violation once a newer value has been written or read', () => {
   const firstBad = (drawing: string): number => {
     const checker = new RegisterChecker(new PreSwitchVersions());
     const { records } = imported(asciiHistory('update-register', 0, drawing))!;

@@ -85,7 +85,7 @@ describe('stale reads caused by clock errors when Raft serves reads under a leas
     },
   );
 
-  test('a lease tolerates clock drift within the configured bound, unless an injected bug makes it ignore drift', () => {
+  test('clock drift within the lease’s bound causes no stale read, except with the bug `lease-with-drifting-clock`', () => {
     const wide = { driftBound: 400_000 };
     expect(read(wide, SLOW_LEADER).verdict).toBe('ok');
     const { violations } = read({ ...wide, bug: 'lease-with-drifting-clock' }, SLOW_LEADER);

@@ -135,7 +135,7 @@ describe('parsing a table of round-trip times between sites', () => {
     ]);
   });
 
-  test('the top-left cell is treated as a heading if treating it as a site would give implausible round-trip times', () => {
+  test('the top-left cell is read as a heading, not a site, when that makes the round-trip times plausible', () => {
     const table = valueOf(readRoundTripTable('A,B,C\nB,1\nC,25,2'));
     expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
   });

@@ -126,7 +126,7 @@ describe(
 
     test('two consistency levels have the same yearly cost at their break-even number of outage hours', () => {
       const prices = { ...DEFAULT_DECISION.prices, machineMonth: 0 };
-      // Make LOCAL_QUORUM (row 3) lose a write even without faults, or it would always be cheaper than Raft.
+      // Give LOCAL_QUORUM (row 3) a lost write in the fault-free case. Otherwise it never breaks even with Raft.
       const [calm, ...others] = grid()[3]!;
       const sites = calm!.sites.map((site) => ({ ...site, lostWrites: 1 }));
       const cells = grid().with(3, [{ ...calm!, sites }, ...others]);
@@ -283,7 +283,7 @@ test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
 );
 
 test.runIf(PROVE)(
-  'the load test reports that it found no throughput limit if the limit is higher than the simulator can reach',
+  'the load test reports “limit not reached” for hosts too fast for the simulator to saturate',
   { timeout: LONG },
   () => {
     const decision = decisionWith({ machine: { rate: 1_000_000, busyPercent: 100 } });

@@ -71,7 +71,7 @@ describe('a scripted scenario event that has an id', () => {
     expect(await hash(runWith(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('re-enabling an event that a settings preset disables means that the preset’s invariant is no longer guaranteed', () => {
+  test('a preset’s invariant is no longer marked as guaranteed if the user re-enables an event that the preset disables', () => {
     const isPromised = (more = {}) =>
       played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
@@ -112,7 +112,7 @@ describe('a setting whose value is a list', () => {
     invariants: [{ name: 'linearizable', promisedIn: ['few'] }],
   });
 
-  test('can list the Raft voters, which determines the side of a partition that stays available', () => {
+  test('can set the Raft voters, so that only the voters’ side of a partition stays available', () => {
     const served = (member: string) => {
       const { simulation, report } = played(voting([member]), { strategy: 'few' });
       expect(report.invariants[0]!.promised).toBe(true);

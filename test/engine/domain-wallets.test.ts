@@ -101,7 +101,7 @@ describe('wallet invariant checks on the history of a run', () => {
     expect(negative!.verdict).toBe('ok');
   });
 
-  test('under AP, two payments from the same version count as double booking, but not as overselling if funds cover both', () => {
+  test('under AP, two payments from the same version are double booking, but not overselling if the balance covers both', () => {
     const { doubleBooking, overselling } = domainOfRun(paid('ap', 100, 200));
     expect([doubleBooking!.verdict, overselling!.verdict]).toEqual(['violated', 'ok']);
   });

@@ -84,7 +84,7 @@ test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))
   },
 );
 
-test('a key that gets a preset’s settings by matching a name prefix keeps those settings when it is renamed', () => {
+test('a renamed key keeps its preset settings, even if it no longer matches the key prefix that the preset names', () => {
   const shop: Scenario = {
     ...merging,
     services: {

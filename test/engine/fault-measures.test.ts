@@ -111,7 +111,7 @@ test('with clock skew, last-writer-wins discards a payment in favour of an earli
   ]);
 });
 
-test('a request that times out at a paused replica does not count toward total, sticky or majority availability', () => {
+test('the availability metrics (total, sticky and majority) ignore a request that times out at a paused replica', () => {
   const paused = play(4000, [
     { kind: 'pause', at: 1500 * MS, host: 'nariman-point' },
     pay(2000, 'asha'),

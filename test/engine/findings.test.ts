@@ -83,7 +83,7 @@ describe('the invariant that payments neither create nor destroy money', () => {
     [5200, [{ account: KABIR, rupees: 200, balance: -200 }]],
     [5000, []],
   ])(
-    'when a saga cancels a credit, the payee is overdrawn only if they spent over their initial Rs 5000 (spent: Rs %i)',
+    'cancelling a saga’s credit overdraws the payee only if they spent more than their initial Rs 5000 (spent: Rs %i)',
     (amount, spentCredits) => {
       // The reply to the credit is lost, so the saga cancels the credit. The payee spends the money before the
       // cancellation arrives.

@@ -47,7 +47,7 @@ test('when the network loses a saga’s call, the call eventually takes effect o
   expect([count(retried, unfed), count(retried, { applied: ['cook'] })]).toEqual([0, 1]);
 });
 
-test('a saga step counts as not applied once it is compensated, and as undetermined if its service has crashed', () => {
+test('a compensated saga step counts as not applied, and a step whose service has crashed counts as undetermined', () => {
   const either = (run: Simulation) =>
     [{ applied: ['charge'] }, { notApplied: ['charge'] }].map((filter) => count(run, filter));
   expect(either(simulated(order('kabir', null)))).toEqual([0, 1]);

@@ -16,7 +16,7 @@ test('in a retry storm, the displayed payment counts match the engine’s own ta
   expect(seen.inFlight).toBe(money!.onTheWay);
   expect(seen.unfinished.slice(0, 3)).toEqual(signs.slice(0, 3));
   expect(seen.checks.length).toBeGreaterThan(10 * seen.requests.length);
-  // A pending payment is polled twice a second, and `seen.checks` lists the polls of the last second.
+  // `seen.checks` lists the status polls of the last second: at most two for each pending payment.
   expect(seen.checks.length).toBeLessThanOrEqual(2 * tally.werePending);
   expect(seen.links.find(({ callee }) => callee === 'bank-bengaluru')!.overdue).toBeGreaterThan(
     100,

@@ -118,7 +118,7 @@ describe('multi-step payments while the payee’s bank is partitioned', () => {
     expect(played(shop(own(dualWrite), PAYMENTS)).breaches).toBe(0);
   });
 
-  test('a payment is refunded if it would take the money in transit (acknowledged but not yet credited) over its limit', () => {
+  test('a payment is refunded if it would exceed the limit on money that is acknowledged but not yet credited', () => {
     const limited = (limit: object): FlowTable => ({
       ...outbox({ atRisk: true }),
       limit: { ...limit, onExceeded: 'refunding' },
@@ -196,7 +196,7 @@ describe('a checkout saga that reserves an item from a stock ledger, then charge
   const buys = (at: number, amount: number) => asks(at, { kind: 'pay', amount });
 
   test.each(['cp', 'ap'] as const)(
-    'the item reserved for an unpaid order returns to stock, even if a later order has reserved another (mode %s)',
+    'an unpaid order’s item returns to stock, even after a later order has changed the stock (mode %s)',
     (mode) => {
       const orders = [buys(3000, 5000), buys(6500, 100), buys(20_000, 100), buys(22_000, 100)];
       const run = played(shop(own(checkout), [...orders, ...CUT], store(mode)));

@@ -24,7 +24,7 @@ test('a background disk write does not delay outgoing messages, and the replica 
     '200 0 sends b to 1',
     '300 0 sends c to 1',
     '600 0 sends after a to 1',
-    // Records b and c are synced together, and only c raises a `synced` event. So the message "after b" is never sent.
+    // The message "after b" is never sent: b is synced in one batch with c, and only c raises a `synced` event.
     '1100 0 sends after c to 1',
   ]);
   expect(heard).toEqual([false, false, false, 'a', 'c']);

@@ -8,7 +8,7 @@ function descents(lineage: Lineage, versions: readonly number[]): string[] {
   );
 }
 
-test('in the version graph, linking a child to its parent also makes the parent an ancestor of the child’s descendants', () => {
+test('in the version graph, linking two chains of versions makes each older version an ancestor of every newer one', () => {
   const lineage = new Lineage();
   lineage.link(1, INITIAL);
   lineage.link(3, 2);

@@ -9,7 +9,7 @@ import { openLoop } from './scenarios.ts';
 const HOUR = 3600 * SECOND;
 const AFTER = 200;
 
-/** A one-hour run on three replicas with rare heartbeats, so that nearly every event is a payment. */
+/** Builds a one-hour run on three replicas. Heartbeats are rare, so that nearly every event is part of a payment. */
 function hour(snapshotAfter: number): Run {
   const hosts = mumbai.hosts.slice(0, 3).map(({ id }) => id);
   const raft = {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { FoundViolation, ViolationCause } from '../../src/engine/measure/measures.ts';
 import { MeasureHarness } from '../property/measure-harness.ts';
 
-/** The fields of a `ViolationCause` that identify the first replication message in a test. */
+/** The expected `ViolationCause` fields when the cause is the first replication message, from replica 0 to 1. */
 const FIRST_COPY = { flight: 1, sender: 0, replica: 1 };
 
 function onlyViolation(harness: MeasureHarness): FoundViolation {
@@ -129,7 +129,7 @@ test('a stale read is attributed to a lost hint only if the hint was meant for t
   expect(onlyCause(noted(2))).toMatchObject({ kind: 'lag' });
 });
 
-test('if several replicas answered a stale read, the cause names the replica that the write would have reached first', () => {
+test('if several replicas answered a stale read, it is blamed on the replication message that would have arrived first', () => {
   const harness = new MeasureHarness();
   const paid = harness.pay(0);
   harness.die(harness.send(paid, 0, 1, 90_000), 'loss', 0);

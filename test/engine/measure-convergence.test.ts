@@ -18,7 +18,7 @@ test('after a partition heals, convergence is recorded once every replica has th
   expect(harness.measures().agree).toBe(false);
 });
 
-test('a replica counts as converged if it holds a newer write instead of the version that it was missing', () => {
+test('replicas count as converged once each holds the last write made before the heal, or a newer write', () => {
   const harness = new MeasureHarness();
   harness.cut(0);
   harness.pay(0);

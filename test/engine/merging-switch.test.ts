@@ -78,7 +78,7 @@ test.each([1, 2, 3, 4, 5, 6])(
 );
 
 test.each([1, 2, 3])(
-  'after two mode switches, an uncommitted write from the old Raft log does not displace a new write: seed %i',
+  'after a switch to AP and back to CP, an old uncommitted list addition does not erase a newer one (seed %i)',
   (seed) => {
     const run = started('shared', 'cp', seed);
     run.runUntil(ms(5000));

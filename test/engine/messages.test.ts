@@ -137,7 +137,7 @@ describe.each<Mode>(['cp', 'ap'])(
   },
 );
 
-test('if a held message is dropped, the later expiry of its hold does not release any other held message', () => {
+test('when the hold on a dropped message expires, it does not release another held message', () => {
   const copy: MessageAct['message'] = { class: 'copy', between: ['bkc', 'worli'], serves: ASHA };
   const interventions = [
     PAYMENT,

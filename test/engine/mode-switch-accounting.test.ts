@@ -60,8 +60,8 @@ test('under random mode switches and faults, every acknowledged payment is eithe
 
 test('switching from Raft with payments still unapplied in the log does not falsely report a lost write', () => {
   const interventions: Intervention[] = [
-    // These payments are never sent. They only use up operation ids: ids seed the random delays, and the bug needs this
-    // exact timing.
+    // These payments are never sent. They only use up operation ids, which seed the random network delays. The bug that
+    // this test guards against appears only with these exact delays.
     ...['ravi', 'asha'].flatMap((client) => [1, 4, 8].map((n) => pay(ms(1000), client, n))),
     switchTo('cp', ms(1000)),
     pay(1_298_994, 'ravi', 256),
@@ -76,7 +76,7 @@ test('switching from Raft with payments still unapplied in the log does not fals
   expect(simulation.measures().lostWrites).toEqual([]);
 });
 
-test('a write is not reported as lost if a concurrent payment with an unknown outcome was applied on top of it', () => {
+test('a payment is not reported as lost if a concurrent payment of unknown outcome builds on it', () => {
   const interventions: Intervention[] = [
     pay(ms(1000), 'ravi', 1),
     pay(ms(1000), 'asha', 2),
@@ -113,7 +113,7 @@ test('a minority-side payment made before a switch from AP to CP is reported as 
   ]);
 });
 
-test('when writes on opposite sides of a partition conflict, the partition is blamed, even if the mode switched between them', () => {
+test('a write conflict across a partition is blamed on the partition, even if the mode switched between the writes', () => {
   const simulation = simulationOf('cp', [
     cut,
     pay(ms(3000), 'ravi', 60),
@@ -137,7 +137,7 @@ test('the consistency verdict since a mode switch ignores violations that involv
   ];
   const one = simulationOf('cp', acts);
   one.runUntil(ms(7000));
-  // The run is not linearizable, but the period since the mode switch (`epoch`) is, taken on its own.
+  // The whole run is not linearizable, but the part after the mode switch (`epoch`) is.
   expect(one.measures()).toMatchObject({ verdict: 'violated', epoch: { verdict: 'ok' } });
   const two = simulationOf('cp', [...acts, pay(ms(6000), 'ravi', 1), check(ms(6500), 'asha')]);
   two.runUntil(ms(7000));

@@ -40,7 +40,7 @@ test('on a mode switch, the state that a Raft replica hands over includes its un
   ]);
 });
 
-test('versions that are still waiting to enter the Raft log after a mode switch get earlier timestamps than logged ones', () => {
+test('when Raft exports its state at a mode switch, versions not yet in its log get older timestamps than those in it', () => {
   const brings = [[version('x', 7)], [version('x', 8), version('y', 9), version('z', 10)]];
   const cluster = new Cluster({ size: 2, brings });
   cluster.timeout(0);
@@ -48,7 +48,7 @@ test('versions that are still waiting to enter the Raft log after a mode switch 
   for (const _ of [1, 2]) cluster.exchange(0, 1);
   cluster.deliver(0, 1);
   cluster.deliver(0, 1);
-  // `serves` gives the id of the client operation that a message belongs to. This forward belongs to none, hence 0.
+  // A forwarded pre-switch version belongs to no client operation, so `serves` returns operation id 0.
   expect(cluster.protocol.serves(cluster.take(1, 0, 'forward').message)).toBe(0);
   const left = exportVersions(cluster.state(1), createMerging(createRegisters({}), [0, 1]));
   expect(left.map(({ key, value }) => [key, value.data])).toEqual([

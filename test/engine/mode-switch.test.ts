@@ -185,8 +185,8 @@ test.each([
         if (from >= 0 && to >= 0) kinds[dueAt < at ? 'before' : 'since'].add(kind);
       },
     };
-    // Resume the hosts at the instant of the switch, so that their overdue timers leave messages of the old mode in
-    // flight.
+    // Resume the paused hosts at the instant of the switch. Their overdue timers then fire and send messages in the old
+    // mode.
     const run = runWith(first, [
       ...all('pause', ms(1000)),
       ...all('resume', at),
@@ -307,7 +307,9 @@ describe('switching the consistency mode mid-run', () => {
     });
   });
 
-  /** Runs for 9 s. Counts successful and unknown payments; `left` lists the distinct totals that replicas debited. */
+  /**
+   * Runs for 9 s and counts the successful and unknown payments. `left` holds each distinct total debited at a replica.
+   */
   function paidOff(
     run: Run,
     parts: FullEngineParts,
@@ -367,8 +369,8 @@ describe('switching the consistency mode mid-run', () => {
     const before = simulated(runWith('cp', [payment], seed), ms(1500));
     const [{ finishedAt, outcome }] = before.history as [OperationRecord];
     const leader = ALL.find((slot) => before.facts(slot)?.role === 'leader');
-    // The test needs a commit known only to the leader, so the client's replica (0) must lead. A follower would learn
-    // of the commit by relaying the reply.
+    // The test needs a commit that only the leader knows of, so the client's replica (0) must be the leader. A follower
+    // would learn of the commit when it relayed the reply.
     if (leader !== 0 || outcome !== 'ok') return null;
     const gone = finishedAt + 1;
     const acts = [payment, crash(gone, 'nariman-point'), switchTo('ap', gone)];

@@ -33,7 +33,7 @@ describe('inferring the reads-from relation of an imported history', () => {
     expect([late.linearizable, late.of('sequential')]).toEqual(['violated', 'ok']);
   });
 
-  test('a read that matches two later writes leaves sequential and causal consistency undecided', () => {
+  test('if a read could have read from either of two later writes, sequential and causal consistency are `unknown`', () => {
     const rows = [...did(1, 'read', 7), ...did(1, 'write', 7), ...did(0, 'write', 7)];
     const { linearizable, of } = judged(0, rows);
     expect([linearizable, of('sequential'), of('causal')]).toEqual([
@@ -88,7 +88,7 @@ test('a history’s consistency report counts all operations, and how many of th
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 0 });
 });
 
-test('the read-your-writes check skips a read of a value whose order relative to the client’s own write is unknown', () => {
+test('the read-your-writes check skips a read if it cannot tell whether the value is older than the client’s own write', () => {
   const { rungs, worst } = modelReportOfRecorded(litmus('A w x 1\nA r x 1\nB w x 2\nA r x 2'))!;
   expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 1 });
   expect(worst).toEqual({ k: 0, t: 0 });
@@ -103,7 +103,7 @@ test('in an imported history, session guarantees are checked for every client, e
   });
 });
 
-test('if a weaker model is violated, the history is reported as not linearizable even when the search is inconclusive', () => {
+test('a violation of a weaker model proves a history non-linearizable, even if the linearizability search is inconclusive', () => {
   const history = drawn('cas-strict', 0)`
     [x     cas [7, 8]
       []   cas [0, 1]
@@ -135,7 +135,7 @@ describe('checking that all reads after the last write agree', () => {
     expect(agreement('A w x 1\nA r x 1\nB r x 0\nA r x 1').operations).toEqual([2, 3]);
   });
 
-  test('the verdict is `unknown` if an update’s outcome is unknown, and `ok` if the update was declined', () => {
+  test('the convergence verdict is `unknown` after an update of unknown outcome, but `ok` after a declined update', () => {
     const { records } = imported(litmus('A u x 0 1\nA r x 1\nB r x 1'))!;
     const ended = (outcome: 'declined' | 'unknown') =>
       convergenceOfReads(records.map((one, at) => (at === 0 ? { ...one, outcome } : one))).verdict;

@@ -98,7 +98,7 @@ test.each([
     const clients = [client('meera', 'kochi'), client('anil', 'kochi'), client('uma', 'pune')];
     for (const wait of [1, 3, 5, 7]) {
       const timeline: Intervention[] = [
-        // The payment starts writing at 2041 ms, so a block from 2050 to 2070 ms drops its replication messages.
+        // The payment's replication messages leave at 2041 ms and take 20 ms, so the block below drops them.
         pay(ms(2000), 'meera', 100),
         { kind: 'block', at: ms(2050), pairs },
         { kind: 'unblock', at: ms(2070), pairs },

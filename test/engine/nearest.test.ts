@@ -1,4 +1,7 @@
-/** Checks that a coordinator asks its nearest replicas, so that k replies take one round trip to the k-th nearest. */
+/**
+ * Checks that a coordinator contacts its nearest replicas, so that waiting for k replies takes one round trip to the
+ * k-th nearest.
+ */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';

@@ -5,7 +5,7 @@ import { runOf } from '../../src/engine/systems/runs.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
 import { SECOND, simulated } from './runs.ts';
 
-test('metrics that re-simulate a run with the same alternative mode or preset share one simulation', () => {
+test('metrics that need the run repeated in the same other mode share one extra simulation', () => {
   const readings: Readings = {
     ok: { measure: 'ok', mode: 'ap', unit: 'count' },
     violations: { measure: 'violations', mode: 'ap', unit: 'count' },

@@ -40,7 +40,7 @@ test.each([
   ['keeps growing while most requests time out', `..${'tttt.'.repeat(8)}tttttt${CALM}`, 4610],
   ['does not merge isolated timeouts into one long outage', 't....'.repeat(9), 110],
   ['is the longer of two outages', `${'r'.repeat(10)}${CALM}${'r'.repeat(20)}${CALM}`, 1910],
-])('the recovery time metric is the length of the longest outage: it %s', (_, marks, millis) => {
+])('the recovery time metric (the length of the longest outage) %s', (_, marks, millis) => {
   expect(rto(planted(marks))).toBe(millis);
 });
 

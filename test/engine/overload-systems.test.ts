@@ -63,7 +63,7 @@ describe('the IRCTC case study: railway ticket booking under overload', () => {
       for (const values of afterFaults(strategy)) {
         expect(values['confirmed']).toBeGreaterThan(0);
         expect(values['sold-twice']).toBe(0);
-        // No confirmed booking is lost: at least as many berths are taken as were confirmed to clients.
+        // No confirmed booking is lost. `taken-untold` is the number of berths taken minus the number confirmed.
         expect(values['taken-untold']).toBeGreaterThanOrEqual(0);
       }
     },
@@ -93,7 +93,7 @@ describe('the `big-billion-days` case study of an overloaded online sale', () =>
   });
 
   test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
-    'postponing an operator’s decision reduces its measured effect, and cancelling it reduces it further: %s @prove',
+    'an operator’s action has less effect if it is postponed, and less still if it is cancelled (action: %s) @prove',
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],

@@ -1,4 +1,4 @@
-/** Tests that an overwritten write counts as lost only if a partition hid it from the later writer. */
+/** Tests when an overwritten write counts as lost: only if a partition kept the second writer from seeing it. */
 import { expect, test } from 'vitest';
 import { SECOND, simulationOf, update } from './runs.ts';
 import type { Intervention } from '../../src/engine/index.ts';
@@ -16,7 +16,7 @@ test.each([
   ['within one partition side', [CUT, SOUTH, announces(12, 'meera', 6), heal(20)], []],
   ['across a partition', [CUT, NORTH, announces(12, 'announcer', 6), heal(20)], [5]],
 ])(
-  'an overwritten write counts as lost only if a partition hid it from the later writer: second write %s',
+  'an overwritten write is lost only if a partition kept the second writer from seeing it (second write made %s)',
   (_, interventions, lost) => {
     const simulation = simulationOf({ scenario: 'trains', mode: 'ap', seed: 1, interventions });
     simulation.runUntil(25 * SECOND);

@@ -148,7 +148,7 @@ test('a half-open circuit breaker rejects a second trial request while the first
   expect(run.history[1]!.outcome).toBeNull();
 });
 
-test('in a retry storm against one bank, a circuit breaker raises the availability of payments between the other banks @prove', () => {
+test('when retries flood one bank, a circuit breaker raises the availability of payments between other banks @prove', () => {
   const [without, guarded] = ['storm', 'storm-breaker'].map((value) => {
     const { bank, asked, answered } = at(begun([], [{ path: 'strategy', value }], upiEvening), 110)
       .tally.bystanders!;

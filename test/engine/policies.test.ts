@@ -339,7 +339,7 @@ describe('metrics that rate the decisions of an adaptive consistency policy', ()
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)])).toEqual({ a: ['needless'], c: ['blind'] });
   });
 
-  test('a policy is not rated for a false alarm or a missed outage in the first five seconds of a fault', () => {
+  test('in the first five seconds of a fault, a policy is not yet rated as overreacting to it or as missing it', () => {
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)], 6)).toEqual({ a: [], c: [] });
   });
 

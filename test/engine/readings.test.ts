@@ -167,7 +167,7 @@ describe('consistency metrics', () => {
     expect(value({ measure: 'age' })).toBe(Math.max(...reads.map((r) => r.reply!.age!)) / 1000);
   });
 
-  test('a read counts as a violation if its reply reports a lower age for the value than its true staleness', () => {
+  test('the `ageViolations` metric counts reads whose reply understates how stale the value is', () => {
     expect(value({ measure: 'ageViolations' })).toBe(0);
     const history = run.history.map((one) => ({ ...one, reply: { ...one.reply, age: 0 } }));
     const lying = Object.create(run, { history: { value: history } }) as Simulation;
@@ -358,7 +358,7 @@ describe('metrics of multi-step payments', () => {
     expect([pending(knownAt - 0.001), pending(knownAt + 0.001)]).toEqual([1, 0]);
   });
 
-  test('under two-phase commit, the `prepared` metric counts a payment only at the bank that the coordinator can reach', () => {
+  test('under two-phase commit, a payment counts as `prepared` at the reachable bank but not at the cut-off bank', () => {
     const value = valueIn(at(5, payment('two-phase')));
     const prepared = (participant: string) => value({ measure: 'prepared', participant });
     expect(['bank-mumbai', 'bank-bengaluru'].map(prepared)).toEqual([1, 0]);
@@ -377,7 +377,7 @@ describe('metrics of multi-step payments', () => {
 describe('metrics that reconcile payments with balances', () => {
   const of = (run: Simulation, key: string) => run.history.filter(({ op }) => op.key === key);
 
-  test('the metrics identify the payments that overdrew a wallet, and an offline card payment that was later declined @prove', () => {
+  test('reconciliation metrics identify wallet overdrafts and offline card payments that were later declined @prove', () => {
     const run = at(70, runOf(PAYTM, {}, 1));
     const value = valueIn(run);
     const overdraft = { measure: 'discrepancyAmount', kind: 'overdraft', key: 'wallet' } as const;

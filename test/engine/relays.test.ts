@@ -6,8 +6,8 @@ import { clientAt, scenarioFrom } from './scenarios.ts';
 const phone = (id: string, site: string) => clientAt(site, { id, deadline: ms(900) });
 
 /**
- * Host `a` has no request queue, so it rejects requests while it is busy. The client at `a` keeps it busy at the moment
- * when a request forwarded by host `c` arrives.
+ * A scenario in which host `a` is busy with its own client when a request forwarded by host `c` arrives. Host `a` has
+ * no request queue, so it rejects requests while it is busy.
  */
 const SCENARIO = scenarioFrom({
   name: 'relays',

@@ -7,7 +7,7 @@ import { microservices } from '../../src/engine/systems/microservices/scenario.t
 import { blockage, ms, outage, partition, SECOND, simulationOf } from './runs.ts';
 
 const SCHEDULES = process.env['PROVE'] ? 1000 : 12;
-/** The number of random fault schedules to try. At least one must expose each deliberately flawed saga design. */
+/** How many random fault schedules to try when looking for one that breaks a deliberately flawed saga. */
 const SEARCHED = 40;
 const FAULTS_UNTIL = 9 * SECOND;
 const GIVE_UP_AT = 60 * SECOND;

@@ -34,7 +34,7 @@ const swapCase = (text: string): string =>
 const fullWidth = (text: string): string =>
   text.replace(/[!-~]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) + 0xfee0));
 
-/** Fields whose text this test must not alter: they hold free text or are matched by prefix, so are parsed verbatim. */
+/** Fields that the parser takes verbatim, so the test must not change their spelling. */
 const FREE = new Set(['note', 'path', 'payees']);
 /** Fields that declare a name rather than refer to one. The parser keeps their letter case, so the test must too. */
 const DECLARES = new Set(['id', 'name', 'region', 'by']);

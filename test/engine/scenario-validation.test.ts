@@ -145,8 +145,8 @@ describe('scenario validation, which reports the kind and the field of each prob
     expect(loadScenario('{"name":')).toMatchObject({ problem: { kind: 'not-json' } });
     const busy = { ...crowd, duration: LIMITS.duration };
     expect(problemOf(busy)).toEqual(['too-large', 'clients.3.workload']);
-    // The request rate is limited even when `duration` is short, because the user can keep the simulation running past
-    // it.
+    // Validation limits the request rate even in a short scenario, because the user can keep the simulation running
+    // after `duration` ends.
     const eager = (gapMin: number) =>
       crowd.clients.map((client) => ({
         ...client,
@@ -322,7 +322,7 @@ describe('resolving a run’s mode and settings', () => {
     expect(services(runOf({ scenario, mode: 'ap' }))[0]!.mode).toBe('cp');
   });
 
-  test('a setting’s path can point into a list (by id or index) or into an optional object that does not exist yet', () => {
+  test('a setting can change a list item, chosen by id or index, or a field of an omitted optional object', () => {
     const settings = [
       { path: 'fibres.harbour.loss', value: 0.25 },
       { path: 'clients.1.deadline', value: 500_000 },

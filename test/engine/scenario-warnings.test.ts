@@ -34,7 +34,7 @@ const cities = (change: (draft: Scenario) => void): Scenario => {
   return draft;
 };
 
-test('warns about a faster-than-light link and suggests the intended latency', async () => {
+test('warns when a link’s latency is below what the speed of light allows, and suggests the likely intended value', async () => {
   const slipped = cities(({ fibres }) => (fibres[0]!.latency = constant(15)));
   const [doubt, ...others] = scenarioWarnings(slipped);
   expect(others).toEqual([]);
@@ -101,7 +101,7 @@ test.each<[string, (draft: Scenario) => void]>([
   expect(scenarioWarnings(cities(change)).map((doubt) => doubt.path)).toEqual([path]);
 });
 
-test('a link gets no faster-than-light warning if inter-region or site-to-site latency makes it slow enough', () => {
+test('there is no faster-than-light warning if a regional or site-to-site delay makes the total latency plausible', () => {
   const regions = cities((draft) => {
     draft.fibres[0]!.latency = constant(15);
     draft.sites.forEach((site) => (site.region = site.id));

@@ -28,7 +28,7 @@ export const clientAt = (site: string, more: Partial<ClientSettings> = {}): Clie
   ...more,
 });
 
-/** By default, pays one rupee at a time from `wallet` and never reads. */
+/** Builds an open-loop workload with `gapMin` to `gapMax` between requests. By default, each pays one rupee. */
 export const openLoop = (gapMin: number, gapMax: number, more: Partial<Workload>): Workload => ({
   kind: 'open-loop',
   gapMin,

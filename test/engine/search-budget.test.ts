@@ -52,7 +52,7 @@ test('the checker finds a violation on one key even if another key’s history w
   const wrong = whole(1, 'dequeue', null, 7, 'b');
   const events = [...whole(2, 'dequeue', null, null, 'a'), ...wrong, ...hopeless('a')];
   const judged = judgeLinearizable(queues(events), { maxSteps: 10_000 });
-  // The violation on key 'b' precedes the operations on key 'a' that are slow to check, so `firstBad` is still found.
+  // Key 'b' has a violation at event 3, before the operations on key 'a' that exhaust the search budget.
   expect(judged).toMatchObject({ verdict: 'violated', firstBad: 3 });
   expect(judged.witness!.operations).toEqual([1]);
 });

@@ -10,7 +10,7 @@ test('the linearizability search’s cache recognizes every search state added t
   expect(known.compared).toBeGreaterThanOrEqual(before + all.length);
 });
 
-test('the search cache prunes a state that was already reached by linearizing a subset of its indeterminate operations', () => {
+test('the search cache prunes a state if it has already reached that state using only some of the same indeterminate operations', () => {
   const known = new Configurations();
   expect(known.add([5, 3], [1, 2])).toBe(true);
   expect(known.add([5, 3], [1, 3])).toBe(false);

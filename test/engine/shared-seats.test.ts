@@ -138,7 +138,7 @@ test.each<[string, Kind]>([
   expect(oversold(buggy)).not.toBeNull();
 });
 
-test('after a switch to CP during a partition, the majority can sell every seat except those allotted to the isolated replica', () => {
+test('after a switch to CP in a partition, the majority can sell all seats except the isolated replica’s quota', () => {
   const run = started(runWith('ap', 5), KINDS.shares);
   const go = (at: number, act: UntimedAction) => run.replay({ ...act, at: ms(at) });
   const [, , around] = AROUND;

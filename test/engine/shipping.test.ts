@@ -112,7 +112,7 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
     expect(value(simulation, 'unanswered', { host: 'b', from: 7 * S })).toBe(0);
   });
 
-  test('if two replicas take over in turn, the later one stays primary and only the earlier one loses writes', () => {
+  test('after two successive takeovers, the second replica stays primary and only the first loses writes', () => {
     const simulation = played(ASYNC, [
       cut(3 * S),
       takeover(4 * S, 'b'),
@@ -124,7 +124,7 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
     expect(value(simulation, 'lostWrites', { host: 'b' })).toBeGreaterThan(20);
   });
 
-  test('a leader can force a takeover that removes an unreachable voter, so that writes waiting for that voter complete', () => {
+  test('writes blocked by an unreachable voter complete once the leader forces a takeover, which removes that voter', () => {
     const raft = { members: ['a', 'b'], start: { a: { elapsed: S } } };
     const simulation = played(raft, [cut(3 * S), takeover(3040 * MS, 'a'), heal(8 * S)]);
     expect(value(simulation, 'unanswered', { host: 'a' })).toBe(0);
@@ -356,7 +356,7 @@ describe('session consistency for reads that Raft replicas serve locally', () =>
   });
 });
 
-test('a scripted move of a client to another host is dropped if, under the chosen preset, that host lacks the client’s service', () => {
+test('a scripted client move is dropped if the target host does not run the client’s service', () => {
   const scenario = sites({}, [{ kind: 'move', at: S, client: 'client-0', host: 'b' }]);
   const run = runOf({
     ...scenario,
@@ -373,7 +373,7 @@ test('a scripted move of a client to another host is dropped if, under the chose
   expect(timelineUnder('other')).toEqual([]);
 });
 
-test('session guarantees prevent stale reads from a Raft learner when one client reads after another client’s write', () => {
+test('with session consistency, a client that reads from a Raft learner sees the writes of the client that it follows', () => {
   const { clients } = sites({}, []);
   const { workload: _, ...traveller } = {
     ...clients[1],

@@ -34,7 +34,7 @@ test('a run’s own mode and settings override those of its preset, even if the 
   const dynamo = { age: true, darkAfter: 5_000_000 };
   const own = { path: OLD, value: 5_000_000 };
   expect(boardsOf([own, choose('say-how-old')])).toEqual({ mode: 'ap', dynamo });
-  // `asShipped` applies the real systems' defaults, but only to unset options, so the preset's values must survive.
+  // The `asShipped` option fills in the real systems' default settings. It must not override the preset's values.
   const shipped = [{ path: 'asShipped', value: true }, choose('say-how-old')];
   expect(boardsOf(shipped).dynamo).toMatchObject({ age: true, darkAfter: 10_000_000 });
 });

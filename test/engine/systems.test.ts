@@ -6,7 +6,7 @@ import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
 import { simulated } from './runs.ts';
 
-test('a case study’s expected range for a metric tolerates 3 misses in 100 runs, but an expected exact value tolerates none', () => {
+test('a metric may miss its expected range in 3 of 100 runs, but must always match an expected exact value', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
   expect(borneOut({ range: [0, 10] }, nearly)).toMatchObject({ holds: true, within: 97 });
   expect(borneOut({ range: [0, 10] }, [...nearly.slice(1), 11]).holds).toBe(false);
@@ -73,8 +73,8 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
   );
 });
 
-test('the check of a case study’s expected result fails if the fault behind that result is never triggered', () => {
-  // A two-phase commit prepare triggers the fault, so removing the two-phase preset (`strategy`) stops it from firing.
+test('a case study’s expected result fails its check if the fault that it depends on never occurs', () => {
+  // The fault is triggered by a two-phase commit prepare. Removing `strategy` turns two-phase commit off.
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
   expect(borneOut(claim, [...measureClaims(system, claim, 1).values()]).holds).toBe(false);

@@ -59,7 +59,7 @@ describe.each([
       },
     );
 
-    test('a replica that knows of an earlier manual takeover can still take over automatically and become the only leader', () => {
+    test('an automatic takeover still succeeds after an earlier manual one, and leaves a single leader', () => {
       const crash = { kind: 'crash', at: 2 * S, host: 'a' };
       expect(leaders(under([failover('b', S)], [takeover(S, 'c'), crash]))).toEqual(['b']);
     });

@@ -17,7 +17,7 @@ const waited = ({ simulation }: ReturnType<typeof reported>): number[] =>
     ({ invokedAt, finishedAt }) => Math.round((finishedAt - invokedAt) / 1e5) / 10,
   );
 
-test('a node cut off from only the leader cannot force an election, because the other followers ignore it', () => {
+test('a follower that loses contact with only the leader cannot force an election: the other followers ignore its vote requests', () => {
   const acts = [isolation('block', 2500, 'west', ['north']), ...steadily('east')];
   const shipped = reported(raft({ preVote: false }), acts, SHIPPED).report;
   expect(shipped.availability.overall).toBe(1);

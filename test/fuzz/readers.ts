@@ -106,8 +106,8 @@ const links: Reader = {
 };
 
 /**
- * The fuzzer limits the work per input, so omit the large `upi-evening` scenario and most of `paytm`'s background
- * clients.
+ * The scenarios to corrupt. To stay within the work limit per input, this omits the large `upi-evening` scenario and
+ * most of `paytm`'s background clients.
  */
 const SMALL_SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening').map((builtIn) =>
   builtIn.name === 'paytm'

@@ -18,7 +18,7 @@ export interface ShardResult {
   readonly grown: number;
 }
 
-/** Inputs longer than this many characters may take proportionally more work, so their measured work is scaled down. */
+/** Input length, in characters, above which the measured work is scaled down in proportion to the length. */
 const WORK_UNIT = 40_000;
 
 const [name, from, to, measured] = process.argv.slice(2);

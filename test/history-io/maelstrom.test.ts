@@ -151,7 +151,7 @@ describe.each([
     },
   );
 
-  test('the report on a history that converges but is not linearizable suggests the matching `--model` option', () => {
+  test('if a history is only eventually consistent, the report suggests the `--model` option that would accept it', () => {
     const converging = judged(edn(...cases[0]![1].flat()));
     expect(converging.judgement.verdict).toBe('violated');
     expect(checkedText([converging], en, says.rules)).toContain(`--model ${model}`);

@@ -137,7 +137,8 @@ test.each(FORMATS)(
         found.add(right);
       }
     });
-    // The importer reads no status from Porcupine's `Input` field, so for that format expect only warnings.
+    // Every format must produce warnings and both verdicts. Porcupine's `Input` field is never read for a status, so
+    // that format need only produce warnings.
     expect([...found]).toEqual(
       expect.arrayContaining(name.endsWith('Input') ? ['warned'] : ['warned', 'ok', 'violated']),
     );

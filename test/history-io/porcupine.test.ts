@@ -107,7 +107,7 @@ describe.each([
   });
 
   test.each([[{ Ok: false }], [null], [undefined], [{ Value: '', Status: 'served' }]])(
-    'a get with ambiguous output gives a warning, and the verdict `unknown` only if its result matters (output: %j)',
+    'a get with the ambiguous output %j gives a warning, and an `unknown` verdict only if the verdict depends on it',
     (output) => {
       const [doubtful, fresh, stale] = [get(output), get({ Value: 'a' }), get({ Value: 'z' })];
       expect(verdictAndWarnings(write(doubtful, put('a'), fresh))).toEqual(['ok', 'unread-status']);

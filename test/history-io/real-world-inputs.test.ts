@@ -246,14 +246,14 @@ describe('history import edge cases', () => {
     expect(judged(text, { init: 0 }).judgement.verdict).toBe('ok');
   });
 
-  test('for a stale read after blind writes, the checker reports the strongest isolation level that still holds', () => {
+  test('a stale read after two writes is reported with the strongest isolation level that still holds', () => {
     expect(judged(txn('[:w 1 1]', '[:w 1 2]', '[:r 1 1]')).isolation).toMatchObject({
       anomalies: [{ name: 'G-single-realtime' }],
       holds: 'strong-session-serializable',
     });
   });
 
-  test('lists with the same name are checked separately if their transactions belong to different independent keys', () => {
+  test('in a history partitioned by Jepsen’s independent keys, lists with the same name are checked separately per key', () => {
     const rows = ['A', 'B'].flatMap((key) =>
       [
         ['append', 'x', 1],

@@ -126,7 +126,7 @@ describe.each(contexts)('event-log sentences in language %s', (language, context
     }
   });
 
-  it('every log event of real runs is rendered in the language’s writing system', () => {
+  it('log events from simulated runs render as sentences, in Devanagari only for Hindi', () => {
     for (const [scenario, mode] of [
       ['mumbai-island-cut', 'cp'],
       ['mumbai-island-cut', 'ap'],

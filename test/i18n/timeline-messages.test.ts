@@ -15,7 +15,7 @@ function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
 }
 
 const MICROS = 4_200_000;
-/** A sample value for each message parameter. Names are digits, so they pass the check on each language's script. */
+/** Sample values for the message parameters. Names are given as digits, which are valid in every language's text. */
 const ANY = {
   at: MICROS,
   of: MICROS,

@@ -60,7 +60,7 @@ describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
     expect([...new Set(balances)]).toEqual([expect.any(Number)]);
   });
 
-  test('the quorum diagram shows two concurrent payers both reading ₹600 before either of them writes', () => {
+  test('the quorum diagram shows that two concurrent payments both read the same balance before either writes', () => {
     const lock = withSeed(lessonOf('lock'), seed);
     const rows = grid(lock, 2);
     expect(rows.slice(0, 2).toSorted()).toEqual(['asha read 600: 3 null', 'ravi read 600: 3 null']);

@@ -56,7 +56,7 @@ test.each<[string, Partial<Run>, object]>([
     { scenario: { ...SHARES, strategies: { other: [set('kind', 'wallet')] } }, settings: CHOSEN },
     { kind: 'wallet', join: 'last-writer' },
   ],
-])('an outdated data type is migrated only if the run comes from an older engine revision: %s', (_, written, stock) => {
+])('an obsolete data type is migrated in a run from an older engine, but rejected in a current run: %s', (_, written, stock) => {
   const run = old(written);
   const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
   const stored = openSavedRun(JSON.stringify(run), 0);

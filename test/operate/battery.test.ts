@@ -78,7 +78,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     }
   });
 
-  test('a fault test in which no request is answered is rated `untested` and fails the availability check', () => {
+  test('if no request is answered in a fault-injection test, its result is `untested` and availability fails', () => {
     const plan = planBattery(runOf({}));
     const isolation = plan.cases.find((one) => one.test === 'isolation')!;
     const crashes = simulated(isolation.run, 0).scenario.hosts.map(({ id: host }) => ({

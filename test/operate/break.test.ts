@@ -109,7 +109,7 @@ describe(
       expect(replayed(found).measures().verdict).toBe('violated');
     });
 
-    test('adds no faults or requests if the scenario’s background traffic already loses a write @prove', () => {
+    test('the search adds no faults or requests if the scenario already loses a write by itself @prove', () => {
       const { found } = search({ scenario: 'mumbai-island-cut', mode: 'ap' }, 'lost-write');
       expect(found).toMatchObject({ faults: [], requests: 0 });
       expect(replayed(found).measures().lostWrites.length).toBeGreaterThan(0);

@@ -9,7 +9,7 @@ import { Cluster, groups, MS, pay, read, SECOND, write } from '../trace/dynamo/c
 import type { Given } from '../trace/dynamo/cluster.ts';
 import { chosenValueSurvives, onlyOneRivalPays, serial } from './paxos-steps.ts';
 
-/** For each bug that can be injected, a function that returns true if the property it would break still holds. */
+/** One check per injectable bug. Each returns true if the system behaves correctly, and false if the bug shows. */
 const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
   'hints-count-towards-quorum': (given) => minorityRefuses(given),
   'quorum-of-reachable': (given) => minorityRefuses(given),
@@ -80,7 +80,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = new Cluster(3, given);
     nodes.invoke(0, pay(100));
     nodes.now += MS;
-    // This write lands before the pending payment reads the balance, so the result must be 400 - 100 = 300.
+    // This write sets the balance to 400 before the pending payment of 100 reads it, so 300 must remain.
     nodes.perform(1, write(400));
     return nodes.held().every((data) => data === 300);
   },
@@ -205,7 +205,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 
 const ONE = { read: 'ONE', write: 'ONE', initial: { wallet: 0 } } as const;
 
-/** Makes one change, then two concurrent ones. Returns true if both replicas end up with all three. */
+/** Makes one CRDT update, then two concurrent ones. Returns true if both replicas end up with all three updates. */
 function writtenTogether(given: Given, kind: Kind, changing: (name: string) => Change): boolean {
   const nodes = new Cluster(2, { ...given, ...ONE, kindOf: () => kind });
   const change = (replica: number, name: string): void => {

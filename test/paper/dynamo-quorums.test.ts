@@ -269,7 +269,7 @@ test('Cassandra: no new hints are stored for a replica unreachable for three hou
   expect(here).toEqual([500, 5, null]);
 });
 
-test('a fallback replica stores a sloppy-quorum write even after the hint window has expired', () => {
+test('a fallback replica accepts a sloppy-quorum write even if the key’s owners have been down longer than the hint window', () => {
   const nodes = new Cluster(4, { n: 2, ...ALWAYS_AN_ANSWER, write: 2, hintWindow: SECOND });
   const [a, b, ...others] = preferenceOrder(nodes.state(0).ring, 'wallet');
   const ownersCutOff = groups([a!, b!], others);

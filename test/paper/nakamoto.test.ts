@@ -56,7 +56,9 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
   /** End a race once the weaker miner is this many blocks behind. Its chance of catching up is then only 1 in 9^8. */
   const HOPELESS = 8;
 
-  /** Runs one mining race. Returns the stronger miner's chain height at the last time that it was not in the lead. */
+  /**
+   * Runs one mining race. Returns the chain height at which the weaker miner was last level with or ahead of its rival.
+   */
   function lastLevel(seed: number): number {
     const settings = { hashPower: { small: 1, large: 9 }, heartbeat: 3600 * SECOND };
     const scenario = twoMiners(settings, [cut(1)]);
@@ -155,7 +157,7 @@ describe('Nakamoto consensus after a partition', () => {
     expect([lostIn(run), run.held(1, 'wallet')?.data]).toEqual([[], 100]);
   });
 
-  test('a payment on an abandoned fork is reported as lost only after the crashed replica that holds it restarts', () => {
+  test('a payment on an abandoned fork is not reported as lost until the crashed miner that holds it restarts', () => {
     const crash = { kind: 'crash', at: 90 * SECOND, host: 'small' } as const;
     const run = apart(pay(SECOND, 'small', 400), pay(SECOND, 'large', 300), crash);
     run.runUntil(110 * SECOND);

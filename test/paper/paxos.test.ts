@@ -255,7 +255,7 @@ describe('a Paxos operation that writes nothing (regression tests for Cassandraâ
     ['a declined payment', pay(700), 'declined'],
     ['a failed compare-and-set', cas(INITIAL + 1, 5), 'failed'],
   ])(
-    'supersedes an earlier, unseen proposal, so that the proposal cannot commit later (operation: %s)',
+    'prevents an earlier proposal that it did not see from committing later (operation: %s)',
     (_, op, outcome) => {
       const nodes = serial();
       proposePayment(nodes, 0, 400);

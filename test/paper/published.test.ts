@@ -77,8 +77,8 @@ function part({ published, scenarios }: Experiment, name: string) {
 type Part = ReturnType<typeof part>;
 
 /**
- * Returns the published results that the experiment fails to reproduce. Those listed in `settles` must fit, using an
- * interval of 2 standard deviations. The others fail only if they clearly differ, using an interval of 4.
+ * Returns the published results that the experiment fails to reproduce. A result listed in `settles` fails unless it is
+ * confirmed at 2 standard deviations. Any other result fails if it has no estimate or is refuted at 4.
  */
 function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   const samples = Array.from({ length: runs }, (_, i) => runExperiment(asked, i + 1));
@@ -176,7 +176,7 @@ const scenarioOf = (file: string): Scenario =>
   valueOf(loadScenario(readFileSync(new URL(file, FOLDER), 'utf8')));
 
 /**
- * The test below skips this scenario, which has no published results. wars.test.ts checks it against the WARS latency
+ * A scenario file with no published results, so the test below skips it. wars.test.ts compares it with the WARS latency
  * model instead.
  */
 const WAN = 'pbs-wan-r1-w1.json';

@@ -108,14 +108,14 @@ test('a committed membership change stays in force under a new leader that was n
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('a stale leader keeps a membership change that looks like a no-op in its old configuration, and applies it if re-elected', () => {
+test('a stale leader remembers a membership request that seems to change nothing, and applies it once re-elected', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;
   cluster.elect(1);
   cluster.configure(ALL, [1, 2, 3, 4]);
   cluster.stabilize();
-  // Replica 0, the stale leader, missed the change to five voters, so asking it for voters 0 to 2 looks like a no-op.
+  // Replica 0, the stale leader, still believes that the voters are 0 to 2, so this request seems to change nothing.
   cluster.configure([0, 1, 2], [0]);
   cluster.heal();
   cluster.heartbeat(1);

@@ -25,8 +25,8 @@ const staleIn = (cluster: Cluster, id: number, newest: number): string[] =>
 const old = Array.from({ length: 65 }, () => 2);
 
 const SCHEDULES: Record<RaftBug, Schedule> = {
-  // Figure 8 of the Raft paper needs old-term entries to reach followers without the new leader's no-op. The `old`
-  // entries overflow one AppendEntries message, so the no-op is left for a later message.
+  // Figure 8 of the Raft paper: old-term entries reach a majority before any entry of the new term. There are enough
+  // `old` entries to fill one AppendEntries message, so the new leader's no-op is sent later.
   'commit-old-term-by-counting': {
     breaks: 'Leader Completeness',
     options: {

@@ -184,7 +184,7 @@ test('§5.3 consecutive conflicting entries of one term are skipped in one step'
   const journals = [logOf(5, mine, 3), logOf(5, mine, 3), logOf(5, theirs, 3)];
   const cluster = elected({ size: 3, settings: plain, journals });
   const refusals = cluster.notes.filter(({ note }) => note.kind === 'refused-entries');
-  // Two rejections rather than one, because the leader sent a second message before the first rejection arrived.
+  // The leader sends a second message before the first rejection arrives, so there are two rejections.
   expect(refusals).toHaveLength(2);
   expect(terms(cluster, 2)).toEqual([...mine, 6]);
 });

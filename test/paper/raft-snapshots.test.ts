@@ -89,7 +89,7 @@ test('Figure 13, rule 1: a replica rejects a snapshot from a stale term and repl
   const cluster = new Cluster({ size: 2, journals: [logOf(9, []), logOf(9, [1])] });
   cluster.inject(0, 1, snapshotOf(7, 5));
   expect(retained(cluster, 1)).toEqual([0, [0, 1]]);
-  // The reply must set `refused`. If the snapshot's sender has since become leader of term 9, it would otherwise see
+  // The reply must be marked `refused`. Otherwise a sender that had since become leader of term 9 would take it as a
   // success.
   expect(cluster.take(1, 0).message).toMatchObject({ term: 9, refused: { conflictIndex: 2 } });
 });

@@ -166,8 +166,8 @@ test('the simulator matches the WARS model of quorum staleness across three data
   const legs = {
     w: (to: number) => copy() + far(0, to),
     a: (to: number) => usual() + far(0, to),
-    // Delay of a read request to replica `to`. Each trial samples replica 0 first, so `to === 0` marks a new trial, and
-    // the reading client then moves to the next datacentre.
+    // Samples the delay of a read request to replica `to`. Each trial starts with replica 0, so that is when the
+    // reading client moves on to the next datacentre.
     r: (to: number) => {
       if (to === 0) reader = (reader + 1) % 3;
       return usual() + far(reader, to);

@@ -27,8 +27,8 @@ test.each([
   },
 );
 
-// The checker forgets old updates, so its proof of a violation can be incomplete in a long history. These histories are
-// therefore either short or free of updates.
+// The histories below are short or have no updates. In a long history the checker discards old updates, so its proof of
+// a violation can be incomplete.
 test.each([
   { operations: 3, lies: 20 },
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
@@ -164,7 +164,7 @@ test('a read of an overwritten version is reported as stale even after the check
   // Overwrite the key 3,000 times, with consecutive ids as in a real run, so the checker discards early versions.
   for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
   expect(told.run(5000, 'read', 7)).toBe('stale');
-  // After a violation, the checker trusts the next read. That makes version 8 current, so reading 9 is a new violation.
+  // After a violation, the checker takes the next value read (8) as current. Reading 9 is then a new violation.
   expect(told.run(5001, 'read', 8)).toBeUndefined();
   expect(told.run(5002, 'read', 9)).toBe('order');
   expect(told.run(5003, 'read', 4999)).toBe('thin-air');
@@ -196,7 +196,7 @@ test.each([
   ['a read of', true, [1, 2, 3]],
   ['an update based on', false, [1, 3, 4]],
 ])(
-  'two updates of the same version are a violation even after the checker forgets that version (proof: %s the first update)',
+  'two updates of one version are a violation even after that version is discarded (the proof cites %s the first update)',
   (_, read, proof) => {
     const told = new CheckerDriver();
     told.unanswered(1, 0);

@@ -172,7 +172,7 @@ describe('session guarantees with failed or concurrent writes', () => {
     expect(mine).not.toBe(theirs);
   });
 
-  test('if two versions are concurrent, the servers’ version order decides whether read-your-writes was violated', () => {
+  test('if a client reads a version concurrent with its own write, the servers’ version order decides if read-your-writes holds', () => {
     for (const sign of [-1, 0, 1]) {
       const driver = new SessionDriver((a, b) => sign * (a - b));
       driver.update(0, 'wallet', INITIAL);

@@ -78,7 +78,7 @@ describe('the bank invariant checker (constant total, no missing or negative acc
     expect(judgeBank(init, later).verdict).toBe('ok');
   });
 
-  test('if there are too many transfers to search for a culprit, a wrong total is reported with none blamed', () => {
+  test('if there are too many transfers to search, a wrong total is reported without blaming any transfer', () => {
     const transfers = Array.from({ length: 10_000 }, (_, i) =>
       done(1, 'transfer', i % 2 ? move('a', 'b', 10) : move('b', 'a', 10)),
     );

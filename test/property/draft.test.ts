@@ -163,8 +163,8 @@ test.each(SOUND)(
       const next = withWalletName(scenario, service, key, name);
       expect(problemsOf(next)).toEqual([]);
       expect(withWalletName(next, service, name, key)).toEqual(scenario);
-      // Removing a key must make the draft invalid if a multi-step transaction uses it, as with every key in
-      // 'migration'.
+      // Removing a key makes the draft invalid if a multi-step transaction uses that key. In the `migration` scenario,
+      // transactions use every key.
       const isCalled =
         scenario.name === 'migration' ||
         JSON.stringify(scenario.services).includes(`"key":"${key}"`);

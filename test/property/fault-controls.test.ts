@@ -130,7 +130,7 @@ describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
     expect(groupHostPairs(PAIR_SETS[2]!, HOSTS)).toHaveLength(1);
   });
 
-  it('a host is classed as unable to send exactly when all its outgoing traffic is blocked, and likewise for receiving', () => {
+  it('a host is classed as unable to send (or receive) exactly when all its outgoing (or incoming) traffic is blocked', () => {
     forAll(somePairs, fc.constantFrom(...HOSTS), (blocked, host) => {
       const faults = { blocked, held: [], fibres: {}, hosts: {}, moved: {} };
       const network = { faults, groups: [] };
@@ -169,8 +169,8 @@ it('the draggable storm (an area of packet loss) affects exactly the links withi
     const under = fibresUnder(layout, middle, radius);
     for (const { fibre, points } of layout.cables) {
       const nearest = Math.min(...points.map((point) => distance(point, middle)));
-      // `nearest` uses only sample points on the link's curve, which may pass closer between them. Allow a 12 px
-      // margin.
+      // `nearest` is measured at sample points, and the link's curve may come closer between them. Allow 12 px for
+      // this.
       if (nearest <= radius) expect(under).toContain(fibre);
       if (nearest > radius + 12) expect(under).not.toContain(fibre);
     }

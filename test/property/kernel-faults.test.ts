@@ -98,7 +98,7 @@ test('a paused host defers messages and timers, and handles them in order on res
   expect(kernel.flights(0).map(({ fate }) => fate)).toEqual(['waiting', 'waiting']);
 });
 
-test('a timer that expired during a pause can still be reset or cancelled by a message handled first on resume', () => {
+test('on resume, a queued message can reset or cancel a timer that expired during the pause', () => {
   const patient: ReplicaScript = (_state, input, out) => {
     if (input.kind === 'started') {
       out.setTimer('set anew', 150, 150);

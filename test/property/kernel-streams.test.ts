@@ -65,7 +65,7 @@ test('two lost messages are both retransmitted and delivered in order', () => {
   ]);
 });
 
-test('if a retransmission is dropped at a cut link, the messages that were buffered behind it are delivered', () => {
+test('if a retransmission is dropped at a cut link, the receiver stops waiting for it and delivers the later messages', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), cut(6500, 0), heal(300_000, 0)];
   expect(eventLines({ acts, interventions }).slice(-4)).toEqual([

@@ -135,7 +135,7 @@ test('availability metrics leave out the requests that no system could have answ
   const harness = new MeasureHarness();
   harness.pay(0);
   harness.cut(0);
-  // This request's replica is now isolated. The `majority` availability metric ignores replicas in a minority.
+  // The partition isolates this request's replica, so the `majority` availability metric must not count the request.
   harness.pay(0);
   // This request never reaches its replica, although the replica is up. No system could answer it, so it must not
   // count.

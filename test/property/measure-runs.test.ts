@@ -119,7 +119,7 @@ test('reading the metrics mid-run or continuing from a clone does not change the
   });
 });
 
-/** The ancestors of `version`. With `sessions`, versions that a writer saw earlier also count as ancestors. */
+/** Returns the ancestors of `version`. If `sessions` is set, these include versions that each writer had seen before. */
 function ancestors(
   version: number,
   records: readonly OperationRecord[],
@@ -163,7 +163,8 @@ test('after a heal, every acknowledged payment is either an ancestor of the fina
       const counted = ancestors(held, simulation.history, false);
       for (const { id, op, outcome } of simulation.history) {
         if (op.key !== key || op.f !== 'update' || outcome !== 'ok') continue;
-        // A payment that is reported as lost must also be missing from the balance.
+        // A payment that is not an ancestor of the final version must be reported as lost. One reported as lost must be
+        // missing from the balance.
         if (!descends.has(id)) expect(listed).toContain(id);
         if (listed.has(id)) expect(counted).not.toContain(id);
       }

@@ -20,7 +20,7 @@ function fates(setup: KernelSetup): Record<string, string> {
   return Object.fromEntries(watcher.flights.map(fate));
 }
 
-/** A network in which host 0 sends to host 2 at each of `instants`. */
+/** Returns a builder of test networks in which host 0 sends a message to host 2 at each time in `instants`. */
 const network =
   (sites: number, fibres: NonNullable<KernelSetup['fibres']>) =>
   (instants: readonly number[], interventions: readonly ResolvedIntervention[]): KernelSetup => {
@@ -88,7 +88,7 @@ test('cutting a link drops its in-flight messages at their current position', ()
   expect(fates(line([100], [cut(1100, 0)]))).toEqual({ m100: '2100 delivered over 0 1' });
 });
 
-test('the point where a message is dropped is measured from the same end of the link for both directions of travel', () => {
+test('a dropped message’s position is always measured from the link’s first end, whichever way it was travelling', () => {
   const back: KernelSetup = { ...line([], [cut(300, 0)]), acts: [idle, sender(0, 100), idle] };
   expect(fates(back)).toEqual({ m100: '300 cut on 0 at 800' });
 });

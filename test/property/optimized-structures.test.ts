@@ -66,7 +66,7 @@ test.each([
   ['before', 'violated'],
   ['after', 'unknown'],
 ] as const)(
-  'read-your-writes orders blind writes by timestamp: with timestamps supplied %s the check, the verdict is %s',
+  'checking read-your-writes on blind writes needs timestamps: if they are supplied %s the check, the verdict is %s',
   (when, verdict) => {
     const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
     const stamps = new Stamps();
@@ -126,7 +126,7 @@ test('`timerOf` returns the right timer name for each operation id, even when tw
   expect(ids.map(timerOf)).toEqual(ids.map((id) => `operation/${id}`));
 });
 
-test('a replica reuses another’s cached result for a log entry only if both held the same value before applying the entry', () => {
+test('replicas share the cached result of applying a log entry only if they held the same value beforehand', () => {
   const machine = createRegisters({ a: 100 });
   const paying = (ordinal: number, amount: number) => {
     const op = { f: 'update', key: 'a', change: { kind: 'pay', amount } } as const;

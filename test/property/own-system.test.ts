@@ -139,7 +139,7 @@ test.each(BUILT_IN_SYSTEMS)(
   },
 );
 
-test('a share link to a variant of a case study also preserves the case study’s original scenario', () => {
+test('a share link to a modified version of a case study still contains the original scenario', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
   const cell = gridRun(record, RUN, 'wait', 'whole');
   const opened = openText(runFileText(cell));

@@ -30,13 +30,13 @@ test('the checker accepts a valid bank history, and reports a violation once a r
   forAll(60, numbers, fc.integer({ min: 1, max: 50 }), (ns, made) => {
     const { events, init } = recordedFrom('bank', ns, { lies: 0, losses: 0 });
     const found = judged({ events });
-    // The checker may give up (`broken`) only if no early read reveals the initial balances.
+    // The checker may give up (`broken`) for only one reason: it cannot infer the initial balances.
     if (found.kind === 'broken') {
       expect(found.problem.kind).toBe('no-beginning');
       return;
     }
     expect(verdictsOf(found)).toEqual(['ok']);
-    // The checker infers initial balances from the first read, so a wrong read needs a correct one before it.
+    // The checker infers the initial balances from the first read, so skip histories that have no successful read.
     if (!events.some(({ type, f }) => type === 'ok' && f === 'read')) return;
     seen++;
     const balances = init as Readonly<Record<string, number>>;

@@ -99,7 +99,7 @@ test('the fast read/write-register check gives the same verdict as the general s
     const ends = operationsOf(history.events).filter(({ type }) => type === 'ok');
     const { call, end } = ends[which % ends.length]!;
     const events = history.events.toSpliced(end, 1).toSpliced(call + 1, 0, history.events[end]!);
-    // Force the general search: add two identical writes and a read that could have seen either of them.
+    // Add two identical writes and a read. The ambiguous read makes the checker use its general search.
     const twice = ['w', 'w', 'r'].flatMap((f) =>
       (['invoke', 'ok'] as const).map((type): RecordedEvent => {
         return { process: 'other', type, f: 'txn', key: null, value: [[f, 'other', 1]] };

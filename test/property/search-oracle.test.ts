@@ -113,8 +113,8 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
       const part = new HistorySubset(model, known, sourcesOf(model, known)!, witness!.operations);
       expect(isExplained(alone(history, part.operations))).toBe(false);
       for (const member of witness!.operations) {
-        // The counterexample is minimal: removing any operation, and those that may have read it, makes it
-        // linearizable.
+        // Check minimality: the counterexample becomes linearizable once any one operation is removed, along with the
+        // operations that may have read its value.
         const rest = part.without([member]);
         expect(rest.members).not.toContain(member);
         expect(isExplained(alone(history, rest.operations))).toBe(true);
@@ -147,7 +147,7 @@ test('a register counterexample is minimal: removing a read, or a write along wi
 const made = ({ f, asked }: RecordedOperation): unknown =>
   f === 'cas' ? (asked as unknown[])[1] : asked;
 
-test('each edge in a counterexample’s cycle is true of the history, and each reply that the checker suggests fixes the violation', () => {
+test('a counterexample’s cycle has only true ordering edges, and each suggested replacement reply fixes the violation', () => {
   let cycles = 0;
   const anyModel = fc.constantFrom('register', 'update-register', 'kv-append');
   forAll(10 * RUNS, numbers, shapes, anyModel, (ns, shape, model) => {

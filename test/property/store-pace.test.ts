@@ -50,7 +50,7 @@ test('while a user’s operation is in flight, playback drops to 1/25 speed at o
   expect(pace.speed.because).toBe('hand');
 });
 
-test('with background traffic, playback slows for a user’s request, except in scenarios where requests take seconds', () => {
+test('with background traffic, a user’s request triggers slow motion, unless the scenario’s requests take seconds', () => {
   const waiting = { outlook: { ...QUIET, userOperationOpen: true }, busy: true };
   expect(play(STANDING, 1000, () => waiting).pace.factor).toBe(1 / 25);
   expect(play(STANDING, 1000, () => ({ ...waiting, patient: true })).pace.factor).toBe(1);
@@ -125,7 +125,7 @@ test('playback fast-forwards through idle periods only when there is no backgrou
   expect(play(STANDING, 1000, () => ({ outlook: far, busy: true })).pace.factor).toBe(1);
 });
 
-test('during a client’s long wait with no event due, playback runs at double speed rather than in slow motion', () => {
+test('while a client waits on a slow request and nothing is about to happen, playback runs at double speed', () => {
   const outlook = { ...QUIET, userOperationOpen: true };
   expect(play(STANDING, 1000, () => ({ outlook, patient: true })).pace.factor).toBe(2);
 });

@@ -195,7 +195,7 @@ describe('dragging across a zoomed map to cut links', () => {
     });
   });
 
-  /** A random polyline that never doubles back on itself, which would make its crossings depend on rounding. */
+  /** A random polyline. It never retraces a segment, because its crossings would then depend on rounding. */
   const crooked = fc
     .uniqueArray(fc.tuple(fc.nat(199), fc.nat(199)), {
       minLength: 2,
@@ -251,7 +251,7 @@ describe('the map’s shading of each side of a partition', () => {
             const closer = zoomedLayout(whole, view);
             const closerWashes = zoomedWashes(washes, view, closer);
             for (const { land, pattern, area } of closerWashes.areas) {
-              // Shading is clipped to a landmass. If that landmass were missing, the shading would fill the viewport.
+              // Each shaded area is clipped to a landmass, so the zoomed layout must still contain that landmass.
               const shape = closer.lands.find(({ id }) => id === land);
               expect(shape).toBeDefined();
               for (const host of shape?.hosts ?? []) {

@@ -152,7 +152,7 @@ test('in a reported violation, each reads-from edge links an operation to a vers
   expect(edges).toBeGreaterThan(100);
 });
 
-test('a violation is explained even if the checker’s report omits intermediate updates that the explanation needs', () => {
+test('a violation is explained even when the explanation needs operations that the checker did not list', () => {
   const ns = Array.from({ length: 700 }, (_, at) => (475_140 * (at + 1) * (at + 3)) % 1_000_003);
   const history = historyOf(ns, 7);
   const recordOf = history.operation.bind(history);
@@ -205,10 +205,10 @@ test('if there are several ordering cycles, `contradictionOf` picks the one that
   const edges = [past, old, seen, ...other];
   expect(contradictionOf(edges, 4)).toEqual({ before: [other[1]], after: [other[0]] });
   expect(contradictionOf(edges, 2)).toEqual({ before: [seen, past], after: [old] });
-  // Operation 9 is in no cycle, so the explanation falls back to the first cycle above.
+  // Operation 9 is in no cycle, so `contradictionOf` returns the first cycle in `edges`.
   expect(contradictionOf(edges, 9)).toEqual({ before: [old, seen], after: [past] });
   expect(contradictionOf([past, old], 0)).toBeNull();
-  // Operation 7 has an edge into a cycle but is not in it, so it is treated like the unrelated operation 9.
+  // Operation 7 points into a cycle but is not part of it, so the result is the same as for an unrelated operation.
   expect(contradictionOf([...edges, step(7, 0, 'session')], 7)).toEqual(contradictionOf(edges, 9));
   // If a cycle has two `overwrite` edges in a row, the explanation starts at the first of them.
   const older = step(2, 0, 'overwrite');

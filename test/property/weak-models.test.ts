@@ -40,7 +40,10 @@ const draws = (accesses: number): fc.Arbitrary<readonly Draw[]> =>
     { minLength: 2, maxLength: 6, size: 'max' },
   );
 
-/** Each write gets a unique value. A read returns any written value of its key, or the initial one. */
+/**
+ * Builds transactions from random draws. Each write has a unique value. A read returns a value written to its key, or
+ * the initial one.
+ */
 function transactionsFrom(drawn: readonly Draw[], single: boolean): WeakModelTransaction[] {
   const written: Record<string, number[]> = { x: [], y: [] };
   let next = 0;
@@ -101,8 +104,8 @@ describe.each([
 
 describe('a history that is not sequentially consistent, although no single dependency cycle proves it', () => {
   /**
-   * Builds six sessions that are sequentially consistent only if the last value written to key "x" is the argument `x`
-   * (1 or 2).
+   * Builds six sessions that are sequentially consistent only if the last write to key "x" equals the argument `x` (1
+   * or 2).
    */
   const gadget = (x: number, key: string): string[] => [
     `w ${key} 1, w ${key}-one 1`,

@@ -243,7 +243,7 @@ test.each([
   [248, false],
   [236, false],
 ])(
-  'on a phone, each side of a partition has its label nearby (map height %i px, both sides answer requests: %s)',
+  'on a phone, each partition side’s label is near that side (map height: %i px; both sides available: %s)',
   (height, alone) => {
     const texts = Object.entries(NAMES['English'] ?? {}).map(([host, [name, shortName]]) => ({
       host,

@@ -18,7 +18,8 @@ test.each<{ means: string; knobs: Knobs }>([
   { means: 'hinted handoff and anti-entropy', knobs: { dynamo: {}, crashes: true } },
   {
     means: 'anti-entropy alone',
-    // Sync often, to converge in time: each round covers only one peer, and its messages may be lost.
+    // Run anti-entropy often, so that replicas converge before the run ends. Each round covers only one peer, and its
+    // messages may be lost.
     knobs: { dynamo: { hintedHandoff: false, antiEntropyInterval: 250_000 }, crashes: true },
   },
   // No crashes here: a crashed coordinator forgets which writes need hints, so replicas would not converge.

@@ -4,7 +4,7 @@ import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { REPAIRED_AT, runRandomRaft } from './raft-random-run.ts';
 
 const SEEDS = process.env['PROVE'] ? 1000 : 50;
-/** The time by which the elections that follow the repair of all faults must have finished. */
+/** After all faults have healed, Raft must finish electing a leader by this time. */
 const RECOVERED_AT = REPAIRED_AT + 2_000_000;
 
 vi.setConfig({ testTimeout: 600_000 });

@@ -132,8 +132,8 @@ test('the random run generator makes valid runs that together exercise every cor
 });
 
 test('reads are checked for freshness only when read and write quorums overlap across all regions', () => {
-  // True if reads are checked for freshness when reads and writes use `level`. The fixed settings below are chosen so
-  // that they do not disable that check.
+  // True if the freshness check applies when reads and writes use `level`. The fixed settings below are chosen so that
+  // they do not disable that check.
   const applies = (dynamo: DynamoScenarioSettings, level: ConsistencyLevelName): boolean => {
     const { scenario } = drawRun(1, {
       ...DEFAULT_PROFILE,

@@ -58,10 +58,7 @@ function create(options: readonly string[]): Cluster {
   });
 }
 
-/**
- * Builds a version of key x for a replica to hold before the cluster switches to Raft. `data` is its value and
- * timestamp.
- */
+/** Builds a replica's version of key x from before a switch to Raft. `data` is both the value and the timestamp. */
 function versionOf(data: number, replica: ReplicaId): HeldVersion[] {
   return [{ key: 'x', value: { id: operationId(replica, data), data }, stamp: [data, replica] }];
 }

@@ -53,7 +53,7 @@ test('without a partition, the availability table counts each operation at the s
   ]);
 });
 
-test('in the availability table, a client with no local replica counts towards the partition side that answers it', () => {
+test('the availability table counts a client without a local replica on the partition side that serves its requests', () => {
   const apart = merging.cuts[0]!.fibres;
   const looks = (client: string): Intervention => ({
     kind: 'invoke',

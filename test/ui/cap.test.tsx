@@ -83,7 +83,7 @@ describe('switching the consistency mode', () => {
 });
 
 describe('the “See why” button that explains a client’s result', () => {
-  it('explains a payment’s unknown outcome: its replica had sent it on before noticing that the leader was unreachable', async () => {
+  it('explains that a payment’s outcome is unknown because it was forwarded before the leader was found unreachable', async () => {
     const house = await played('cp', [CUT, pay(ms(1605), 'asha', 400)]);
     expect(house.state().slice.operations.at(-1)).toMatchObject({ outcome: 'unknown' });
     const phone = get.region(/^Asha’s phone/);

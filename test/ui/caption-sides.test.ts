@@ -266,7 +266,7 @@ describe('shading the map by partition side', () => {
       const side = chips.find(({ hosts }) => hosts.includes(node));
       expect(here.map(({ pattern }) => pattern)).toContain(side?.pattern);
     }
-    // Hosts at the same site stay connected whichever links are cut.
+    // The first two hosts share a site, so cutting links must not separate them.
     const [first, second] = scenario.hosts;
     expect(unreachable(layout, first!.id, new Set(fibres)).has(second!.id)).toBe(false);
   });

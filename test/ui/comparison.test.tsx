@@ -23,7 +23,7 @@ async function openComparison(house: RenderedApp): Promise<void> {
   click(house.words.bar.beside);
   await screen.findByRole('region', { name: says.title });
   house.settle();
-  // The banner that announces the removal of an injected bug must not appear, because no bug was injected.
+  // No bug was injected, so the "bug removed" banner must not appear.
   expect(screen.queryByText(mistakes.isRight)).toBeNull();
 }
 
@@ -206,7 +206,7 @@ test('in the side-by-side comparison, a run that is switched to Tunable mode use
   expectNumbersBack(3, 3);
 });
 
-test('the comparison flags a run whose explicit R and W settings override its mode', async () => {
+test('the side-by-side comparison warns when a scenario’s explicit R and W override the defaults of a run’s mode', async () => {
   const house = await renderApp({ free: true });
   const scenario = structuredClone(builtIn('mumbai')!);
   Object.assign(scenario.services['main']!, { write: 1, read: 2 });

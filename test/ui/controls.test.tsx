@@ -239,7 +239,7 @@ it('the network delay slider can be set to “No delay” @prove', async () => {
   expect(delay).toHaveAttribute('aria-valuetext', 'No delay');
 });
 
-it('a case study’s total cost is computed from the cost per refusal that the user enters @prove', async () => {
+it('a case study’s total cost is the number of refused requests times a unit cost that the user enters @prove', async () => {
   const house = await openSystem('monsoon-2023');
   const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / });
   expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe(

@@ -1,4 +1,4 @@
-/** Checks the dashboard against `simulate --json`, including the dashed lines for the other mode. */
+/** Checks that the dashboard's figures and charts match the output of the CLI's `simulate --json`. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
@@ -280,7 +280,7 @@ test('clicking a chart seeks to that time without rescaling the time axis @prove
   }
 });
 
-test('unticking “AP, dashed” hides the AP results that the dashboard’s charts and table show beside a CP run @prove', async () => {
+test('in CP mode, unticking “AP, dashed” hides the dashboard’s comparison with AP mode @prove', async () => {
   const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
   click('Table');
   const panel = await find.dialog('The charts as a table');

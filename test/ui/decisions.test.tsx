@@ -152,7 +152,7 @@ it('the simulations that fill the “Compare all” table can be stopped and res
   await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
-it('the “Compare all” table can check a result against a threshold taken from a metric that it does not display @prove', async () => {
+it('in a case study’s “Compare all” table, a result’s target can come from a metric that is not displayed @prove', async () => {
   const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
   const [shown] = grid!.cell;
   const file = {

@@ -323,7 +323,7 @@ it('the editor for a scripted request offers only the operations and fields that
   expect(fields()).toEqual({ kind: 'act', name: 'add', fields: { item: 'lamps' } });
   change(field(en.ownFields.text), '');
   expect(problemsOf(draft())).toHaveLength(1);
-  // The key "page" holds text, which has no add operation, so the request resets to a read.
+  // The key "page" holds text, which does not support `add`. Selecting it must reset the request to a read.
   change(field(en.ofKept('list').fields.key), 'page');
   expect(now()).toMatchObject({ act: { kind: 'check', key: 'page' } });
   expect(problemsOf(draft())).toEqual([]);

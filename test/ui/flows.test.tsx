@@ -219,7 +219,7 @@ it('for a CRDT wallet, the UI shows how much each city’s payments have changed
   await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
-it('the saga view shows a lost compensation in the same column as the step that it should have undone @prove', async () => {
+it('the saga view shows a lost refund in the same column as the charge that it should have undone @prove', async () => {
   const house = await open('microservices');
   house.actions.tune([{ path: 'strategy', value: 'refund-once' }]);
   await waitFor(() => expect(house.state().run.settings).toHaveLength(1));

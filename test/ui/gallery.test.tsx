@@ -150,7 +150,7 @@ it('in the bounded-staleness demo, a replica answers reads until its data may be
   expect(await screen.findByRole('radio', { name: /^Bounded/ })).toBeChecked();
   act(() => house.actions.play(true));
   expect(caption()).toMatch(/ A replica refuses once its data may be too stale\.$/);
-  // The "guess" demo turns bounded staleness off, so replies no longer report an age.
+  // For contrast, run the demo named "guess", which has no staleness bound. Its replies must not report an age.
   const { slice: guessed } = await show(house, 'guess');
   const last = guessed.operations.findLast(({ byHand }) => byHand);
   expect(last).toMatchObject({ outcome: 'ok' });

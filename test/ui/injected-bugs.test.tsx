@@ -28,7 +28,7 @@ const settings = (house: RenderedApp) => house.state().run.settings;
 it('the bug injection panel describes every applicable bug, listing the current protocol’s bugs first @prove', async () => {
   const { panel } = await renderBugsPanel();
   const radios = within(panel).getAllByRole('radio', { hidden: true });
-  // This scenario cannot have datatype-specific or Tendermint bugs.
+  // Leave out the bugs that need a special datatype or Tendermint, since this scenario uses neither.
   const possible = BUGS.filter(
     ({ kind, protocol }) => kind === undefined && protocol !== 'tendermint',
   );
@@ -176,7 +176,7 @@ it('when a search of random runs exposes an injected bug, the app plays the fail
   const { playhead, run } = house.state();
   expect(playhead - begun).toBeGreaterThan(1_500_000);
   expect(playhead - begun).toBeLessThan(2_500_000);
-  // The violation is internal to Raft and no client saw it, so the app opens the inspector on the replica at fault.
+  // No client saw this violation of a Raft invariant, so the app opens the faulty replica's inspector.
   const announcement = screen.getByText(new RegExp(`^Violated just now: “${promise}”`)).textContent;
   const [, host, entry] = / (place-\d) is leader, but does not have log entry (\d+) /.exec(
     announcement,

@@ -238,7 +238,7 @@ describe('the “Model and limits” panel', () => {
     expect(screen.queryByRole('button', { name: /^As shipped/ })).toBeNull();
   });
 
-  it('keeps the user’s own settings when the real databases’ defaults are switched on and off @prove', async () => {
+  it('keeps the user’s own settings when the option to use real databases’ defaults is toggled @prove', async () => {
     const house = await renderFreePlay();
     const set = [
       { path: 'services.main.raft.heartbeat', value: 60_000 },
@@ -253,7 +253,7 @@ describe('the “Model and limits” panel', () => {
     expect(house.state().run.settings).toEqual([set[0]]);
   });
 
-  it('hides the “As shipped” (real databases’ defaults) button during the guided intro', async () => {
+  it('during the guided intro, hides the button that applies real databases’ default settings', async () => {
     const house = await renderApp();
     const card = await house.openPanel('model', 'Model and limits');
     expect(get.table(/^Compared with the original systems/, card)).toBeVisible();

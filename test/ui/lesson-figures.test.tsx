@@ -26,7 +26,7 @@ describe('a diagram shown in a lesson step', () => {
     expect(screen.queryByText(/no read has returned the stale value/)).toBeNull();
   });
 
-  it('marks the events that are identical in the two executions that it compares @prove', async () => {
+  it('when it compares two executions, marks the events that are the same in both @prove', async () => {
     const figure = await reveal('beat', 3);
     expect(figure).toHaveTextContent(/World 1.*Mumbai ₹100.*Delhi ₹500.*stale.*World 2/);
     const marks = within(figure).getAllByText('the same');

@@ -174,7 +174,7 @@ describe('a lesson exercise', () => {
     expect(now().phase).toBe('playing');
   });
 
-  it('an unsolvable exercise is complete once the learner has tried every combination of R and W @prove', async () => {
+  it('if no choice of R and W meets the goal, the learner completes the exercise by trying them all @prove', async () => {
     const { house, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
     expect(lessonMainButton()).toHaveTextContent('Skip');
@@ -209,7 +209,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
-  it('in the exercise on trying to beat CAP, reading the post-payment balance is a violation unless the payment was made @prove', async () => {
+  it('in the “beat CAP” exercise, a read that reflects a payment is a violation only if nobody made the payment @prove', async () => {
     const { house, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');

@@ -57,7 +57,7 @@ describe('total, sticky and majority availability in the Metrics panel', () => {
 });
 
 describe('the counts of fresh reads and of violations in the Metrics panel', () => {
-  it('the panel counts the recent reads that were not stale, and the violations since the replicas converged @prove', async () => {
+  it('the panel counts recent fresh reads, and counts the violations that occurred after convergence @prove', async () => {
     const interventions = [
       CUT,
       pay(ms(2600), 'asha', 400),

@@ -99,7 +99,7 @@ describe('the guided intro', () => {
     },
   );
 
-  it('after CP mode refuses a payment, the intro shows it as failed and lists only the successful operations, in order @prove', async () => {
+  it('in CP mode, shows a refused payment as failed and leaves it out of the list of operations @prove', async () => {
     const house = await renderApp();
     house.until((state) => {
       if (state.asked !== null && state.openingStep !== 'rule') house.actions.proceed();

@@ -52,10 +52,10 @@ it('the train booking case study compares four ways to handle overload, and only
   expect(cells).toEqual(rows.flatMap((row) => [row, row]));
 });
 
-it('the train booking case study lets the user choose which three of its four designs to compare @prove', async () => {
+it('the train booking case study lets the user pick three of its four overload strategies to compare @prove', async () => {
   const user = userEvent.setup();
   const { house, eventually } = await open('irctc', 9);
-  // Wait for the case study to load. Until then, "Side by side" would compare modes instead of its designs.
+  // Wait for the case study to load, so that "Side by side" compares its overload strategies, not CP and AP.
   await find.button('Compare all');
   await user.click(await find.button('Side by side'));
   // Use `querySelector`: Testing Library's role and label queries are too slow to poll with three runs on screen.

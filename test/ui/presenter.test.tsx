@@ -222,7 +222,7 @@ it('presenter view advances with the Next button and exits on browser Back @prov
   expect(house.state().led).toBe(false);
 });
 
-it('when the open run is view-only, advancing in presenter view announces the guided intro and then starts it @prove', async () => {
+it('with a read-only run open, presenter view’s PageDown announces the guided intro, and a second press starts it @prove', async () => {
   const house = await renderApp({ free: true });
   house.theatre.app.store.setState({ lock: 'play' });
   await enter(house);

@@ -95,8 +95,8 @@ describe('the diagram that proves a linearizability violation in a simulated run
         const ids = operations.map(({ id }) => id);
         expect(ids[0]).toBe(reader);
         expect(ids).toContain(missed);
-        // The arrow for "must come after" points from the conflicting operation (`clash`) to the one with the bad reply
-        // (`misled`).
+        // The ordering arrow must point from the conflicting operation (`clash`) to the operation that got the wrong
+        // reply (`misled`).
         const [one] = picture.arrows.filter(({ half }) => half === 'after');
         expect(picture.bars[one!.to]!.part).toBe('misled');
         expect(picture.bars[one!.from]!.part).toBe('clash');
@@ -121,7 +121,7 @@ describe('the diagram that proves a linearizability violation in a simulated run
   });
 });
 
-/** The key's history up to the violation, with one operation replaced by its edited copy, `told`. */
+/** Returns the key's history up to the violation. `told` is an edited operation that replaces the original. */
 function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: OperationRecord) {
   const history = simulation.history
     .filter(({ op, invokedIndex }) => op.key === key && invokedIndex <= at)

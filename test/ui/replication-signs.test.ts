@@ -47,7 +47,7 @@ function pageAfter(...interventions: Intervention[]) {
   return { state, signs, status };
 }
 
-test('a city’s map label shows the largest lag among its live followers, unless the city holds the primary @prove', () => {
+test('a city’s map label shows “primary” if the primary is there, and otherwise its live followers’ largest lag @prove', () => {
   const { status } = pageAfter(cut('delhi-3-link'), { kind: 'crash', at: 1, host: 'bengaluru-1' });
   expect(status('mumbai')).toEqual(['primary']);
   expect(status('delhi')).toEqual([expect.stringMatching(/^lag [34]\.\d s$/)]);

@@ -58,8 +58,8 @@ test.each(['cp', 'ap', 'tunable'] as const)(
             operationsWithReplies(own).length,
           ]);
         }
-        // `witnessesOf` caches only one violation per operation list. Give the other violations a copy of the list, so
-        // that they do not evict the first violation from the cache.
+        // `witnessesOf` caches one violation per operation list. To keep the first violation cached, use a copy of the
+        // list for all the others.
         const apart = operations.with(0, { ...operations[0]! });
         for (const violation of [...violations.slice(0, 1), ...violations.slice(-4)]) {
           const all = violation === violations[0] ? operations : apart;

@@ -101,7 +101,7 @@ describe('the space-time diagram', () => {
     expect(panel).not.toHaveTextContent('Nothing was done since');
   });
 
-  it('keeps a payment in view after the user seeks back into the idle period before it @prove', async () => {
+  it('keeps showing the same payment when the user seeks back to an idle moment shortly before it @prove', async () => {
     const { house } = await opened();
     const { store } = diagramStoreOf(house.theatre.app);
     act(() => house.actions.setSpeed(10));

@@ -87,7 +87,7 @@ const paid = (client: number, invokedAt: number, amount: number): OperationRecor
   finishedAt: invokedAt + 1,
 });
 
-test('a comparison of two timeline branches treats payments that differ only in their time as the same payment', () => {
+test('comparing two timeline branches pairs up payments with the same client and amount, even if their times differ', () => {
   const here = (at: number, amount = 300, client = 1): OperationDifference => ({
     here: paid(client, at, amount),
     there: null,

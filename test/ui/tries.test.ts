@@ -84,7 +84,7 @@ describe('while a case study’s scenario is still loading', () => {
     expect(theatre.state().scenario).toMatchObject({ name: 'edge', shown: one.view });
   });
 
-  it('“Side by side” already compares the new case study’s alternative designs, not the CP and AP modes @prove', async () => {
+  it('“Side by side” compares the strategies of the case study being loaded, rather than CP and AP @prove', async () => {
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
     onTestFinished(() => void vi.unstubAllGlobals());
     const theatre = whileLoading();

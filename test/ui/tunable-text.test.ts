@@ -86,7 +86,7 @@ describe('the quorum panel’s description of a partition', () => {
 
   it('distinguishes hosts on the same side if only some of them can reach a region-local quorum', async () => {
     const { cuts } = await panelText(regions, { read: 'LOCAL_ONE', write: 'LOCAL_QUORUM' });
-    // The cut leaves one northern host without a LOCAL_QUORUM; the rest of its region still has one.
+    // The partition isolates one host, which loses its LOCAL_QUORUM. The other hosts in its region keep theirs.
     expect(cuts[1]).toBe(
       'If the western suburbs are cut off: North (1 of 5) can read, but not write; South (4 of 5) can do both.',
     );

@@ -161,7 +161,7 @@ describe('the explanation of a stale read', () => {
     ]);
   });
 
-  test('blames a missing hint if the replica was unreachable for longer than the hinted handoff window', () => {
+  test('blames an expired hinted handoff window if the replica was unreachable for too long', () => {
     const forgetful = [
       ...settings('services.main.dynamo.hintWindow', ms(500)),
       ...settings('services.main.dynamo.antiEntropyInterval', 0),
@@ -179,7 +179,7 @@ describe('the explanation of a stale read', () => {
     ]);
   });
 
-  test('if the missed payment was never acknowledged, proves staleness by citing an earlier read that saw the payment', () => {
+  test('shows that a read missed an unacknowledged payment by citing an earlier read that saw it', () => {
     const unsure = [
       ...settings('services.main.dynamo.n', 3),
       ...settings('services.main.write', 'ALL'),

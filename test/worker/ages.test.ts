@@ -23,7 +23,7 @@ function phonesUnder(strategy: string) {
   });
 }
 
-test('a read that is refused as too stale does not change the timestamp of the value that the client displays', () => {
+test('a client keeps its displayed value’s timestamp when a later read is refused as too stale', () => {
   const [before, during, dark] = phonesUnder('say-how-old');
   expect(before!.asOf! / SECOND).toBeCloseTo(15, 0);
   expect(during!.asOf! / SECOND).toBeCloseTo(20, 0);

@@ -139,7 +139,7 @@ describe('a replay that takes many frames to reach the playhead', () => {
     );
   });
 
-  test('if the user cancels the replay that restores a saved run after a page reload, a new, empty run starts', () => {
+  test('cancelling the replay of a saved run after a page reload starts a new, empty run', () => {
     const sender = cutOff();
     sender.app.actions.setSpeed(100);
     sender.app.actions.play(true);

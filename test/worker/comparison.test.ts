@@ -118,7 +118,7 @@ describe('comparing runs side by side', () => {
     expect(verdicts).toEqual(['ok', 'violated', 'ok']);
   });
 
-  test('random draws with the same purpose and key get the same value in every compared run @prove', () => {
+  test('compared runs get the same random number for the same random decision @prove', () => {
     const harness = compared();
     harness.app.actions.cut(ISLAND);
     playUntil(harness, 3 * SECOND);
@@ -216,7 +216,7 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     expect(interventionsOf(harness)[0]).toHaveLength(1);
   });
 
-  test('a cut made after rewinding starts a new timeline branch, even if it changes nothing in the main run @prove', () => {
+  test('after a rewind, cutting a link starts a new timeline branch even if only a compared run is affected @prove', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -226,8 +226,8 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     playUntil(harness, 5 * SECOND);
     rest(harness);
     const { run, frontier } = harness.state();
-    // Add an AP run without the cut to the comparison. Making the cut again then affects only that run, because the
-    // main run already has it.
+    // Add a second run that lacks the cut. The main run already has the cut, so repeating it affects only the second
+    // run.
     actions.compare(beside({ ...of(run, 'ap'), interventions: run.interventions.slice(1) }));
     actions.look(3 * SECOND);
     rest(harness);
@@ -244,7 +244,7 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     expectInterventions(harness, [['cut', 'pause'], ['pause']]);
   });
 
-  test('is still applied to the run that accepts it, even if the user acts again before the workers reply @prove', () => {
+  test('still reaches the other run if the user acts again before the simulation workers reply @prove', () => {
     const harness = compared(['ap'], { besideFrames: 3 });
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);

@@ -30,7 +30,7 @@ function buildDiagram(builder: DiagramBuilder, filter: Partial<DiagramFilter>): 
   return builder.look(asked);
 }
 
-/** Makes diagrams comparable by dropping in-flight messages' arrival times, which a reroute may change. */
+/** Normalises a diagram for comparison by removing in-flight messages' arrival times, which rerouting can change. */
 const told = (diagram: Diagram): unknown => ({
   ...diagram,
   messages: diagram.messages.map(({ dueAt, ...rest }) => [rest, rest.fate === 'flying' || dueAt]),

@@ -146,7 +146,7 @@ describe('opening a share link made with another revision of the simulation engi
   };
   const newer = ENGINE_REVISION + 1;
 
-  test('shows a notice with the time of the first violation, both in this replay and in the original run', () => {
+  test('a notice compares when the first violation occurs in the replay and in the sender’s original run', () => {
     expect(noticeFor(violated, newer, ms(14_100))).toBe(
       'Made with a newer engine. Replayed here: first violation at 2.7\u00a0s (was 14.1\u00a0s).',
     );

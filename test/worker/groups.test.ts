@@ -210,8 +210,8 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
     ['one-rack', 'cannot-decide'],
     ['other-racks', 'can-decide'],
   ]);
-  // Cut off two of Mumbai's three racks. On the larger side, Mumbai now lacks a local quorum but the other cities have
-  // one, so that side gets no overall status.
+  // Cut off two of Mumbai's three racks. The larger side then has a local quorum in every city except Mumbai, so no
+  // single availability status applies to it.
   const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 
-/** Returns a pseudo-random number. These numbers keep the large scenario from compressing well. */
+/** Hashes `n` to a pseudo-random number, used to make the large scenario hard to compress. */
 function scattered(n: number): number {
   return (Math.imul(n + 1, 2_654_435_761) >>> 0) % 1_000_000;
 }

@@ -125,7 +125,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
     const question = { runId: 1, question: 1, time: at };
     const withRedo = { ...checkpointAt(plain), undone: [[act]] };
 
-    test('the full engine is loaded when an `adopt` message replaces the run’s interventions with ones that include a mode switch', async () => {
+    test('the full engine is loaded when an `adopt` message adds a mode switch to the run’s interventions', async () => {
       const { hear, said, settle } = opened();
       hear(load(1, plain));
       hear({ type: 'adopt', ...question, interventions: [act] });
@@ -226,7 +226,7 @@ describe('the page’s `EngineClient`, while its worker is downloading the lazy-
     return { ...line, page, failures, lines: () => lines };
   }
 
-  test('keeps waiting for the worker, without an early timeout, if the run that needed the download is replaced', async () => {
+  test('does not time out early if another run is loaded during the download', async () => {
     const { page, lines, settle } = client();
     page.load(checkpointAt(plain));
     page.load(checkpointAt(strange));

@@ -389,8 +389,8 @@ test(`the guided intro shows a CP run without violations and an AP run with a do
     if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
   }
   expect(seeds.size).toBe(SEEDS);
-  // For about 60% of seeds, the leader is on client Ravi's side of the partition and his CP payment succeeds. Require
-  // 30%.
+  // `exact` counts the seeds in which client Ravi is on the leader's side of the partition and his CP payment succeeds.
+  // About 60% are expected; require 30%.
   expect(exact).toBeGreaterThan(0.3 * SEEDS);
 });
 

@@ -241,8 +241,8 @@ describe('the chart line that shows the same run under another consistency mode'
 
 describe('replacing the displayed run with another one', () => {
   /**
-   * Harness options that make replaying the run take about 2 s. Data saver is on, so no other mode is simulated in
-   * advance.
+   * Harness options that slow a replay to about 2 s. They also turn on data saver, which stops the app from simulating
+   * other consistency modes in advance.
    */
   const SLOW = {
     lookMs: 0.2,

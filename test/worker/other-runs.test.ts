@@ -28,7 +28,7 @@ const early: Run = {
 };
 const handsOff = { measure: 'unanswered', service: 'orders', strategy: 'hands-off' } as const;
 
-it('the extra simulation that a what-if metric needs is reused as time advances, and rebuilt after seeking back', () => {
+it('a what-if metric’s cached simulation is reused as time advances, and rebuilt after seeking back', () => {
   const cache = new OtherRunCache();
   const others = [6, 9, 7].map((seconds) => {
     const simulation = simulated(early, seconds);
@@ -42,7 +42,7 @@ it('the extra simulation that a what-if metric needs is reused as time advances,
   expect(others[2]).not.toBe(others[0]);
 });
 
-it('when a metric reruns the simulation with another preset, the run’s other settings are kept', () => {
+it('a what-if metric reruns the simulation with another strategy, but keeps the run’s other settings', () => {
   const simulation = simulated(early, 10);
   const value = (reading: Reading) => evaluate(reading, simulation).value;
   const settings = [...early.settings.slice(0, 2), { path: 'strategy', value: 'hands-off' }];

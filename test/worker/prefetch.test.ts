@@ -15,8 +15,8 @@ const AT = ms(6000);
 const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
 const LAPTOP: Device = { hardwareConcurrency: 2 };
 /**
- * The fake clock advances this many ms each time it is read. This makes simulation seem slow enough that the app
- * simulates the other consistency modes in advance (prefetches them).
+ * Milliseconds that the fake clock advances each time it is read. This makes simulation seem slow, and only then does
+ * the app prefetch the other consistency modes.
  */
 const LOOK_MS = 0.2;
 const SAVING: Device = { ...LAPTOP, connection: { saveData: true } };
@@ -53,7 +53,7 @@ function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
 /** Omits `otherMode` (chart data for a second consistency mode), which the app does not compute in data-saver mode. */
 const ownState = (state: State): State => ({ ...state, otherMode: null });
 
-/** Waits until the other modes are prefetched, cuts the network at an earlier time, then seeks back to `AT`. */
+/** Waits for the prefetching to finish, seeks back to 3 s, cuts the network there, then seeks forward to `AT`. */
 function cutInThePast({ app, rest, until }: ReturnType<typeof openAtRest>): void {
   rest();
   app.actions.look(ms(3000));
@@ -209,7 +209,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   );
 
   test.each(['before', 'right after'])(
-    'prefetching does not change what is shown for a newly selected key (selected %s the mode switch)',
+    'selecting another key shows the same data with and without prefetching (key selected %s the mode switch)',
     (when) => {
       const sight = { service: 'main', key: 'family-1' };
       const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
@@ -350,7 +350,7 @@ describe('conditions that limit the prefetching of other modes', () => {
     ['the app is embedded', { embedded: true }],
     ['a single-core device', { device: { hardwareConcurrency: 1 } }],
   ])(
-    'only the current mode and the one that the charts compare it with are simulated, given this condition: %s',
+    'the app simulates only the current mode and the charts’ comparison mode when: %s',
     (_, options) => {
       const { rest, begun } = openAtRest(options);
       rest();

@@ -40,7 +40,7 @@ test('stepping by `decision` stops at every leader change, and stepping by `even
 
 interface Search {
   readonly found: RunQueryResult | undefined;
-  /** `total` is the simulated time that the search covered. `longest` is the most that it covered without yielding. */
+  /** The simulated time that the search covered: `total` overall, and `longest` in a single batch of work. */
   readonly total: number;
   readonly longest: number;
 }
@@ -104,8 +104,7 @@ test('the search for the next event stops at its time limit, even if an event fo
   straight.runUntil(61_000_000);
   while (heard() < 2) straight.runUntil(straight.now + 100);
   const end = straight.now;
-  // Check that a replica's value changes just after the time limit `end`, so that a search past the limit would find an
-  // event.
+  // Precondition: an event occurs just after the time limit `end`. A search that overran the limit would find it.
   const back = 500;
   straight.runUntil(end - back + STRIDE);
   expect(heard()).toBeGreaterThan(2);

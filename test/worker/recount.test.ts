@@ -61,7 +61,7 @@ function staleReads(records: readonly OperationRecord[]): { reads: number; worst
   for (const read of records) {
     if (read.outcome !== 'ok' || !isRead(read) || !read.seen) continue;
     const seen = byId.get(read.seen.id);
-    // The finish time of the write that this read saw, or -1 if it saw the initial value.
+    // When the write seen by this read was acknowledged: Infinity if it never was, or -1 for the initial value.
     const finished = seen ? (seen.outcome === 'ok' ? seen.finishedAt : Infinity) : -1;
     const missed = (written.get(read.op.key) ?? []).filter(
       (write) => finished < write.invokedAt && write.finishedAt < read.invokedAt,

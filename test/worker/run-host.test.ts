@@ -64,7 +64,7 @@ describe('stepping a run frame by frame', () => {
     );
   });
 
-  test('a run’s trace hash is preserved when a mode switch moves it from the Raft-only engine to the full engine', () => {
+  test('a mode switch moves a run from the Raft-only engine to the full engine without changing its trace hash', () => {
     const run = runWith('cp', OPENING_INTERVENTIONS.slice(0, 3));
     const composed: boolean[] = [];
     const host = new RunHost(checkpointAt(run), {

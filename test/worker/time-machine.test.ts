@@ -86,7 +86,7 @@ test('an intervention in the past creates a timeline branch, and the original br
   const harness = partitionedRun();
   const { actions } = harness.app;
   const first = harness.state();
-  // The setup left one saved branch with no interventions. `branchesOf` skips it, so its only entry is the current run.
+  // The state holds one saved branch, which has no interventions. `branchesOf` omits it and lists only the current run.
   expect(first.branches.length).toBe(1);
   expect(branchesOf(first).length).toBe(1);
   actions.look(first.run.interventions[1]!.at - 1000);
@@ -177,7 +177,7 @@ test('undo keeps the previous run as a timeline branch, and an immediate redo re
   const { actions } = harness.app;
   const before = branchesOf(harness.state()).length;
   const paid = harness.state().run.interventions.length;
-  /** The number of the branch that still contains the undone payment. */
+  /** Returns the number of the timeline branch that has all the original interventions. */
   const withAll = () =>
     branchesOf(harness.state()).find(({ run }) => run.interventions.length === paid)?.number;
   const turn = (): void => {
@@ -217,7 +217,7 @@ test('comparing two timeline branches lists the payments whose outcomes differ, 
   expect(comparison?.operations.map(({ fates }) => fates)).toEqual([['unknown', 'ok']]);
   expect(comparison?.here.contradictions).toBe(0);
   expect(comparison?.there.contradictions).toBe(1);
-  // `apart` is true while a branch's replicas have not converged, so accepted writes may still be lost.
+  // `apart` is true if that branch's replicas have not yet converged.
   expect([comparison?.here.apart, comparison?.there.apart]).toEqual([false, true]);
   actions.look(harness.state().run.interventions[1]!.at - 1);
   harness.until((state) => state.timelineResults?.comparison?.time === state.playhead);
@@ -311,7 +311,7 @@ function runWithTwoFaults(options: AppHarnessOptions = {}): AppHarness {
   return harness;
 }
 
-test('a fault injected partway through a run opened from a share link keeps the original run as a timeline branch @prove', () => {
+test('injecting a fault midway through a shared run keeps the original as a timeline branch @prove', () => {
   const sender = runWithTwoFaults();
   sender.app.actions.look(3_000_000);
   settle(sender);

@@ -8,7 +8,7 @@ const RUN_MS = 2;
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** CPU throttling works by pausing the browser's processes with SIGSTOP, which Windows does not have. */
+/** False on Windows: CPU throttling pauses the browser's processes with SIGSTOP, which Windows lacks. */
 export const CAN_SLOW = process.platform !== 'win32';
 
 async function renderersOf(browser: Browser): Promise<number[]> {

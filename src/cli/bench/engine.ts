@@ -89,8 +89,8 @@ export const observationCost = guard('P5', (engines) => {
 });
 
 /**
- * The measured CPU cost of one message in etcd's Raft library, as a multiple of the cost of one pop and push on our
- * event queue. See P14 in the README.
+ * The CPU cost of one message in etcd's Raft library, for comparison (benchmark P14 in the README). The unit is one
+ * "hold": a pop plus a push on our event queue.
  */
 const ETCD_HOLDS = 40;
 

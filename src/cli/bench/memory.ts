@@ -10,8 +10,8 @@ import type { BenchRow } from './rows.ts';
 
 const MINUTE = 60_000_000;
 /**
- * The page runs a second worker to precompute another consistency mode, but stops it once the history grows too long.
- * The heap is measured at this simulated time, shortly before that happens.
+ * The simulated time at which to measure the heap with two workers running. The second worker precomputes another
+ * consistency mode, and is stopped soon after this time because the history grows too long.
  */
 const BOTH_UNTIL = 130_000_000;
 

@@ -17,7 +17,7 @@ export interface Goal {
   readonly better: 'less' | 'more';
 }
 
-/** Benchmark targets. To catch regressions, P1, P3, P5 and P14 are set to the last release's worst results. */
+/** Benchmark targets. The limits for P1, P3, P5 and P14 (regression checks) are the last release's worst results. */
 export const BENCH_GOALS = {
   P1: goal('an event of saturated five-replica Raft', 'queue holds an event', 77, 6, 'less'),
   P2: goal('the engine in a browser worker', 'of its speed in Node', 0.85, 0.95, 'more'),

@@ -9,7 +9,7 @@ import { BEFORE } from './zones.ts';
 import type { Block, Cluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, Cluster> {
-  /** Proves that the write of `version` took effect, by following its updates to a version that was read. */
+  /** Returns edges that prove `version` took effect: a chain of updates from it to a version that was read. */
   shown(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
     let at = version;

@@ -8,14 +8,14 @@ import { orderingCycleOf } from './search/cycle.ts';
 import type { Violation } from './verdict.ts';
 
 export interface OrderCycle {
-  /** The reason that one operation of the cycle (A) must come after another (B): a single edge from B to A. */
+  /** Why operation A must come after operation B: a single edge from B to A. `before` completes the cycle. */
   readonly after: readonly Because[];
   /** Why operation A must also come before operation B: a path of edges from A to B. */
   readonly before: readonly Because[];
 }
 
 export interface Explained {
-  /** The operations in the violation. If `contradiction` is set, the first two must each come before the other. */
+  /** The operations in the violation. If there is a cycle (`contradiction`), the first two both lie on it. */
   readonly operations: readonly OperationId[];
   /** The cycle, as indices into `operations`. Null if the value read was never written or no cycle was found. */
   readonly contradiction: OrderCycle | null;
@@ -107,8 +107,8 @@ function asRecorded(
 }
 
 /**
- * Finds a cycle in the ordering constraints `edges`, or returns null. Prefers a cycle through the operation `wanted`,
- * and then one that starts at a stale read.
+ * Finds a cycle in the ordering constraints `edges`, or returns null. Prefers a cycle through the operation `wanted`.
+ * Any other cycle is rotated to start at a stale read, if it has one.
  */
 export function contradictionOf(edges: readonly Because[], wanted: number): OrderCycle | null {
   const own = cycleFrom(edges, wanted);

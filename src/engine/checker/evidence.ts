@@ -116,7 +116,7 @@ export function blockConflict(
   );
 }
 
-/** Returns reads-from edges for two operations that saw this chain's versions: the first to end, the last to start. */
+/** Returns reads-from edges for the first operation in `block` to complete and the last one to begin. */
 function endsOf(block: Block): EvidenceEdge[] {
   return [
     [block.fVersion, block.fOp, 'reads-from'],
@@ -150,8 +150,8 @@ export function readOfRetired(
 }
 
 /**
- * Builds a generic violation, for two versions whose ordering conflict fits no more specific kind. `shown` is the
- * evidence that the version `other` was written.
+ * Builds a violation of the catch-all kind `order`, for a conflict between `version` and `other`. The edges in `shown`
+ * prove that `other` was written.
  */
 export function disorder(
   event: HistoryEvent,

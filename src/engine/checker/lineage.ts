@@ -19,7 +19,7 @@ class Node {
   readonly parent: Node;
   readonly jump: Node;
   readonly root: Node;
-  /** The ancestor reached by moving up for as long as each node is a first child. It speeds up `isAncestorOf`. */
+  /** The top of this node's first-child path: climb while the node is a first child. Speeds up `isAncestorOf`. */
   readonly line: Node;
   private isCarriedOn = false;
 

@@ -277,7 +277,7 @@ class HistoryReplay {
     return { verdict: 'ok', proof: null, operations: [] };
   }
 
-  /** Checks the session guarantees. Pass `hold` if they are already known to hold and only read counts are needed. */
+  /** Checks the session guarantees. Set `hold` if they are already known to hold and only the read counts are needed. */
   sessions(
     models: WeakModels,
     hold: boolean,

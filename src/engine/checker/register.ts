@@ -259,8 +259,8 @@ export class RegisterChecker {
   }
 
   /**
-   * Looks up the version that an operation saw. Returns a violation if that version cannot have been current. Returns
-   * null if both the version and the operation predate the checker's reset after its last violation.
+   * Looks up the version that an operation saw. Returns a violation if that version cannot have been current. The
+   * checker resets after each violation, and returns null here if both the version and the operation predate the reset.
    */
   private find(event: HistoryEvent, version: VersionId, call: number): Cluster | Violation | null {
     const cluster = this.clusters.get(version);

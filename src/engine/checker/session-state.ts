@@ -5,10 +5,7 @@
 import type { VersionId } from '../model.ts';
 import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
 
-/**
- * The oldest version of a key that a session may still read. The session has read or written that version, or depends
- * on a session that has.
- */
+/** A lower bound for a session's reads of one key: they must not return anything older than `version`. */
 export interface Floor {
   readonly version: VersionId;
   /** If the session depends on `version` only through another session's write, that write. Otherwise null. */
@@ -18,8 +15,8 @@ export interface Floor {
 }
 
 /**
- * The result of comparing one version's age with another's. `values` and `versions` both mean older: proved by the
- * values that clients saw, or by the servers' version order, respectively.
+ * How one version's age compares with another's. There are two results for "older": `values` if the values that clients
+ * saw prove it, and `versions` if only the servers' version order does.
  */
 export type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;

@@ -41,7 +41,7 @@ export class SessionChecker {
   private own: boolean[] = [];
   private keys = new ByKey<number>();
   private keyCount = 0;
-  /** For each write, how many `accesses` its session had made before it. The write causally depends on those. */
+  /** For each write, the number of earlier reads and writes in its session. These are its causal dependencies. */
   private origins = new ByOperation<number>();
   private found = new ChunkedList<SessionViolation>();
 

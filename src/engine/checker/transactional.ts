@@ -24,7 +24,7 @@ export interface IsolationJudgement extends Judgement {
   readonly anomalies: readonly Anomaly[];
   /** The strongest isolation level not ruled out; null if none. Absent if the verdict is unknown. */
   readonly holds?: Isolation | null;
-  /** Set if the level in `holds` is unproven: nothing rules it out, but no order was found that satisfies it. */
+  /** Set if the isolation level in `holds` was neither ruled out nor confirmed by finding a valid order. */
   readonly isUnproven?: true;
 }
 

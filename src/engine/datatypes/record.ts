@@ -37,8 +37,8 @@ export interface ActField {
 
 export interface ChangeContext {
   /**
-   * The id of the change's author: a replica id or, under Raft, an id derived from the term. Whoever uses an id must
-   * have seen all earlier changes made under that id.
+   * The CRDT actor id for this change: a replica id or, under Raft, an id derived from the term. An actor must have
+   * seen all earlier changes made under its id.
    */
   readonly replica: ReplicaId;
   /** The number of replicas. Absent if the change is applied from a replicated log, such as Raft's. */
@@ -120,7 +120,7 @@ export type ChangeResult =
   | 'partition-limit'
   | 'timed-out';
 
-/** Says which limit blocked a change. The operation's outcome is then `failed` rather than `declined`. */
+/** The limit that blocked a change. Such an operation ends as `failed`, whereas lack of funds gives `declined`. */
 export type Limited =
   | { readonly why: 'partition-limit' | 'share-limit' }
   | { readonly why: 'size-limit'; readonly limit: number };
@@ -162,7 +162,7 @@ export interface Kind {
   readonly initial: (written: number) => Content;
   /** Applies a change and returns the new content, or null to refuse it. Must be deterministic. */
   readonly change: (seen: Content, change: Change, at: ChangeContext) => Content | null;
-  /** Returns the limit that made this data type refuse `change`. Absent or null means insufficient funds. */
+  /** Explains why `change` was refused: returns the limit that it hit, or null for insufficient funds. */
   readonly limited?: (seen: Content, change: Change) => Limited | null;
   /**
    * Merges concurrent contents; must be commutative, associative and idempotent. If absent, or not enabled by the

@@ -39,7 +39,7 @@ export interface YearCost extends OutcomeCosts {
   readonly level: DecisionLevel;
   readonly machines: number;
   readonly total: number;
-  /** The yearly hours of data centre isolation at which `level` costs the same as the baseline consistency level. */
+  /** The hours of data centre isolation per year at which this consistency level and the baseline cost the same. */
   readonly breakEven: Crossing | null;
 }
 

@@ -51,7 +51,7 @@ export type Prices = Readonly<typeof DEFAULT_PRICES>;
 
 export const DECISION_LIMITS = {
   sites: 16,
-  /** Limit on replicas and data centres combined. Each uses one of the 64 sites that a scenario may have. */
+  /** Maximum number of replicas plus data centres. Each becomes a site, and a scenario allows 64 sites. */
   nodes: 64,
   replicas: 9,
   rate: 1_000_000,

@@ -63,7 +63,7 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const answered = sent.filter(isServed);
   const share = answered.length / Math.max(1, sent.length);
   const busy = Math.max(...working) / Math.ceil((TO - FROM) / LOOK_EVERY);
-  // Requests abandoned early because the client's next one was due. They indicate too few clients, not overload.
+  // Requests that a client gave up early to send its next one. They mean too few clients, not overload.
   const cutShort = sent.filter(
     (one) => one.outcome === 'unknown' && one.deadline - one.invokedAt < deadline,
   );

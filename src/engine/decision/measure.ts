@@ -76,8 +76,8 @@ class Tally implements Observer {
 function lostWritesIn(simulation: Simulation, { parents }: Tally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL]);
   /**
-   * For each key, the time before which the ancestry of its final version is unknown. Writes before that time may be
-   * ancestors, so they do not count as lost.
+   * For each key, the time back to which its final version's ancestry can be traced. Earlier writes may be ancestors
+   * too, so they do not count as lost.
    */
   const unknownBefore = new Map<string, Micros>();
   for (const key of Object.keys(simulation.scenario.services['main']!.initial)) {

@@ -6,8 +6,8 @@ import { TROUBLES, breakEvenOf, hourlyOf, yearOf } from './year.ts';
 import type { Crossing, Hourly } from './year.ts';
 
 /**
- * To count as more available, another consistency level must have less downtime than this: 80% of `hourly`, minus one
- * minute a year. Smaller gains count as ties, because the inputs are only assumptions.
+ * Returns the downtime that another consistency level must stay below to count as more available: 20% less than
+ * `hourly`, and a further minute a year. The margin is needed because the inputs are only assumptions.
  */
 const toBeat = (hourly: Hourly): Hourly =>
   Object.fromEntries(
@@ -42,8 +42,8 @@ export interface Recommendation {
   /** True if several consistency levels were equally available, and the recommended one was chosen for its latency. */
   readonly byLatency: boolean;
   /**
-   * The runner-up: the consistency level that would win with the smallest change in the assumed yearly hours of one
-   * kind of failure. Null if none would.
+   * The runner-up: the consistency level that is closest to being recommended. Closeness is how little the assumed
+   * yearly hours of one kind of failure must change. Null if no such change makes another level win.
    */
   readonly rival: (Crossing & { readonly level: DecisionLevel }) | null;
   /** The most available of the rejected consistency levels. Null unless it is more available than the chosen one. */

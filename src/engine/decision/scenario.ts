@@ -20,7 +20,7 @@ const MEAN_RATE_MAX = 10;
 /** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
 const RATE_MIN = 3;
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
-/** A fallback map position at sea, for a data centre whose city is unknown or is used by another data centre. */
+/** A map position at sea, for a data centre whose city is unknown or already has a data centre. */
 const edge = (nth: number) => ({ lon: (nth % 2 === 0 ? 88 : 66) + (nth % 4), lat: 7 + nth * 0.8 });
 
 const CLASSES =
@@ -57,8 +57,9 @@ function networkOf(decision: DecisionInput) {
       ? [id]
       : Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // One-way latency from a replica to its data centre's hub. A local round trip is four such hops, so use a quarter of
-  // the data centre's shortest round trip. A local round trip of 0 counts as 0.1 ms.
+  // One-way latency from a replica to its data centre's hub: a quarter of that data centre's shortest round trip,
+  // because a local round trip (replica, hub, replica and back) has four hops. A local round trip of 0 counts as 0.1
+  // ms.
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas === 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );

@@ -35,7 +35,7 @@ export const yearOf = (hourly: Hourly, hours: DecisionInput['hours']): number =>
 
 /**
  * A break-even point: two consistency levels cost the same if this `kind` of failure lasts `hours` per year. `more` is
- * true if, above that many hours, the level that was not recommended becomes the better one.
+ * true if the rival level wins above that many hours, and false if it wins below.
  */
 export interface Crossing {
   readonly kind: TroubleKind;

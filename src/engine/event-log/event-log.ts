@@ -31,7 +31,7 @@ interface Entry {
   last: Micros;
   count: number;
   readonly telling: LogPolicy;
-  /** Ids of this entry's operations, with 0 in place of each background operation. Empty if all are background. */
+  /** The ids of this entry's operations, with 0 for each background one. Empty if the user issued none of them. */
   readonly hands: readonly OperationId[];
   /** `happening` is this entry's latest event; `events` is the operation history's length when it occurred. */
   happening: Happening;
@@ -42,7 +42,7 @@ interface Entry {
   line: LogEvent | null;
 }
 
-/** Kept separate from `manualIdsIn`: inlined there, this closure would make V8 allocate on every call. */
+/** Replaces background operations' ids with 0. A separate function, so that its caller allocates no closure. */
 const manualIdsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
   names.map((id) => (history.isManual(id) ? id : 0));
 
@@ -256,8 +256,8 @@ export class EventLog implements Observer {
   }
 
   /**
-   * True if the event may be merged into an earlier log line. Commits and the starts of quorum rounds are merged only
-   * while background traffic is running, as they would then flood the log.
+   * True if the event may be merged into an earlier log line. Commits and the starts of quorum rounds normally get a
+   * line each. Under background traffic they are merged too, or they would flood the log.
    */
   private mayFold(happening: Happening): boolean {
     const { kind } = happening;

@@ -146,8 +146,8 @@ const LOG_POLICIES: {
   'lost-leader': { joins: (a, b) => a.leader === b.leader && term(a, b), chorus: true },
   'granted-vote': { joins: (a, b) => term(a, b) && to(a, b), chorus: true },
   'refused-vote': { joins: (a, b) => term(a, b) && why(a, b) && to(a, b), chorus: true },
-  // Do not merge log lines for clients' Raft entries with lines for the entries that Raft itself appends after a mode
-  // switch. The latter have negative ids.
+  // Log client entries separately from the entries that Raft itself appends after a mode switch, which have negative
+  // ids.
   appended: { joins: (a, b) => a.id < 0 === b.id < 0, names: id },
   'changed-members': { joins: (a, b) => a.index === b.index },
   transfer: { joins: () => false },

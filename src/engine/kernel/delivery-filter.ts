@@ -10,7 +10,7 @@ import type { HostPair } from './pairs.ts';
 import type { Replica } from './replica.ts';
 import { Transit } from './transit.ts';
 
-/** Maximum inputs queued for a paused host. A minute of heartbeats among five replicas needs 2,400. */
+/** Maximum inputs queued for a paused host: enough for a minute of heartbeats among five replicas. */
 export const BACKLOG_MAX = 4096;
 
 /** A timer that expired while its host was paused: its index and the deadline it had. */
@@ -40,7 +40,9 @@ export class DeliveryFilter {
       ) ?? Array.from({ length: hosts }, () => []);
   }
 
-  /** Returns false if a fault drops or queues the message. If `from` is -1, host-pair faults are ignored. */
+  /**
+   * Returns false if a fault drops or queues the message. `from` is the sending host, or -1 to ignore host-pair faults.
+   */
   admits(transit: Transit, from: number, replica: Replica): boolean {
     const { pairs } = this;
     if (from >= 0 && pairs.any) {

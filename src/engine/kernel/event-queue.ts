@@ -1,6 +1,6 @@
 /**
- * A 4-ary heap of events, ordered by time and then by insertion order. Both are packed into one double, which can cover
- * only 2.4 hours of simulated time. Events further ahead wait in a separate list.
+ * A 4-ary heap of events, ordered by time and then by insertion order. Each key packs both into one double, so the heap
+ * can span only 2.4 hours of simulated time. Later events wait in a separate list.
  */
 import type { Micros } from '../model.ts';
 

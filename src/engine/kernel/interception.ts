@@ -83,7 +83,7 @@ export class Interception {
     return this.stopped.has(id);
   }
 
-  /** True if a message is held, or if some intervention has not found (or not yet found) its target message. */
+  /** True if any message is held, or any intervention is waiting for its message or has missed it. */
   get any(): boolean {
     return this.stopped.size + this.awaited.length + this.missed.length > 0;
   }
@@ -109,7 +109,7 @@ export class Interception {
     core.traced(TRACED.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
     if (transit) return this.handle(act, transit);
-    // Ignore the automatic release of a timed hold (`isOwn`) if its message is gone. It could cancel a newer hold.
+    // A timed hold expired (`isOwn`) after its message had gone. Stop here, so as not to cancel a newer hold.
     if (act.isOwn) return;
     if (act.deed === 'release') {
       // A release cancels any hold that is still waiting for the message to be sent.
@@ -161,7 +161,7 @@ export class Interception {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, onItsWay ? deathOn(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // A message queued behind an earlier one has no delivery event, so nothing else would remove it from `inFlight`.
+    // A message that waits for an earlier one has no delivery event to remove it from `inFlight`, so do it here.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 

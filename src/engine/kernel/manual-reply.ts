@@ -53,8 +53,8 @@ export class ManualReply {
   }
 
   /**
-   * Builds the reply that the user chose: the value `tells`, or a refusal if `tells` is null. Checkers compare version
-   * ids, so an existing version with that value is reused if there is one.
+   * Builds the reply that the user chose: the value `tells`, or a refusal if `tells` is null. Reuses the id of an
+   * existing version with that value, if any, because the checkers compare version ids and not values.
    */
   private replyTo({ id, op }: Request, receiver: Replica, tells: number | null): Reply {
     if (tells === null) return { outcome: 'failed', answeredBy: [] };

@@ -141,7 +141,7 @@ export class Replica implements ReplicaView {
     this.announced = [...this.announced, { record, number: this.appended, reason }];
   }
 
-  /** Dequeues the records that awaited a `synced` notification and are now on disk. Returns the newest of them. */
+  /** Removes the newly synced records from `announced`. Returns the newest, to report to the protocol. */
   takeAnnounced(): Announced | undefined {
     if (this.announced.length === 0) return undefined;
     const latest = this.announced.findLast(({ number }) => number <= this.onDisk);

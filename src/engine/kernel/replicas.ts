@@ -217,7 +217,7 @@ export class Replicas implements HostPort {
       for (const observer of core.subscribers.crashed)
         observer.crashed(core.now, replica.slot, lost);
     }
-    // Deliver the messages queued during a pause. The host has now crashed, so they fail in the usual way.
+    // Pass on the messages queued while the host was paused, so that they fail like any sent to a crashed host.
     for (const item of this.deliveryFilter.drain(host))
       if (item instanceof Transit) this.receiveLate(item);
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
@@ -285,7 +285,7 @@ export class Replicas implements HostPort {
   switchMode({ service, protocol, succeed }: SwitchIntervention): boolean {
     const protocolChanged = this.protocols[service] !== protocol.name;
     this.protocols[service] = protocol.name;
-    // The old protocol's messages are identified by id, not send time, as both protocols can send at this instant.
+    // Tell old-protocol messages from new ones by message id. Their send times could be equal.
     const { sent } = this.transport;
     for (const replica of this.all) {
       if (replica.service !== service) continue;

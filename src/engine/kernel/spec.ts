@@ -163,7 +163,7 @@ export interface ResolvedMessageIntervention {
   readonly serves: OperationId;
   /** Which of the matching in-flight messages to target, as an index in send order. */
   readonly nth: number;
-  /** Set on the automatic release that ends a timed hold. In that case, `nth` is the held message's id. */
+  /** Set if this release is automatic, at the end of a timed hold. `nth` is then the held message's id. */
   readonly isOwn?: true;
   /** How long to hold the message; Infinity means until released. */
   readonly duration: Micros;

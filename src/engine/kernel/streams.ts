@@ -20,7 +20,7 @@ import type { Transit } from './transit.ts';
 
 /** Time added to the round trip to get the retransmission timeout. The value is Linux's TCP_RTO_MIN. */
 const LEAST_VARIANCE: Micros = 200_000;
-/** After this long without progress, the connection and its message are abandoned (as in etcd). */
+/** The sender abandons a lost message and its connection after this long without progress (as etcd does). */
 const CONNECTION_TIMEOUT: Micros = 5_000_000;
 /** Salt that gives each retransmission different random draws. */
 const RESENT = 0x7c;
@@ -79,7 +79,7 @@ export class Streams {
     return transit.waits;
   }
 
-  /** Called when a message is delivered or lost for good. Releases the later messages that waited only for it. */
+  /** Called when a message is delivered or lost for good. Releases later messages that it was blocking. */
   close(transit: Transit): void {
     const connection = connectionOf(transit);
     const gaps = this.gaps.get(connection);

@@ -91,8 +91,8 @@ export class Transit implements Flight {
   fate: Flight['fate'] = 'flying';
   death: DeathRecord | null = null;
   /**
-   * When this message's delivery is scheduled. Rescheduling leaves stale events in the queue, which are ignored because
-   * their time differs.
+   * The time of this message's current delivery event. Queued events with any other time are left over from
+   * rescheduling, and are ignored.
    */
   queuedAt: Micros = -1;
   /** Number of queued events that refer to this message. */

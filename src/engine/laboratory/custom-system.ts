@@ -1,6 +1,6 @@
 /**
- * An experiment on a user-defined quorum system, with the disk latencies of the Probabilistically Bounded
- * Staleness paper. Estimates how soon after a write the reads are fresh.
+ * An experiment on a user-defined quorum system: how soon after a write are reads fresh? The disk latencies come from
+ * Bailis et al., "Probabilistically Bounded Staleness".
  */
 import type { Experiment, ExperimentRow } from './experiment.ts';
 import { DISK, SSD } from './pbs.ts';
@@ -25,7 +25,7 @@ export const READ_AFTER: Readonly<Record<CustomQuorumSystem['disks'], readonly n
 
 const SHARE = 0.99;
 
-/** Builds an experiment that has no published values to compare with. */
+/** Builds an experiment for a user-defined quorum system. It has no published values to compare with. */
 export function customExperiment({ copies, read, write, disks }: CustomQuorumSystem): {
   readonly published: readonly ExperimentRow[];
   readonly scenarios: Experiment['scenarios'];

@@ -128,7 +128,8 @@ const WAN: Experiment = {
 };
 
 /**
- * A published split-vote rate, for election timeouts of 1-2 s, a constant `latency` in seconds, and 4 of 5 servers up.
+ * Builds an expected result: the published split-vote rate at a constant `latency` in seconds. The setup has election
+ * timeouts of 1-2 s, and 4 of 5 servers up.
  */
 const splitVote = (latency: number, value: number, tolerance: number): Published => ({
   row: `latency-${latency}`,

@@ -73,8 +73,8 @@ export function estimateRows(
 export type ExperimentFit = 'fits' | 'differs' | 'open';
 
 /**
- * An estimate `fits` if it is within the published value's tolerance band and its confidence interval is no wider than
- * that band. It `differs` if the whole interval is outside the band.
+ * Compares an estimate with the published value ± its relative tolerance. `fits`: the estimate is in that range, and
+ * its confidence interval is no wider than the range. `differs`: the whole interval is outside it.
  */
 export function fitOf(
   { value, tolerance }: Published,

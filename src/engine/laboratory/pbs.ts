@@ -118,7 +118,10 @@ export const PBS_DISK: Experiment = {
   scenarios: systems('pbs-disk', DISK, [0, 10_000, 52_200], [1, 1], [2, 2], [1, 3]),
 };
 
-/** An experiment whose result is known exactly: two replicas, and only replication takes time (0 or 10 ms, 50:50). */
+/**
+ * A staleness experiment with an exact answer: two replicas, and only replication takes time (0 or 10 ms, equally
+ * likely).
+ */
 export const PBS_EXACT: Experiment = {
   id: 'pbs-exact',
   source: { paper: PAPER, where: '§4.1' },

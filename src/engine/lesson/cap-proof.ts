@@ -124,8 +124,8 @@ export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolea
   linearizable && refused.length === 0;
 
 /**
- * Counts the learner's possible answers (a reply to the payment and one to the read) that are consistent and available
- * both with and without the payment. `hears` is true if the reader's replica can learn of the payment.
+ * Counts the answers to the CAP proof exercise that are consistent and available both with and without the payment. If
+ * `hears` is true, the reader's replica can learn of the payment, so its reply may differ between the two.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

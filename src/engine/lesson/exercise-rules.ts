@@ -23,9 +23,7 @@ const canonicalJson = (part: unknown): string =>
       : value,
   );
 
-/**
- * Compares two parts of a run by value. Unlike `isSameRunPart`, it ignores field order, which a share link may change.
- */
+/** Deep equality that ignores field order, because decoding a share link may reorder fields. */
 export const isAlike = (a: unknown, b: unknown): boolean =>
   isSameRunPart(a, b) || canonicalJson(a) === canonicalJson(b);
 

@@ -32,7 +32,7 @@ export interface BoxRow {
 export interface QuorumRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
-  /** The value read or written, or the quorum size if `did` is `reached`. */
+  /** The value read or written. In a row that shows a quorum being reached, the quorum's size. */
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;

@@ -124,8 +124,8 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
       const stakes = stakesOf(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
-    // Counts the violations of invariant `id`. If there is no partition, any disagreement between replicas, however
-    // brief, violates the convergence invariant.
+    // Counts the violations of invariant `id`. Without a partition, even a brief disagreement between replicas counts
+    // against the convergence invariant.
     case 'broken':
       return breaches(
         id as InvariantName,

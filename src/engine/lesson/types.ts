@@ -58,7 +58,7 @@ export interface Exercise {
   readonly answers?: true;
 }
 
-/** The run that a lesson uses. Its `interventions` are setup, applied before the lesson's first step. */
+/** The run that a lesson uses. Its `interventions` set the scene before the lesson's first step. */
 export type LessonRun = Pick<Run, 'scenario' | 'mode' | 'seed'> &
   Partial<Pick<Run, 'settings' | 'interventions'>>;
 
@@ -103,8 +103,8 @@ export interface LessonStep {
 }
 
 /**
- * A lesson's texts by key; `title` is the lesson's name. A step's text may show a metric's value as `{metric}`, but
- * only for metrics used in the step's `holds` conditions.
+ * A lesson's texts by key; `title` is the lesson's name. A step's text may contain a `{metric}` placeholder for any
+ * metric that the step's `holds` conditions check.
  */
 export type LessonWords = Readonly<Record<string, string>>;
 

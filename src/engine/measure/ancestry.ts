@@ -13,8 +13,8 @@ import type { ClientId, Key, VersionId } from '../model.ts';
 interface VersionNode {
   readonly parents: readonly VersionId[];
   /**
-   * A sequence number assigned when the version first reaches a replica, or -1 until then. A parent's is lower than its
-   * children's.
+   * The version's position in the order in which versions first reached a replica; -1 until then. A parent always comes
+   * before its children.
    */
   readonly birth: number;
   met: number;
@@ -36,7 +36,7 @@ export class Ancestry {
     this.born(INITIAL);
   }
 
-  /** Called when a write starts. Records the versions of `key` that the client has seen as ancestors of `version`. */
+  /** Called when a write starts. Makes its `version` descend from every version of `key` that the client has seen. */
   begin(version: VersionId, client: ClientId, key: Key): void {
     const known = this.contexts.get(key)?.[client];
     if (known) this.set(version, known, this.birthOf(version));

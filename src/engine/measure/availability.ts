@@ -20,8 +20,8 @@ export class AvailabilityMeter {
   private byPlace: Count[] = [];
   private formal: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
   /**
-   * Indexed by client. `waiting` is its pending operation. `holding` is a bit mask (`MARK`) of the availability metrics
-   * that this operation counts towards.
+   * Both arrays are indexed by client. `waiting` holds the client's pending operation. `holding` has one bit (`MARK`)
+   * for each availability metric that counts that operation.
    */
   private waiting: OperationId[] = [];
   private holding: number[] = [];

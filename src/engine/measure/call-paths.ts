@@ -48,8 +48,8 @@ export class CallPaths implements Observer {
 }
 
 /**
- * Returns the record of a call between services, updated after a retry (`answer` is undefined), a timeout ('silent') or
- * a reply.
+ * Returns `hop` updated with the latest event of a call between services. `answer` is undefined for a retry, 'silent'
+ * for a timeout, and otherwise the reply.
  */
 function after(hop: ServiceCallHop, answer: string | undefined, now: Micros): ServiceCallHop {
   if (answer === undefined) return { ...hop, attempts: hop.attempts + 1 };

@@ -33,7 +33,7 @@ interface Outage {
   to: Micros;
 }
 
-/** How long a replica may still be suspected as unreachable after the fault has ended. */
+/** How long after a fault ends a failure detector may still consider a replica unreachable. */
 const SUSPICION: Micros = 1_000_000;
 
 /** Each kind of cause with the message outcomes that imply it, in order of precedence. */
@@ -247,14 +247,14 @@ export class Causes {
       const lag = Math.max(0, answeredAt - waits.since);
       return { cause: { kind: 'lag', lag, waited: waits.why, ...sent }, dueAt };
     }
-    // A message still in flight may be overdue because it is queued at the receiver. Assume that it arrives no earlier
-    // than the read's reply.
+    // An overdue message may still be queued at the receiver. So treat a message in flight as arriving at its due time
+    // or at the read's reply, whichever is later.
     const arrival = earliest.fate === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
       return { cause: this.beaten(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
-    // `lag` is how long after the read's reply the write arrived. If the write arrived during the read, `lag` is
-    // measured from the read's start.
+    // `lag` is how late the write arrived. It counts from the read's reply if the write arrived after that reply, and
+    // otherwise from the read's start.
     const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
     // `at` is the moment to show the user: a time during the read when the write had not yet arrived.
     const asked = Math.max(reader.invokedAt, earliest.sentAt);
@@ -273,15 +273,15 @@ export class Causes {
 
   /**
    * Finds why a read missed a write when its replica kept version `by` instead. If `by` was acknowledged before the
-   * missed write began, only clock skew can have made `by` win.
+   * missed write began, the cause is clock skew.
    */
   private beaten(miss: Miss, slot: Slot, by: VersionId | null, carrier?: Carrier): ViolationCause {
     const { reader, write, history, orderOf, depth } = miss;
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.sent(carrier) : {};
     if (winner?.id === reader.id) {
-      // The version that the replica kept was written by the reader itself, a read-modify-write. The missed write must
-      // have arrived after that operation's read, so the cause is replication lag.
+      // The missed write lost to the version that this same read-modify-write created. So the write arrived after the
+      // operation's read phase: blame replication lag.
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }

@@ -1,7 +1,7 @@
 /**
- * Measures convergence: how long live replicas take to get the data that existed at the last link heal, host restart or
- * resume. If there was none, timing starts 10 s before the end of the run. It never starts while a link is cut or
- * blocked.
+ * Measures how long live replicas take to converge after the last repair (a link heal, host restart or resume). They
+ * must get all the data that existed at that time. If there is no repair, timing starts 10 s before the run ends.
+ * Timing never starts while a link is cut or blocked.
  */
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
@@ -55,8 +55,8 @@ export class Convergence {
   }
 
   /**
-   * Lagging replicas count as stuck from this time on. It is the time of their last progress plus an allowance for
-   * message delays, or null if no replica is known to lag.
+   * The time after which lagging replicas count as stuck: their last progress plus an allowance for message delays.
+   * Null if no replica is known to lag.
    */
   get stuckSince(): Micros | null {
     return this.lagging && this.lagging.size > 0
@@ -174,7 +174,7 @@ export class Convergence {
     if (protocol.agreesBy === 'log') {
       const own = branchOf(replica);
       if (own !== branch) return own > branch ? 0 : Infinity;
-      // Count the unapplied log entries, plus any versions that a mode switch has yet to move into the log.
+      // Count the unapplied log entries. After a switch to Raft, also count old data that is not in the log yet.
       const { lastApplied } = protocol.facts(state);
       return Math.max(0, index - lastApplied) + protocol.hintsFor(state).length;
     }

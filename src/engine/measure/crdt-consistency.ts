@@ -80,8 +80,8 @@ export class CrdtConsistencyMeter {
       const value = protocol.held(state, key);
       const name = `${service}/${key}`;
       this.least.set(name, Math.min(this.least.get(name) ?? 0, value.data ?? 0));
-      // Only merged CRDT states have a `mark` (a hash of their changes). Skip other values: they come from a replicated
-      // log and are checked elsewhere. Also stop comparing after the first mismatch.
+      // Compare only CRDT states, which have a `mark` (a hash of their changes). Other values come from a replicated
+      // log and are checked elsewhere. Stop after the first mismatch.
       if (value.mark === undefined || this.unlike) continue;
       const shown = hashText32(this.world.shows!(service, key, value));
       // Replicas that have merged the same updates must show the same value. Identify those updates by version vector,

@@ -21,7 +21,7 @@ export function learnLog(
     if (ancestry.isBorn(id)) return;
     const seen = write.seen && history.operation(write.seen.id);
     if (seen) {
-      // Process the write that this one read (`seen`) first. If the two overlapped, `seen` may be later in the history.
+      // First process the write that this one read (`seen`). If the two overlapped, it may come later in the history.
       learn(seen);
       ancestry.descends(id, seen.id);
     }

@@ -84,8 +84,8 @@ export class LostWrites {
   }
 
   /**
-   * Called before a coordinator handles a request. `there` lists the replicas whose current version a blind write is
-   * meant to overwrite. Those versions are recorded as the write's ancestors, so that they do not count as lost.
+   * Records the versions that a blind write or a retry is meant to overwrite, so that they do not count as lost. Call
+   * before the coordinator handles the request. `there` lists the replicas that hold those versions.
    */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
     // If the request has already created a version, this is a retry at another coordinator. A retry, like a blind
@@ -115,7 +115,9 @@ export class LostWrites {
     }
   }
 
-  /** A write cannot be lost if its key is a CRDT, or if it began after a switch to Raft that is still in effect. */
+  /**
+   * True if the write cannot be lost: its key is a CRDT, or the service switched to Raft before it and still runs Raft.
+   */
   private cannotBeLost({ service, invokedAt, op }: OperationRecord): boolean {
     if (this.world.merges?.(service, op.key)) return true;
     const last = this.switches.get(service);
@@ -210,8 +212,8 @@ export class LostWrites {
       // Record that `version` descends from `seen`, the version that its write read. `seen` comes from the replica,
       // because the history lacks it for unacknowledged writes.
       if (seen !== undefined) this.ancestry.descends(version, seen);
-      // A replica that switches away from Raft applies several log entries at once, so `seen` may never have been
-      // recorded. If so, record it as a descendant of the replica's previous version.
+      // When a replica switches away from Raft, it applies several log entries in one step. The intermediate version
+      // `seen` may then be unrecorded, so link it to the replica's previous version.
       if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.isBorn(seen))
         this.ancestry.descends(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
@@ -299,8 +301,8 @@ export class LostWrites {
   }
 
   /**
-   * Called when a replica stores `version`. Writes that `version` descends from no longer count as possibly lost. Other
-   * possibly lost writes are queued for a recheck if every replica now holds a later timestamp.
+   * Updates the possibly lost writes after a replica stores `version`. Ancestors of `version` are safe, so they are
+   * removed. Any other is queued for a recheck if every replica now holds a later timestamp.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
@@ -397,11 +399,11 @@ export class LostWrites {
     // If the winning write finished before the lost one began, only clock skew can have let it win.
     const winner = history.operation(replacedBy);
     const older = winner?.outcome === 'ok' && winner.finishedIndex < write.invokedIndex;
-    // Blame a crash if a replica that acknowledged the overwriting write had lost this write by crashing.
+    // Blame a crash if a replica lost this write in a crash and also acknowledged the write that replaced it.
     const madeOf = winner?.reply?.answeredBy.map((replica) => this.slotsOf(write)[replica]!) ?? [];
     if (madeOf.some((slot) => this.crashedState.hasForgotten(slot, write.id))) return 'crash';
-    // A write with no recorded timestamp also lost under last-write-wins: its coordinator already held a newer version,
-    // and so never stored the write.
+    // `beaten` is true if the write lost under last-write-wins. That includes a write with no recorded timestamp, which
+    // its coordinator never stored because it held a newer version.
     const beaten = byStamp || this.stamps.get(write.id) === undefined;
     return beaten && older ? 'skew' : 'concurrent-lww';
   }

@@ -55,8 +55,8 @@ export class Measurer implements Observer {
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missed: MissedWrites | null;
   /**
-   * The same tracker as `missed`, but null until stale reads or lost writes become possible (e.g. at a protocol
-   * switch). This avoids the cost of tracking before then.
+   * Equals `missed` once stale reads or lost writes become possible (e.g. after a switch away from Raft). It is null
+   * until then, to avoid the cost of tracking.
    */
   private activeMissed: MissedWrites | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;

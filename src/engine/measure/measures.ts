@@ -22,7 +22,7 @@ export interface ViolationCause {
   readonly fibre?: number;
   /** The indices of the links that were cut at the time. Set if the cause is `cut` but no specific message was lost. */
   readonly cut?: readonly number[];
-  /** A replica that had the version that the operation missed, but could not send it due to a partition. */
+  /** A replica that held the missed version but was cut off by a partition. */
   readonly holder?: ReplicaId;
   /** For the cause `lag`: how late the missed version arrived. */
   readonly lag?: Micros;

@@ -107,8 +107,8 @@ export class MissedWrites {
     const service = this.world.services.findIndex(({ name }) => name === blamed.service);
     if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
       return cause;
-    // The log has forked, so a rollback may explain the violation. Blame one if it undid the missed write, or if the
-    // only other explanation is a bug.
+    // The log has forked. Report a rollback as the cause if one undid the missed write, or if the cause would otherwise
+    // be `bug`.
     const isExplained =
       cause.kind === 'bug' ||
       this.rolledBack(service, watched).some(({ version }) => version === cause.missed);

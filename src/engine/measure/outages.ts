@@ -24,7 +24,7 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
     outages.push({ length: end - unanswered[0]!.invokedAt, unanswered });
     unanswered = [];
   };
-  // A success ends an outage only if failures do not outnumber successes in the next `RECOVERY_WINDOW`.
+  // A success ends an outage only if at least half of the requests in the next `RECOVERY_WINDOW` succeed.
   let [ahead, lead] = [0, 0];
   const score = (request: OperationRecord): number => (isFailed(request) ? -1 : 1);
   for (const request of requests) {

@@ -94,7 +94,7 @@ function unpack(numbers: Packed): Carrier[] {
   return carriers;
 }
 
-/** For each version, up to this many messages to a replica are recorded: the first two and the latest. */
+/** How many messages are recorded per version and receiving replica: the first two and the latest. */
 const REPEATS = 3;
 
 export class Propagation {

@@ -28,8 +28,8 @@ export function countOlderThanStated(records: readonly OperationRecord[]): numbe
 }
 
 /**
- * For clients that write and then read after a delay: lists how many acknowledged writes each read missed, grouped by
- * that delay. `afterOf` gives a client's delay.
+ * Measures read staleness for clients that write, wait and then read. Maps each waiting time to the number of
+ * acknowledged writes that each read missed. `afterOf` gives a client's waiting time.
  */
 export function readBack(
   records: readonly OperationRecord[],

@@ -29,8 +29,8 @@ export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boole
   slots.some((slot) => branchOf(replicas[slot]!) > 0);
 
 /**
- * Returns the writes to `service`, from time `since` on, that a log fork rolled back: no replica selected by `counted`
- * has them in memory or on disk. A write made by another service is reported as the client operation behind it.
+ * Returns the writes to `service` since time `since` that were rolled back after its log forked. A write is rolled back
+ * if no replica selected by `counted` has it. A write made by another service is reported as its client operation.
  */
 export function rolledBack(
   service: Service,

@@ -89,7 +89,7 @@ export class SeriesMeter {
     const fibres = new Set(cut);
     const sideOf = siteComponents(this.world, fibres);
     if (sideOf.every((side, site) => side === this.period.sideOf[site])) return;
-    // Discard the current period if it just began and has no requests, so simultaneous cuts start only one period.
+    // Simultaneous cuts should start only one period, so discard a period that began just now and has no requests.
     const isEmpty = !this.second.requests.some(({ period }) => period === this.periods.length);
     if (this.period.since < now || !isEmpty) this.periods.push(closedPeriod(this.period, now));
     this.period = this.openPeriod(now, [...fibres], sideOf);

@@ -3,8 +3,8 @@ import type { ReplicaView } from '../kernel/ports.ts';
 import type { VoterGroups, Key } from '../model.ts';
 
 /**
- * Returns the newest voter set that these replicas know. Skips any that are down or still run the old protocol after a
- * switch; null if none is left.
+ * Returns the newest voter set known to any of these replicas. Ignores replicas that are down or missed a protocol
+ * switch, and returns null if that leaves none.
  */
 export function votersAmong(replicas: readonly ReplicaView[], key: Key): VoterGroups | null {
   let newest: VoterGroups | null = null;

@@ -14,7 +14,9 @@ import type { Micros } from '../model.ts';
 export const STORM_SLOWER = 3;
 export const STORM_LOSS = 0.05;
 export const STORM_BANDWIDTH = 0.6;
-/** A flapping link goes up or down only at multiples of this time, so that outages are the same for every protocol. */
+/**
+ * The length of the time slots in which a flapping link is up or down. Fixed slots give all protocols the same outages.
+ */
 export const FLAP_WINDOW: Micros = 200_000;
 export const FLAP_SHARE = 0.1;
 

@@ -16,7 +16,7 @@ export interface FastPathHop {
   readonly delay: Delay;
   /** Extra delay for a link between regions. */
   readonly remote: Micros;
-  /** A message's random delay comes from a hash of the link and the message. This is the link's part, precomputed. */
+  /** The precomputed hash of this link. Combined with a message's identity, it determines that message's random delay. */
   readonly prefix: number;
 }
 

@@ -315,7 +315,8 @@ export class FibreNetwork implements Network {
     let lostAt = Infinity;
     if (loss > 0) {
       const drawn = lossDraw(draws, fibre, transit);
-      // For a lost message, `drawn / loss` is again uniform in [0, 1), so reuse it to pick the place on the link.
+      // If the message is lost, also pick where on the link. `drawn / loss` is uniform in [0, 1), so no new draw is
+      // needed.
       if (drawn < loss) lostAt = enter + Math.floor((drawn / loss) * length);
     }
     const where = this.position[fibre]!;

@@ -18,7 +18,7 @@ import type { Calm } from './calm.ts';
 import type { BatteryCase, BatteryPlan } from './verdicts.ts';
 
 const [FROM, TO, END] = [5 * SECOND, 20 * SECOND, 30 * SECOND];
-/** After the faults are repaired, a run continues for the longest client deadline, capped at this time. */
+/** Upper limit on how long a test run waits for pending requests after its faults are repaired. */
 const WAIT_MAX = 180 * SECOND;
 const SPIKE = 10;
 const CRASH_EVERY = 2 * SECOND;
@@ -74,8 +74,8 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
       ? { ...one, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
       : one;
   });
-  // Add load with more clients if possible, or else with faster ones. A client sends one request at a time, so the gap
-  // between its requests must stay longer than its deadline.
+  // Prefer adding clients to speeding them up. A client sends one request at a time, so it can be sped up only if the
+  // gap between its requests still exceeds its timeout.
   const fits = faster.every((one) => !('workload' in one) || one.workload.gapMin > one.deadline);
   return (
     withFields(run, { clients: [...clients, ...twins] }) ??
@@ -102,8 +102,8 @@ function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: b
 }
 
 /**
- * Chooses the minority side of a partition. Starts with the first of `places` (groups of sites), then adds adjacent
- * places as long as the side holds at most half of the hosts in `peers`.
+ * Chooses the minority side of a partition. Starts with the first of `places` (data centres) and adds neighbouring
+ * ones, up to half of the hosts in `peers`.
  */
 function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
   const side = places.slice(0, 1);

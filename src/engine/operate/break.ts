@@ -158,8 +158,9 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
 const clientOf = (one: Intervention): string => ('client' in one ? one.client : '');
 
 /**
- * Shrinks a failing run to fewer requests and fewer, shorter faults. If `goal` is an outage, shrinking is limited, so
- * that idle time or two separate failovers are not mistaken for one long outage.
+ * Shrinks a failing run to fewer requests and fewer, shorter faults. If `goal` is an outage, it keeps each remaining
+ * client's counted requests and shortens all faults together. Otherwise idle time or two separate failovers could look
+ * like one long outage.
  */
 function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incident | null): Trial {
   let trial = found;
@@ -221,7 +222,10 @@ export function* searchForBreak({
     resolvedWith(withTraffic.run, [{ path: 'crowd.size', value: 0 }]);
   const { run: base, scenario } = quiet || withTraffic;
   const start = trafficStartOf(scenario);
-  /** When looking for an outage, end the run just before the first repair, so the map still shows the cause. */
+  /**
+   * Returns a trial's end time. In a search for an outage, that is just before the first repair, so the fault stays
+   * visible.
+   */
   const endOf = ({ faults }: Trial): Micros =>
     Math.min(start + END, ...(goal === 'outage' ? faults.map(({ to }) => to - 1) : []));
   const runOf = ({ seed, faults, requests }: Trial): Run => ({

@@ -32,8 +32,8 @@ function explains(watch: Watch, measures: Measures, fault: Intervention, alert: 
     return measures.violations.some(
       ({ time, cause }) => isBetween(time) && VIOLATION_CAUSES[fault.kind]?.includes(cause.kind),
     );
-  // `firstSignOf` matches failure detector suspicions to faults, so skip `suspicion` alerts here. Clock skew drops no
-  // messages, so it cannot cause lag or failed requests.
+  // Skip `suspicion` alerts, which `firstSignOf` handles. Also skip clock skew: it drops no messages, so it cannot
+  // explain lag or failed requests.
   if (name === 'suspicion' || fault.kind === 'skew') return false;
   // Blame the fault for a lag alert if the lag began after it. Allow 1 s of slack, as lag is sampled once a second.
   if (name === 'lag') return raised - watch.ticks[raised / TICK]!.lag > fault.at - SECOND;

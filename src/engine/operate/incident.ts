@@ -40,8 +40,8 @@ export interface SiteImpact {
 }
 
 /**
- * A period in which host `by` suspected the hosts in `of` of failure. `of` is empty if `by` stepped down as leader
- * after losing its majority.
+ * A period in which host `by` suspected that the hosts listed in `of` had failed. An empty list means that `by` lost
+ * its majority and stepped down as leader.
  */
 export interface HostSuspicion {
   readonly by: string;
@@ -92,7 +92,7 @@ export interface Incident {
 
 const greatest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), 0);
 
-/** Faults this close together count as simultaneous: those injected while playback is paused are 1 µs apart. */
+/** Faults within this many µs count as simultaneous. Faults that the user injects while paused are spaced 1 µs apart. */
 const INSTANT: Micros = 1000;
 
 function eventsOf(

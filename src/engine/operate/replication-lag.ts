@@ -41,7 +41,7 @@ function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
 }
 
 export class LagSampler implements Observer {
-  /** By service and replica: the samples of the service's data that the replica has yet to catch up with, oldest first. */
+  /** By service and replica: the sampled states of the service that the replica has not reached yet, oldest first. */
   private readonly targets: Map<Slot, Target[]>[] = [];
   private hintedSince = new Map<Slot, Micros>();
 
@@ -62,7 +62,7 @@ export class LagSampler implements Observer {
       const running = replicas.filter(({ state, outdated }) => state && !outdated);
       if (running.length < 2) continue;
       const isReached = targetOf(running);
-      // A replica is lagging while others hold hints (undelivered writes) for it, even if its timestamps are newer.
+      // A replica counts as lagging while other replicas hold hints (undelivered writes) for it.
       const hinted = new Set(
         running.flatMap(({ protocol, state }) => protocol.hintsFor(state!).map((one) => one.owner)),
       );

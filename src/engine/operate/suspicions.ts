@@ -107,7 +107,7 @@ export class Suspicions implements Observer {
       silentSince,
     );
     if (own !== null || !this.followed.has(by)) return own;
-    // Replica `by` could still reach its leader (`of`). Check whether a fault made that leader step down.
+    // The follower can still reach the leader that it suspects. Check whether a fault made that leader step down.
     const stepDown = this.all.findLast(
       (one) => one.by === of && one.of === null && one.since >= silentSince,
     );

@@ -17,7 +17,7 @@ interface Watched {
   readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
 }
 
-/** Failure reasons that mean the system was unavailable. Any other counts as hitting a limit, e.g. a spending cap. */
+/** Failure reasons that mean the system was unavailable, as opposed to enforcing a limit such as a spending cap. */
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
 const isLimit = ({ why }: OperationRecord): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
@@ -112,8 +112,8 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
   const isWhole = epochs.every((epoch) =>
     epoch.live.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // True if messages were dropped for the reason `mishap` during the request or just before it. False if an election
-  // was under way while a replica was unreachable, since the election is then the cause.
+  // True if dropped messages (of kind `mishap`) can explain the failure: some were dropped during or just before the
+  // request. An election while a replica was unreachable takes precedence as the cause.
   const dropped = (mishap: Mishap): boolean =>
     befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
   if (dropped('full')) return 'queue-full';

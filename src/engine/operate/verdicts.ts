@@ -90,7 +90,7 @@ export interface ChecklistAnswer {
 export const answeredShareOf = ({ requests, unanswered, waiting }: Incident): number =>
   (requests - unanswered) / (requests + waiting || 1);
 
-/** The site with the lowest availability. If the whole run's availability is lower, returns that, with `site: null`. */
+/** Returns the site with the lowest availability, or the overall availability (`site: null`) if that is lower still. */
 export const worstSiteOf = (incident: Incident) =>
   [
     ...incident.sites.map(({ site, requests, unanswered }) => ({

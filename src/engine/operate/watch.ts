@@ -67,7 +67,7 @@ export class Watch {
     return this;
   }
 
-  /** Records the reason as soon as a request ends unanswered, because quorum sizes may change later. */
+  /** Records why each newly finished request went unanswered. This cannot wait, as quorum sizes may change later. */
   private judgeFinished(): void {
     const { simulation } = this;
     const { operations } = simulation;

@@ -1,4 +1,4 @@
-/** The registry of all protocols. The app loads this module only when Raft alone is not enough. */
+/** The registry of all protocols. The app lazy-loads it when a run needs more than the basic Raft code. */
 import type * as v from 'valibot';
 import { dynamo } from './dynamo/record.ts';
 import { nakamoto } from './nakamoto/record.ts';

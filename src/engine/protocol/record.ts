@@ -81,8 +81,8 @@ export interface UpstreamDefault {
   /** The real system whose default setting this is, such as etcd or Cassandra. */
   readonly whose: string;
   /**
-   * Which modes look better because the simulator's default differs from the real system's. `this`: those listed in
-   * `modes`. `others`: all other modes.
+   * Which modes gain an advantage from this difference between the simulator and the real system: those listed in
+   * `modes` (`this`), all other modes (`others`), or none.
    */
   readonly flatters: 'this' | 'others' | 'nobody';
   /** The settings that reproduce the real system's default. Null if none can; the default is then only documented. */
@@ -151,7 +151,7 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly settings: v.GenericSchema<unknown, Settings>;
   readonly check: (setup: ProtocolSetup, path: string) => ValidationFailure | null;
   readonly originals: readonly UpstreamDefault[];
-  /** For each bug fix named in scenario/revisions.ts, a function that tells if the fix affects a service. */
+  /** For each bug fix listed in scenario/revisions.ts, a test of whether that fix changes how a given service runs. */
   readonly corrected?: Readonly<
     Record<string, (setup: ProtocolSetup, duration: Micros) => boolean>
   >;

@@ -3,8 +3,8 @@ import type { Simulation } from '../scenario/simulation.ts';
 import type { Intervention } from '../scenario/types.ts';
 
 /**
- * Simulates each list of interventions on its own clone of `start`, up to `until`. `start` must be at time 0. It is
- * first run to just before the earliest intervention, so that the common part is simulated only once.
+ * Yields one simulation per list of interventions in `branches`, each run up to `until`. `start` must be at time 0. The
+ * time before the earliest intervention is simulated only once, on `start` itself, which is then cloned.
  */
 export function* branchesOf(
   start: Simulation,

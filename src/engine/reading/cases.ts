@@ -89,7 +89,7 @@ const DISCREPANCIES = Object.keys(CONFLICTS) as (keyof typeof CONFLICTS)[];
 
 function find(reading: Reading, run: Simulation): Found[] {
   const record = (id: number): OperationRecord => run.operation(id)!;
-  // A metric measured on a different run has no operations in this run's history.
+  // If the metric is measured on a rerun with other settings, there are no operations to list from this run.
   if (measurementsIn(reading).some(isOfOtherRun)) return [];
   const measured = 'op' in reading ? undefined : reading;
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- any other measure's cases are its operations

@@ -7,7 +7,7 @@ import type { ScenarioFocus } from '../scenario/types.ts';
 import { runningReplicas } from './replica-view.ts';
 import { selectOperations } from './select.ts';
 
-/** Step limit for working out which payments were debited. The search branches at each unknown outcome. */
+/** Step limit for the search that finds which payments were debited. Each payment with an unknown outcome forks it. */
 const MOST_STEPS = 20_000;
 
 export const paidBy = ({ op }: OperationRecord): number =>

@@ -34,7 +34,7 @@ export function simulationFor(run: Run, readings: readonly Reading[], end?: Micr
   return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });
 }
 
-/** Returns the same run under another mode or another named preset of settings (`strategy`). */
+/** Returns a copy of the run that uses the given consistency `mode` or named group of settings (`strategy`). */
 export function otherRun(
   { strategy, mode }: OtherRun,
   { run, scenario }: Pick<Simulation, 'run' | 'scenario'>,
@@ -97,8 +97,8 @@ export function evaluate(reading: Operand, simulation: Simulation, under = fromT
 }
 
 /**
- * Some metrics need the run simulated again under another mode or preset. Returns a function that creates each rerun
- * once and caches it.
+ * Returns a function that reruns the simulation with the settings that a metric asks for. Reruns are cached, so metrics
+ * that ask for the same settings share one.
  */
 function sharedRuns(readings: readonly Reading[]): OtherRuns {
   const runs = new Map<string, Simulation>();

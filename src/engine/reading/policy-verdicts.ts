@@ -7,7 +7,7 @@ import type { PolicyChange, Simulation } from '../scenario/simulation.ts';
 import { matches } from './select.ts';
 import type { Parameters, PolicyFilter } from './types.ts';
 
-/** A rule fired needlessly if no request would have failed within this time, even without the policy. */
+/** A policy rule counts as needless if the run without the policy has no failed request this soon after the rule fired. */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */
 const OUTAGE_GAP = SECOND;

@@ -14,8 +14,8 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
   );
 
 /**
- * Builds a metric: the maximum of `size(read, since)` over all reads. `since` is the earlier read at which the same
- * client first saw the value that its previous read of this key returned.
+ * Builds a metric: the maximum of `size(read, since)` over all reads. To find `since`, take the value that the client
+ * last read from the key: `since` is the read that first returned that value.
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>

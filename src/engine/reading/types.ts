@@ -126,8 +126,8 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   policyChanges: PolicyFilter;
   policyOscillations: PolicyFilter;
   /**
-   * Counts how often an adaptive policy acted needlessly, late or not at all (`blind`). `strategy` names the settings
-   * preset for the baseline run, which has no policy.
+   * Counts how often an adaptive policy acted needlessly, acted late or missed an outage (`blind`). It compares with a
+   * rerun without the policy, whose settings are named by `strategy`.
    */
   policyVerdicts: PolicyFilter & {
     readonly verdict: (typeof POLICY_VERDICTS)[number];
@@ -161,8 +161,8 @@ export type Reading =
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly Operand[];
       /**
-       * Only for `times`: the name of a metric. If the user edits that metric's `price`, the new price replaces the
-       * last operand.
+       * For a `times` operation whose last operand is a price: the name of the metric that defines that price. If the
+       * user edits the price there, the operand changes too.
        */
       readonly priceOf?: string;
     }

@@ -38,7 +38,7 @@ const explicitPaths = (settings: ServiceSettings): readonly string[] =>
     pathsOf(name, { ...settings, own: protocolSettingsOf(settings, name) }),
   );
 
-/** `mode`, plus one mode of every other protocol, since a run may switch protocol midway. */
+/** Returns `mode` and the first mode of each other protocol, since a run may switch protocol midway. */
 function reachableModes(mode: Mode): readonly string[] {
   const firsts = RECORDS.flatMap(({ modes }) =>
     mode in modes ? [] : Object.keys(modes).slice(0, 1),

@@ -6,7 +6,7 @@ import { power } from '../kernel/exact-math.ts';
 import type { Key } from '../model.ts';
 import type { ClientSettings, Crowd, Scenario } from './types.ts';
 
-/** The Zipf weight of the background clients' most popular wallet. Other weights are scaled from it and rounded. */
+/** The Zipf weight of the most popular wallet. It is large so that the other weights can be rounded to integers. */
 const WEIGHT_FIRST = 1_000_000;
 
 export const crowdClient = (index: number): string => `crowd-${index + 1}`;

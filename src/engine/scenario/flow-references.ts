@@ -23,7 +23,7 @@ function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, pa
   const originals = Object.fromEntries(Object.entries(calls).filter(([, one]) => !followsUp(one)));
   const unknownName = checkName(originals, 'call', call.of, `${at}.of`);
   if (unknownName || call.of === undefined) return unknownName;
-  // A call that settles or undoes an earlier call (`call.of`) has no effect unless its party, key and service match.
+  // A call that settles or undoes an earlier call (`call.of`) must have the same party, key and service as that call.
   const [own, original] = [call, calls[call.of]!].map((one) => ({ party: 'payer', ...one }));
   const field = (['party', 'key', 'service'] as const).find((one) => own![one] !== original![one]);
   return field && fieldConflict(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`);
@@ -87,8 +87,8 @@ export function checkFlow(table: FlowTable, path: string): ValidationFailure | n
   if (problem) return problem;
   const clash = (field: string, other: string): ValidationFailure =>
     refused('contradicts', `${path}.${field}`, { with: `${path}.stages.${other}` });
-  // The cancellation stage must not call other services: it can run before the payment arrives, when the amount is
-  // still unknown.
+  // The stage that handles a cancellation must not call other services. A cancellation can arrive before its payment,
+  // when the amount is still unknown.
   if (onCancel && stages[onCancel]!.call) return clash('onCancel', `${onCancel}.call`);
   if (limit && stages[limit.onExceeded]!.atRisk)
     return clash('limit.onExceeded', `${limit.onExceeded}.atRisk`);

@@ -37,7 +37,8 @@ export function invariantsOf(
 ): readonly InvariantResult[] {
   const { invariants: listed = [], services } = simulation.scenario;
   const { due } = convergenceStatusOf(simulation, measures, simulation.now);
-  // `measures.belowZero` already includes the overdrafts in `audit.belowZero`, so use only one of the two.
+  // Prefer `measures.belowZero` to `audit.belowZero`. It includes the audit's overdrafts, so a sum would count them
+  // twice.
   const belowZero = (measures.belowZero ?? audit?.belowZero ?? 0) + registersBelowZero(simulation);
   const count = (name: InvariantName): number =>
     breaches(

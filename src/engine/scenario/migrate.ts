@@ -55,8 +55,8 @@ const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
 /**
- * Appends the conflict resolution (`join`) settings that keep a migrated scenario behaving as before. `was` describes
- * its keys before the migration, and `is` describes them after.
+ * Appends settings so that each key still resolves conflicts (`join`) as it did before the migration. `was` and `is`
+ * describe the scenario's keys before and after the migration.
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;

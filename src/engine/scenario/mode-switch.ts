@@ -29,7 +29,7 @@ function migrateVersions(
   return [...others, ...own];
 }
 
-/** Builds the function that switches a replica's mode at `at`. Pass `service` as it is after the switch. */
+/** Builds the function that moves a replica to a new consistency mode at time `at`. `service` has the new mode. */
 export type ModeSwitch = (
   parts: FullEngineParts,
   service: ResolvedService,

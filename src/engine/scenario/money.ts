@@ -86,8 +86,8 @@ function furthestReplica(
 }
 
 /**
- * Returns the leader, or undefined if there is none or another running replica has applied more of the log. Followers
- * are never returned, because a crashed replica may have applied entries that they have not.
+ * Returns the service's leader, or undefined if there is none or a running replica has applied more of the log. It
+ * never falls back to a follower, which may lack entries that a crashed replica applied.
  */
 function upToDateLeader(
   replicas: readonly ReplicaView[],
@@ -109,7 +109,10 @@ const isReturned = (take: Posting | undefined): boolean =>
 
 type LedgerReplicaOf = (service: number) => LedgerReplica | undefined;
 
-/** Classifies money that was debited but never credited as in transit, paid to an outside party, or lost. */
+/**
+ * Returns a function that tells where a payment's debited but uncredited money is: in transit, paid to an outside
+ * party, or lost.
+ */
 function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
   const known = new Map<OperationId, 'paidOut' | 'gone'>();
   for (const [index, service] of Object.values(services).entries()) {

@@ -28,8 +28,8 @@ export interface PaymentTally {
   /** The last time that a bank's reply resolved a pending payment; 0 if that never happened. */
   readonly lastKnownAt: Micros;
   /**
-   * Counts of the payments that do not involve the failing `bank`, from the first time that a call to that bank timed
-   * out. Null if no call to a bank has timed out.
+   * Counts the payments that do not involve `bank`, to show whether its failure affects others. Counting starts when a
+   * call to `bank` first times out. Null if no call to a bank has timed out.
    */
   readonly bystanders:
     | (Pick<PaymentTally, 'asked' | 'answered'> & { readonly bank: string })

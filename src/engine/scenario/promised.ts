@@ -42,7 +42,7 @@ function modesOfService({ run, scenario, now }: Played, service: string): readon
   );
 }
 
-/** True if no later setting or mode switch overrides any part of the settings preset `strategy`. */
+/** True if the run still has all the settings of the preset `strategy`, i.e. none was overridden later. */
 function isInForce(played: Played, written: Scenario, strategy: string): boolean {
   const { run, scenario } = played;
   const { mode: _, ...modeless } = run;
@@ -82,7 +82,7 @@ function readsAlone(scenario: Scenario, id: string, mode: Mode): boolean {
 /** The invariants that depend on which replicas an operation waits for (its quorum). */
 const OF_QUORUMS: readonly InvariantName[] = ['linearizable', 'no-double-spend', 'nothing-lost'];
 
-/** True if the run enabled or changed a policy rule that overrides the quorums or forces a takeover. */
+/** True if the run adds or edits an adaptive consistency rule that sets quorums or forces a failover. */
 const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
   activeRules(is.policy).some(
     (rule) =>

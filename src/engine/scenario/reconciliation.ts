@@ -31,7 +31,7 @@ export interface Conflict {
   readonly key: Key;
   /** The payment involved or, for an overdraft, the concurrent payments that caused it. */
   readonly payments: readonly Paid[];
-  /** This conflict's share, in rupees, of the gap between acknowledged payments (`told`) and debits (`covered`). */
+  /** The rupees that this conflict adds to the difference between total acknowledged payments and total debits. */
   readonly rupees: number;
   /** For an overdraft (kind `below-zero`): the balance before the payments that caused it. */
   readonly from?: number;

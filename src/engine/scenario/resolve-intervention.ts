@@ -159,7 +159,7 @@ function resolveMove(
       if (replica < 0) throw new UnknownName(host);
       const there = scenario.hosts[position(scenario.hosts, host)]!;
       const { host: homeHost, site: home } = scenario.clients[client]!;
-      // A client moves to its new host's site. If it returns to its first host, it returns to where it started.
+      // The client relocates to its new host's site, or to its own original site if this is its original host.
       const place = position(scenario.sites, host === homeHost ? home : there.site);
       return { kind: 'move', at, client, slot: first + replica, replica, place };
     }

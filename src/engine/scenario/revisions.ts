@@ -112,8 +112,8 @@ const DIFFERENCES = {
       }),
   },
   /**
-   * Since revision 4, Dynamo with real-world defaults delivers hints on a timer instead of as soon as their target is
-   * back.
+   * Since revision 4, the `asShipped` option (real databases' defaults) makes hinted handoff run on a timer. Before,
+   * hints were delivered as soon as their target replica was reachable again.
    */
   'notes-in-turn': { since: 4, meets: corrected('notes-in-turn') },
   /** Since revision 3, a Raft leader writes to disk in parallel with its followers. */

@@ -40,7 +40,7 @@ export function writtenScenario(run: Run): Parsed<Scenario> {
     : explicit;
 }
 
-/** Lists the settings that the run sets explicitly, and that its `asShipped` option (real systems' defaults) keeps. */
+/** Lists the run's explicit settings that take precedence over real databases' defaults (the `asShipped` option). */
 export function asShippedExceptions(run: Run): readonly OwnNumber[] {
   const explicit = scenarioWithSettings(run, true);
   return explicit.ok ? ownNumbers(explicit.value) : [];

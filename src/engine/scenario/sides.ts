@@ -37,7 +37,7 @@ const COMPASS: Readonly<Record<string, (site: Site) => number>> = {
   west: ({ lon }) => -lon,
 };
 
-/** The compass direction, if any, in which `hosts` lie beyond all other hosts. Tries `claimed` first. */
+/** Returns a direction such as "north" if all of `hosts` are north of all other hosts. Tries `claimed` first. */
 function directionOf(
   { sites, hosts: all }: Scenario,
   hosts: readonly string[],
@@ -77,7 +77,7 @@ export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
   return [...members.values()].map((hosts) => ({ name: nameOf(scenario, hosts), hosts }));
 }
 
-/** The sites that have no host, and that have a client which cannot reach its host once the links in `cut` fail. */
+/** Finds the client-only sites (those with no host) where cutting the links in `cut` disconnects a client. */
 export function strandedSites(scenario: Scenario, cut: readonly string[]): readonly string[] {
   const component = componentsOf(scenario, new Set(cut));
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));

@@ -154,7 +154,7 @@ export interface Simulation {
   readonly whole: boolean;
   mode(service: string): Mode;
   keepers(service: string, key: Key): readonly string[];
-  /** The voter groups for `key`, as known to the hosts in `among`. A decision needs a majority of each group. */
+  /** The sets of hosts that vote on `key`, as seen by the hosts in `among`. Each set must reach a majority. */
   deciders(service: string, key: Key, among: readonly string[]): readonly (readonly string[])[];
   /** Whether each host in `joined` could read and write if that group were cut off from the rest. Null for Raft. */
   powers(service: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null;

@@ -83,8 +83,8 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // Blame the first setting that produces this problem. Skip the longest valid prefix of `settings`, because any
-    // error within that prefix was fixed by a later setting in it.
+    // Find which setting to report. Start after the last point at which the scenario was still valid, and take the
+    // first setting that produces this problem.
     const valid = settings.findLastIndex((_, before) => !wrongWith(before));
     const at = settings.findIndex((_, i) => i >= valid && isSameRunPart(wrongWith(i + 1), wrong));
     return refused(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);

@@ -187,7 +187,7 @@ export interface Workload {
 /** Generated background clients (`crowd-1`, …) with their own wallets (`family-1`, …). See crowd.ts. */
 export interface Crowd {
   size: number;
-  /** If true, background clients are numbered before the others, so adding a client keeps their random draws the same. */
+  /** If true, background clients get the lowest indexes, so adding another client leaves their requests unchanged. */
   first?: boolean;
   /** The service that the background clients use. Defaults to the scenario's first. */
   service?: string;
@@ -254,8 +254,8 @@ export interface Scenario {
    */
   shown?: ScenarioFocus;
   /**
-   * The case study (demos, metrics and text) for this scenario: the name of a built-in one, an inline definition, or `{
-   * variantOf: original }` if this scenario was derived from another.
+   * The case study (demos, metrics and text) attached to this scenario. Either a built-in case study's name or an
+   * inline definition. A scenario derived from another has `{ variantOf: original }` instead.
    */
   system?: string | Record<string, unknown>;
 }
@@ -336,8 +336,8 @@ export type Intervention =
   /** Fakes a reply: the client's next read returns `tells`. Without `tells`, the client's next request fails. */
   | { kind: 'answer'; at: Micros; client: string; tells?: number }
   /**
-   * Drops, duplicates, holds or releases one message. A message not yet sent is affected when it is sent, if its client
-   * is still waiting by then. A dropped message is not retransmitted.
+   * Drops, duplicates, holds or releases one message. A dropped message is not retransmitted. If the message has not
+   * been sent yet, the fault applies when it is sent, provided that the client still awaits a reply.
    */
   | {
       kind: 'message';

@@ -24,8 +24,8 @@ export function withBlocks(
   const keys = Object.keys(initial).slice(0, dice.between(1, 2));
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
     const { blind: _, removeShare: __, ...drawn } = client.workload!;
-    // The first client makes deposits. If a bug re-executes a declined payment, the payment can then succeed, which
-    // exposes the bug.
+    // Make the first client deposit money. This exposes bugs that re-execute a declined payment, because the higher
+    // balance lets the second execution succeed.
     const workload = {
       ...drawn,
       keys,

@@ -108,8 +108,8 @@ function drawHosts(
 ): Host[] {
   const slowest = disk ?? (dice.chance(50) ? 0 : dice.between(1, 10) * MS);
   const offClocks = clocks && dice.chance(30);
-  // Only Raft runs get clock drift, to test leader leases. Drift in a Dynamo run would just cause some property checks
-  // to be skipped.
+  // Add clock drift only under Raft, where it tests leader leases. Some of Dynamo's properties cannot be checked if
+  // clocks drift.
   const drifting = clocks && isLogged(mode) && more.chance(50);
   return sites.map(({ id }, place) => ({
     id,
@@ -149,7 +149,7 @@ function drawClients(
   profile: Profile,
   options: DrawnOptions,
 ): ClientSettings[] {
-  // The minimum gap between requests must leave time for a reply, because it also sets the client timeout.
+  // The minimum gap between a client's requests. It also sets the client's timeout, so it must allow for a reply.
   const drawn = dice.between(500, 900) * MS;
   const gapMin = profile.gap ?? drawn;
   const stops = profile.stops ?? dice.chance(30);

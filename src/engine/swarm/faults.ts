@@ -76,7 +76,7 @@ export function drawFaults(
   profile: Profile,
   end: number,
 ): Intervention[] {
-  // Leave each kind of fault out of 40% of runs, so that faults do not always mask each other.
+  // Disable each kind of fault in 40% of runs, since one kind can hide bugs that another would expose.
   const usual = Object.entries(DEFAULT_FAULT_WEIGHTS).map(([kind, often]) => [
     kind,
     dice.chance(40) ? 0 : often,

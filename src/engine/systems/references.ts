@@ -312,7 +312,7 @@ class Checker {
   private *grid(): Found {
     const { grid, variants } = this.system;
     if (!grid) return;
-    // A click on a grid cell plays its variant, and the UI cannot play variants that use `crashLeader`.
+    // Variants with `crashLeader` cannot be table columns: clicking a cell plays its run, and the UI cannot play these.
     const columns = Object.keys(variants).filter((id) => !variants[id]!.crashLeader);
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),

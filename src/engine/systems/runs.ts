@@ -75,8 +75,8 @@ function crashLeader(
 }
 
 /**
- * Returns the time to which the simulation must be advanced before `claim` (an expected result) is measured. One
- * simulation is shared by all claims that have the same variant and settings preset.
+ * Returns how far to advance a simulation before passing it to `valueOf` to measure `claim` (an expected result). This
+ * lets several claims share one simulation.
  */
 export function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;

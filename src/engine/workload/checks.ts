@@ -54,8 +54,8 @@ export interface Inquiry {
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
 /**
- * A client polls for at most this many pending writes, the newest ones. A reply can also resolve older writes to the
- * same key.
+ * The most pending writes that a client polls at once. The newest have priority, and a reply can also resolve older
+ * writes to the same key.
  */
 const AT_ONCE = 4;
 
@@ -178,7 +178,7 @@ export class CheckingClients extends SimulatedClients {
       const told = policy.told(op.key, content, id, op.change);
       const nextAt = told === null ? inquiry.nextAt : null;
       this.replace({ ...inquiry, seen: { content, at: now }, told, nextAt });
-      // Cancel pending payments one at a time: each cancellation's reply calls `learn`, which sends the next.
+      // Send at most one cancellation per call. Its reply calls `learn` again, which cancels the next pending write.
       const change = policy.checks && policy.callOff(op.key, content, id);
       if (!change || isCalledOff) continue;
       this.ask(idOf(id, CALL_OFF), { f: 'update', key: op.key, change }, inquiry, out);

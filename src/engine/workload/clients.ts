@@ -68,8 +68,8 @@ function operationOf(manual: ManualRequest): Operation {
 
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
 /**
- * Upper bound on attempts per retry round, so that `round * ATTEMPTS + attempt` is a unique seed for each attempt's
- * random draws.
+ * Upper bound on the attempts in one round of retries. It keeps `round * ATTEMPTS + attempt` unique, so that each
+ * attempt gets its own random numbers.
  */
 const ATTEMPTS = 128;
 const BACKOFF_MIN: Micros = 20_000;
@@ -256,8 +256,8 @@ export class SimulatedClients implements ClientPort {
   }
 
   /**
-   * Sends a request from the user or a script. If the client is busy, the request is dropped but still takes an
-   * operation number, so that later operations get the same random draws in every mode.
+   * Sends a request from the user or a script, or drops it if the client is busy. A dropped request still uses up a
+   * sequence number, so that later requests are numbered the same in every consistency mode.
    */
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void {
     if (!this.acceptsRequest(client)) {
@@ -281,8 +281,8 @@ export class SimulatedClients implements ClientPort {
   }
 
   /**
-   * Sends a workload request, through the admission queue if one is in use. Otherwise, if the client is busy, its
-   * pending request is abandoned. A busy client with a `retry` policy skips the new request instead.
+   * Sends a workload request, or adds it to the admission queue if one is in use. With no queue, a busy client abandons
+   * its pending request to send this one. If it has a `retry` policy, it skips this one instead.
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {
     if (this.room.isInUse) {

@@ -4,8 +4,8 @@ const word = ({ source, flags }: RegExp): RegExp =>
   new RegExp(`(?<![\\w-])(?:${source})(?![\\w-])`, `g${flags}`);
 
 /**
- * The pattern that finds each glossary term in text. Terms that are also everyday English words match only in a
- * technical phrase, or when written in Latin script within Hindi text.
+ * The regular expression for each glossary term. To avoid false matches, a term that is also an everyday English word
+ * is matched only inside a technical phrase or in Hindi text.
  */
 const SPELLINGS = {
   cap: /CAP(?: theorem)?(?! Local)/,

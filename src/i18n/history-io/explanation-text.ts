@@ -22,7 +22,7 @@ interface Because {
    * value written by `to`.
    */
   readonly reader?: number;
-  /** Set if `from` is a read that missed the write `to`: the older write that it returned instead. */
+  /** The index of the older write that a stale read returned. Set if `from` is a read that missed the write `to`. */
   readonly replaced?: number;
 }
 

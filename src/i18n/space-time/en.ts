@@ -60,7 +60,7 @@ const written = (it: ValueNounsEn) => ({
   paused: 'paused',
   quiet: (p: { lasts: number }) => `${duration(p.lasts)} skipped`,
   empty: 'Nothing of this was sent so far.',
-  /** Shown when the diagram tracks the current playback time but has no new events, so it still shows older ones. */
+  /** Shown during playback when nothing new has happened, so the diagram still shows earlier events. */
   since: 'Nothing was done since: this is what happened last.',
   reading: (p: { at: number }) => `Playing the run again, up to ${fineMoment(p.at)}`,
   failed: 'This run could not be played again. Close the picture and open it once more.',

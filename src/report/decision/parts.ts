@@ -33,7 +33,7 @@ export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportE
   return table([level, safe, available, quick], rows);
 }
 
-/** Builds a table of each consistency level's yearly cost, plus its break-even point against the recommended level. */
+/** Tabulates each consistency level's yearly cost, and says when it breaks even with the recommended level. */
 export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }: MeasuredGrid) {
   const { rupees: says } = text;
   const against = (recommendation.chosen ?? recommendation.nearest[0]!).level;

@@ -102,8 +102,8 @@ export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun
     incident.wrong === 0
       ? report.fine({ n: incident.requests })
       : battery.cost({ n: incident.requests, harm: report.harm(incident) });
-  // Always mention a broken guarantee. Other violated invariants are left out if there were inconsistent replies,
-  // because the text already reports that harm.
+  // Whether the text names the violation. A broken guarantee is always named. An invariant that was never guaranteed is
+  // named only if there are no inconsistent replies to report instead.
   const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,

@@ -90,8 +90,8 @@ export class Autosave {
   }
 
   /**
-   * Stores the run as text if it is too large for a share link. Otherwise deletes any stored text. `moved` is true if
-   * this tab's run has changed; only then may it overwrite text that another tab stored.
+   * Saves a run that is too large for a URL as text in storage. If `features` is null, clears this tab's saved text
+   * instead. Overwrites another tab's text only if this tab's run has changed (`moved`).
    */
   private saveRunText(features: LazyFeatures | null, shown: Run, moved: boolean): void {
     const run = features && shown;

@@ -1,6 +1,6 @@
 /**
- * The state stored in a browser history entry. `visit` identifies the page, and opening an overlay keeps it. `run`
- * identifies the loaded run, so Back and Forward reload the run only if it differs.
+ * The state stored in a browser history entry. `visit` identifies the page view, and stays the same when an overlay
+ * opens. `run` identifies the loaded run. Back and Forward reload the run only if `run` differs.
  */
 interface Entry {
   readonly visit?: number;

@@ -131,7 +131,7 @@ class Application implements App {
     const nothingSaved = !this.openingSeen || this.autosave.saved.fragment === null;
     if (fragment === '' && nothingSaved) this.begin(null, '');
     else {
-      // Hide the metrics while the share link decoder is being downloaded.
+      // Show a loading state until the code that decodes saved and shared runs has downloaded.
       this.patch({ replaying: 'blank' });
       this.features.with(
         (features) => this.begin(features, fragment),
@@ -341,7 +341,7 @@ class Application implements App {
       refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
       setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
       play: (playing) => {
-        // The guided intro may have rewound to show a violation. If so, Play first returns to where playback was.
+        // If the guided intro has rewound to show a violation, Play first returns to the time before the rewind.
         const resumesOpening = playing && this.director.playing;
         if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
       },

@@ -18,8 +18,8 @@ export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
 }
 
 /**
- * Returns a new run of a built-in scenario, and its start time. The prerendered map shows the guided intro's scenario,
- * so for any other scenario `blank` is true, which hides that map while loading.
+ * Returns a new run of a built-in scenario, and its start time (`at`). `blank` is true if the prerendered map must be
+ * hidden while the run loads, because it shows a different scenario.
  */
 export function freshStart(scenario: string, tab: AppPorts['tab']) {
   const blank = scenario !== OPENING_SCENARIO;

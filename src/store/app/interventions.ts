@@ -172,8 +172,8 @@ export class InterventionController {
   }
 
   /**
-   * Returns the "repair all" notice's `storm` parameter: 1 during a storm (temporary delay and loss), otherwise 0.
-   * Repairing faults does not end a storm, so the notice must mention it.
+   * Returns `storm: 1` if links have temporary extra delay and loss (a storm), otherwise `storm: 0`. Notices use this
+   * to tell the user that "Repair all" does not end a storm.
    */
   private storm(): { readonly storm: number } {
     return { storm: stormy(this.state.slice) ? 1 : 0 };

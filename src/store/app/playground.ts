@@ -30,7 +30,7 @@ export function playgroundOpener(
     const shown = state.lock === 'none' ? playgroundOf(state) : null;
     const map = wanted ?? shown ?? 'mumbai';
     if (map !== shown) openStage(map, shown === null ? {} : carriedFrom(state));
-    // Close the panel that was open when the playground was requested, but not one that the user has opened since.
+    // Close the open panel, unless the user opened it while the playground was loading.
     actions.openPanel(state.panel === panelAtPress ? null : state.panel);
     if (state.comparedRuns.length > 0) actions.compare([]);
   };

@@ -113,7 +113,7 @@ export class Replays {
     // Update the mode toggle immediately, without waiting for the worker.
     if (mode && session.leaving)
       store.setState({ mode, ...(slice.switched && { slice: { ...slice, switched: null } }) });
-    // Autosave now if the new run is still loading. If it is ready, saving would delay its first paint.
+    // Autosave only while the new run is still loading. Once it has loaded, saving would delay its first paint.
     if (this.busy) this.ports.save();
   }
 

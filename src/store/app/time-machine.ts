@@ -63,7 +63,6 @@ export class TimeMachine {
       if (now.run !== before.run) this.forget(isSameExceptInterventions(now.run, before.run));
       this.mark(now);
       this.count(now);
-      // If the playhead moved, an earlier "no event to step to" result is stale and is cleared below.
       const moved = now.playhead !== before.playhead;
       // Seeking or resuming playback cancels pending requests to step to another event.
       const leaves = (moved && parts.session.busy) || (now.playing && !before.playing);

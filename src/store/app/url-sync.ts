@@ -65,7 +65,7 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
     // Show the shared-run banner only if the user opened a share link, not after Back or Forward.
     if (!isFollowed) actions.playSent(false);
   };
-  // `popstate` fires at once, even for a clicked link, so the new URL is read before autosave replaces it.
+  // Read the new URL on `popstate`. It fires at once, even for a clicked link, before autosave can overwrite the URL.
   window.addEventListener('popstate', () => {
     const [changed, page, fragment] = [syncHistoryEntry(), pageIn(location.search), fragmentNow()];
     // Back or Forward may have restored a URL with an outdated playback position, so save to rewrite the URL.

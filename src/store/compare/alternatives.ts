@@ -42,8 +42,8 @@ export class Alternatives {
     this.origin = origin;
     const service = serviceOf(origin.run, origin.shown);
     const now = origin.switchedTo ?? service?.settings.mode;
-    // If the Raft leader ships its log only at intervals (`shipEvery`), offer no other modes for comparison. The other
-    // modes replicate immediately, so the comparison would be unfair.
+    // True if the Raft leader replicates its log only at intervals. Such a run is not compared with other modes,
+    // because they replicate immediately and the comparison would be unfair.
     const isBatched = service?.settings.raft?.shipEvery !== undefined;
     this.modes =
       service && !service.isFlow && !service.hasFrontServices && !isBatched

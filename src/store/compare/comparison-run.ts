@@ -221,7 +221,7 @@ export class ComparisonRun implements App {
     const { seekMs, store, view } = this;
     const page = this.ports.page.store.getState();
     const before = ownOf(store.getState());
-    // True if the user has not rewound, or if playback has since returned to the point that they rewound from.
+    // True unless the user has rewound and playback has yet to catch up.
     const back = page.cameFrom === null || page.playhead >= page.cameFrom;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
     const blank = view.seek !== null && before.replaying === 'blank';

@@ -101,8 +101,8 @@ export class ComparisonRuns {
   }
 
   /**
-   * Tries an intervention on the side-by-side runs after it had no effect on the main run. If it affects any of them,
-   * it is added to all runs; if not, `otherwise` is called. Returns false if it cannot be tried.
+   * Tries on the side-by-side runs an intervention that had no effect on the main run. If it affects any run, all runs
+   * get it; if not, calls `otherwise`. Returns false for a client request, or if no runs are being compared.
    */
   tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;

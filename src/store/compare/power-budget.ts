@@ -22,8 +22,8 @@ const WEIGHT = 0.1;
 /** Requests per simulated second above which traffic is heavy. Light traffic is about 30. */
 const HEAVY_RATE = 100;
 /**
- * Limits for simulating one extra mode (first row) or two (second row) in the background. `light` and `heavy` are the
- * CPU cores needed under light and heavy traffic. `operations` caps the history, at about 1 KB per operation.
+ * Requirements for one background simulation (first row) or two (second row). `light` and `heavy` are the CPU cores
+ * needed at each traffic level. `operations` is the longest history allowed, at about 1 KB per operation.
  */
 const NEEDS = [
   { light: 1, heavy: 2, operations: 70_000 },
@@ -63,7 +63,7 @@ export class PowerBudget {
     return isLow || device.connection?.saveData === true;
   }
 
-  /** True while the frame rate is low. Background runs then pause, unless the dashboard is charting them. */
+  /** True while the frame rate is low, which shows that the device is overloaded. */
   get strained(): boolean {
     return this.frameMs > SLOW_FRAME_MS;
   }

@@ -16,7 +16,7 @@ import { PrefetchedRun } from './prefetched-run.ts';
 import { PowerBudget } from './power-budget.ts';
 import type { Device } from './power-budget.ts';
 
-/** Prefetching a mode pays off only if replaying the run takes at least this long. A charted mode is exempt. */
+/** Other modes are prefetched only if a replay takes at least this long, or if the dashboard charts them. */
 const WORTH_MS = 200;
 /** Roughly how many operations to send to the main thread at a time. More would delay a frame. */
 const PART_OPERATIONS = 2500;
@@ -37,8 +37,8 @@ const isDrawn = (state: State): boolean =>
   state.showOtherMode && state.lesson === null && isOneRun(state);
 
 /**
- * True if the user is likely to change the consistency mode, so that prefetching other modes pays off. When the app is
- * embedded in another page, the user must first have changed the run.
+ * True if the user is likely to switch consistency mode, which makes it worth simulating the other modes in advance. If
+ * the app is embedded in another page, true only after the user has changed the run.
  */
 const mayChoose = (state: State): boolean =>
   state.lock === 'none' && (!state.embedded || state.changes.done.length > 0) && isOneRun(state);
@@ -94,7 +94,7 @@ export class ModePrefetcher {
   private alternativesOf(run: Run): Alternatives {
     const { parked, slice } = this.store.getState();
     const { client, leaving } = this.session;
-    // While a new run is loading (`leaving`), the summary `slice` describes the old run, so ignore its mode switch.
+    // Ignore the summary's mid-run mode switch while a new run is loading: the summary still describes the old run.
     const switchedTo = leaving ? null : slice.switched;
     const origin = { run, parked, shown: client.focus, switchedTo };
     return (this.alternatives = this.alternatives?.of(origin) ?? new Alternatives(origin));
@@ -158,7 +158,7 @@ export class ModePrefetcher {
     if (otherMode?.metrics !== state.otherMode?.metrics) this.store.setState({ otherMode });
   }
 
-  /** Picks a background worker to take over as the displayed run's worker and load `checkpoint`, if one is suitable. */
+  /** Picks the background worker that should load `checkpoint` for display. Undefined if none is suitable. */
   private hostOf(checkpoint: RunCheckpoint, left: Run): PrefetchedRun | undefined {
     const healthy = this.runs.filter(({ hasFailed }) => !hasFailed);
     const host = healthy.find((one) => one.hosts(checkpoint.run));

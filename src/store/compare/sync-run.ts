@@ -42,8 +42,8 @@ const without = (
   acts.filter((intervention) => !gone.some((one) => isSameRunPart(intervention, one)));
 
 /**
- * Applies the main run's change of interventions, from `before` to `now`, to a compared run's list, `own`. If an
- * intervention was added, those after it in `own` are dropped.
+ * Returns a side-by-side run's interventions (`own`), updated with the main run's change from `before` to `now`. Adding
+ * an intervention discards any later ones.
  */
 export function syncInterventions(
   own: readonly Intervention[],

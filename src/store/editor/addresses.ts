@@ -6,8 +6,8 @@ import type { Intervention, KeySettings, Scenario } from '../../engine/index.ts'
 import type { FlowTable } from '../../engine/internal.ts';
 
 /**
- * Lists service `id` and the other services in which `key` names the same thing. Equal key names count as the same
- * thing only for a payment address, or for a key that the services pass in calls to each other.
+ * Lists the services that share `key` with service `id`, including `id` itself. A key is shared only if it is a payment
+ * address (`bank:customer`), or if the services pass it to each other in calls.
  */
 export function keepersOf({ services }: Scenario, id: string, key: string): readonly string[] {
   const keep = Object.keys(services).filter((one) => Object.hasOwn(services[one]!.initial, key));

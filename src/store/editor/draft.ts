@@ -38,7 +38,7 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   return isSystem && system ? { system } : {};
 }
 
-/** Names the case study fields from which entries were dropped because they referred to something the user deleted. */
+/** The case study's fields that lost entries when the user deleted something that those entries referred to. */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {

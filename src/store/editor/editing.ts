@@ -155,8 +155,8 @@ const editors = new WeakMap<App, Editor>();
 const alike = (a: Scenario, b: Scenario): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /**
- * Returns the app's scenario editor. Unless its draft has edits that have not been run, the draft is first reset to the
- * current run's scenario, as an undoable step.
+ * Returns the app's scenario editor. Its draft is reset to the current run's scenario, unless it holds edits that the
+ * user has not run yet. The reset can be undone.
  */
 export function editorOf(app: App): Editor {
   const running = draftFromRun(app.store.getState().run) ?? smallDraft();

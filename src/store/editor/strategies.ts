@@ -107,8 +107,8 @@ export function keepPrefixTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // The wildcard would match the item's new name but not its old one. Replace it with one setting per current match,
-    // unless the item already has this same setting.
+    // The renamed item would start to match this wildcard. Prevent that by expanding the wildcard into its current
+    // matches. No need if the item already has the same setting (`own`).
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -137,8 +137,8 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * `own` is a setting for all keys with the prefix `group`. Returns the prefixes to apply it to after the rename:
-   * `group` if any key still starts with it, and the key's new name if that key would otherwise lose the setting.
+   * Returns the key prefixes that the setting `own` should apply to after a key is renamed. Its current prefix,
+   * `group`, stays if any key still matches. The new key name is added if that key would otherwise lose the setting.
    */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {

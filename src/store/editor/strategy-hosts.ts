@@ -20,8 +20,8 @@ function isInLostRule(before: Scenario, after: Scenario, path: string): boolean 
 }
 
 /**
- * Returns the preset's settings (`all`), plus one for each client whose host does not run the client's service. The
- * added setting moves that client to the service's first host.
+ * Returns a preset's settings (`all`), adding any needed to keep each client on a host of its own service. A client on
+ * any other host is moved to the service's first host.
  */
 function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] {
   let settings = [...all];
@@ -45,7 +45,7 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
   const draft = mapStrategySettings(after, (setting, all) => {
     const [list, id = '', field] = setting.path.split('.');
-    // Only service settings are adjusted. A service's `hosts` list is exempt, as a preset may add hosts.
+    // Remove references to missing hosts from service settings. Skip `hosts` itself, since a preset may add hosts.
     if (list !== 'services' || field === 'hosts') return [setting];
     if (isInLostRule(before, after, setting.path)) return [];
     const hosts = hostsUnder(after, all, id);

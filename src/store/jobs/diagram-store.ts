@@ -114,7 +114,7 @@ export function lastScene({ playhead, run, scenario, slice }: Now): Micros | nul
   return playhead - last > REACH / 2 ? last + LINGERS : null;
 }
 
-/** Returns the space-time diagram's end time, which stays fixed when the user seeks within the diagram. */
+/** The time at which the space-time diagram ends. Seeking to a time already in the diagram does not change it. */
 function endOf({ end, woven }: DiagramStoreState, now: Now): Micros {
   const { playhead } = now;
   const last = shownUntil(now);

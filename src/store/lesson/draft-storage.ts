@@ -1,4 +1,4 @@
-/** Persists a lesson draft across reloads. Its run is identified by the seed and the time of the first intervention. */
+/** Persists a lesson draft across reloads, along with a key that identifies the run it was written for. */
 import { isLessonDraft } from '../../engine/index.ts';
 import type { LessonDraft, Run } from '../../engine/index.ts';
 import type { Storage } from '../state/storage.ts';

@@ -99,8 +99,8 @@ export const interventionGroups = ({ interventions }: Run): readonly Interventio
   }));
 
 /**
- * Lists what a learner can be asked to predict. First come the replies to requests sent at or after `from`, then the
- * other metrics.
+ * Lists the outcomes that a lesson can ask the learner to predict: the reply to each request sent at or after `from`,
+ * followed by the run's metrics.
  */
 export function subjectsOf({ run, scenario }: LessonSourceRun, from: Micros): readonly string[] {
   const asked = run.interventions.flatMap((act) =>

@@ -53,7 +53,7 @@ export class Player {
   private endWalk: (() => void) | null = null;
   private cleanups: (() => void)[] = [];
   private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
-  /** An exercise answer received in a share link. It is held until the worker has graded all the possible answers. */
+  /** An answer to the CAP proof exercise, received in a share link and held until the exercise is ready. */
   private sent: Run | null = null;
   /** True while the player itself updates the app, so that `onAppChange` ignores the change. */
   private isActing = false;
@@ -149,8 +149,8 @@ export class Player {
   }
 
   /**
-   * Plays a run that tests the learner's answer in the CAP proof exercise. `pays` says whether the run includes a
-   * payment; if omitted, a run that refutes the answer is preferred.
+   * Tests the learner's answer to the CAP proof exercise by playing one of two runs: with a payment (`pays`) or
+   * without. By default, plays a run that refutes the answer, if there is one.
    */
   answer(position: number, pays?: boolean): void {
     const { marks, step, tried } = this.now;

@@ -82,8 +82,8 @@ export const stepOf = ({ lesson, step }: LessonProgress): LessonStep | undefined
   lesson?.steps[step];
 
 /**
- * True if results can be shown without giving away the answer to a prediction question. If this step has such a
- * question, it must have been answered. Otherwise the next step must not have one.
+ * True if showing results now would not spoil a quiz question. False while this step's question is unanswered, or if
+ * this step has no question but the next one does.
  */
 export function isBetSettled({ lesson, step, phase }: LessonProgress): boolean {
   if (lesson?.steps[step]?.bet) return phase !== 'waiting';

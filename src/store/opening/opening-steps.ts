@@ -53,7 +53,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     asked: null,
     act: { kind: 'invoke', client: 'ravi', act: { kind: 'check', key: 'wallet' } },
     plays: ms(150),
-    // A short reading pause is enough: the start of this caption was already shown in the previous step.
+    // Keep the reading time short, since the user has already seen the first part of this caption.
     reads: 1500,
     until: ({ check }) => isOver(check),
   },

@@ -8,7 +8,7 @@ export const NO_STORAGE: Storage = { getItem: () => null, setItem: () => undefin
 
 /**
  * Combines this tab's storage (`own`) with the storage shared by all tabs. Reads try `own` first, and writes go to
- * both. Clearing a key leaves the shared value alone if another tab wrote it.
+ * both. Writing '' (to clear a key) does not erase a shared value that another tab wrote.
  */
 export function ownFirst(own: Storage, shared: Storage): Storage {
   return {

@@ -1,4 +1,4 @@
-/** Compares a run's effective settings under our defaults and under the real systems' defaults. */
+/** Compares this app's default settings with those of the real databases that it models. */
 import {
   AS_SHIPPED,
   UPSTREAM_DEFAULTS,

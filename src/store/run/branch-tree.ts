@@ -55,8 +55,8 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
   for (const [i, branch] of [...branches.entries()].toReversed()) {
     if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
     const { id, name, shownUntil } = branch;
-    // Find an entry in `lines` that this branch duplicates. Prefer an identical run. Otherwise take the oldest entry
-    // that matches this branch up to the furthest time that the branch was played.
+    // Find an entry in `lines` that this branch duplicates: an identical run if there is one, otherwise the oldest
+    // entry that has this branch as a prefix.
     const line =
       lines.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
       lines

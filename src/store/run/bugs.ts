@@ -31,7 +31,10 @@ export interface InjectedBugGroup {
 const hasDatatype = ({ keys = {} }: Pick<ServiceSettings, 'keys'>, kind: Bug['kind']): boolean =>
   Object.values(keys).some((one) => one.kind === kind);
 
-/** The services that an injected bug affects: all that use the data type `kind`, or the main service if it is unset. */
+/**
+ * The services that an injected bug affects: all that use its data type (`kind`), or the main service if `kind` is
+ * unset.
+ */
 function affectedServices(scenario: Scenario, { kind }: Pick<Bug, 'kind'>): readonly string[] {
   if (kind === undefined) return [mainServiceOf(scenario).id];
   return Object.entries(scenario.services).flatMap(([id, one]) =>

@@ -68,7 +68,10 @@ function choicesOf(
 export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
   choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
 
-/** The modes or presets to compare: those listed for the displayed key or the case study, else all modes. */
+/**
+ * The options to compare side by side: those listed for the displayed key, else for the case study, else every
+ * consistency mode.
+ */
 export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
   const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
   const ids = offered.find((each) => each !== undefined && each.length > 0) ?? MODES;
@@ -103,8 +106,8 @@ const pathsOf = ({ options }: Control): string[] => [
 ];
 
 /**
- * True if the base scenario's value at `path` equals the value that one of the options sets. That option may have been
- * saved into the scenario, so the value cannot be trusted as the default.
+ * True if the base scenario already has the value that one of the control's options sets at `path`. The user may have
+ * saved the scenario with that option selected, so the value may not be the true default.
  */
 const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
   options.some(({ settings }) =>
@@ -137,7 +140,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // No option matches on all settings. Look for options that are the only match on one setting, e.g. an injected bug.
+  // No exact match. Fall back to an option that the run matches on a distinctive setting, such as an injected bug.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -155,14 +158,14 @@ export function changesTo(
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // Set the mode if the option names one. Also set it if the run has an explicit `mode`, which would override the
+  // True if the option sets the mode, or if the run's explicit `mode` must be replaced because it would override the
   // option.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
   // The settings of the preset that this option selects. Undefined if the scenario has no such preset.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // The old preset's settings that this control does not manage. They are kept when the preset changes.
+  // Settings from the previously selected preset that are unrelated to this control, and so must be kept.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

@@ -17,14 +17,14 @@ export function gridRun(
   const whole = runOf(record, { strategy, variant }, base.seed);
   const { settings = [], only, timeline } = record.variants[variant]!;
   if (only || timeline || record.freePlay) {
-    // Remember the base scenario, so that picking another variant starts from the base, not from this variant.
+    // Record which scenario this variant came from, so that the next variant chosen is built from that scenario.
     const system = { variantOf: base.scenario };
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
   // If the variant and the selected preset (`strategy`) set the same field, use the preset's value.
   const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
-  // Move the variant's mode from the settings to `mode`, or it would override the mode that the user picks.
+  // Store the variant's mode in the run's `mode` field. As a setting, it would override a mode that the user picks.
   const [id = '', ...others] = Object.keys(services);
   const isSwitchable = others.length === 0 && services[id]!.switchable === true;
   const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);

@@ -71,8 +71,8 @@ export class Pacing {
     const latest = ruleChangedAt === null ? change : Math.max(change ?? 0, ruleChangedAt);
     // Cached, because this runs every frame and the scenario rarely changes.
     if (this.tempo?.of !== scenario) this.tempo = { of: scenario, ...tempoOf(scenario) };
-    // Playback normally slows down after a cut, repair or mode change. Skip that under background traffic, where too
-    // few requests would finish in slow motion to show the effect. In a lesson, always slow down.
+    // Skip the usual slow motion after a cut, repair or mode change if there is background traffic: too few requests
+    // would finish to show the effect. Lessons always keep the slow motion.
     const hasTraffic = this.tempo.busy && scenario.crowd !== undefined;
     const changedAt = hasTraffic && !inLesson ? null : latest;
     this.pace = nextPace(this.pace, { playhead, outlook, changedAt, ...this.tempo }, this.owedMs);

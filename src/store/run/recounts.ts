@@ -39,8 +39,8 @@ export const userOperations = (operations: Operations): Operations =>
   recountOf(operations).hands.map((position) => operations[position]!);
 
 /**
- * Picks the violation to highlight. In order of preference: the latest that the user's own operations revealed, the
- * first since the network last changed, or the first of the run.
+ * Picks the violation to highlight. Prefers the latest one revealed by the user's own operations. Falls back to the
+ * first since the network last changed, and then to the first in the run.
  */
 export function leadingViolation({
   violations,

@@ -37,8 +37,8 @@ function quickest(
 }
 
 /**
- * Finds a predefined partition whose links are all cut except one. Returns that link (`fibre`) and the name of the side
- * that cutting it would isolate (`joins`).
+ * Finds a predefined partition that one more cut would complete. Returns the link still to be cut (`fibre`), and the
+ * name of the side that would then be isolated (`joins`).
  */
 function oneMore(
   scenario: Scenario,

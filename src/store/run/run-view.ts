@@ -68,8 +68,8 @@ export class RunView {
       onInside: (inside) => this.hear({ inside }),
       onReached: (time, metrics) => {
         this.reached = time;
-        // Chart partial metrics only while replaying a new or edited run. Seeking in an unchanged run keeps the charts
-        // valid.
+        // Report metrics during a seek only if the run is new or edited. Otherwise the charts already on screen are
+        // still valid.
         if (!metrics || !this.seek || !(this.seek.anew || this.outdated)) return;
         this.seek.replayed = metrics;
         ports.onProgress?.();
@@ -135,8 +135,8 @@ export class RunView {
   }
 
   /**
-   * Starts a seek within the same run, replacing any seek in progress. If the old seek had buffered the scenario, the
-   * new one inherits it, because the worker sends the scenario only once.
+   * Starts a seek within the same run, replacing any seek in progress. Keeps any scenario update that the old seek was
+   * holding back, because the worker will not send it again.
    */
   leadWithin(to: Micros): void {
     const { anew = false, held } = this.seek ?? {};

@@ -38,9 +38,7 @@ export class RunSession {
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /**
-   * The latest time that a pending jump to the next event (`hop`) may reach. Null unless one is waiting for the worker.
-   */
+  /** While a jump to the next event (`hop`) waits for the worker, the time that it must not pass. Otherwise null. */
   private hopGate: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();

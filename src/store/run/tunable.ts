@@ -41,8 +41,8 @@ export interface Tunable {
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly key: string;
   /**
-   * `mode` is the run's mode; `rule` is the mode whose settings the panel shows. Editing a setting switches the run to
-   * `rule`.
+   * The run's current consistency mode. It can differ from `rule`, the mode whose settings the quorum panel shows.
+   * Editing a setting switches the run to `rule`.
    */
   readonly mode: Mode;
   readonly rule: Mode;

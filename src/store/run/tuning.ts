@@ -50,8 +50,8 @@ function changed(settings: Settings, changes: readonly SettingChange[]): Setting
 const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
 /**
- * If `changes` turn off an injected bug, also deletes the `bug` fields written in a custom scenario. Otherwise they
- * would keep the bug active.
+ * Returns the scenario without its `bug` fields if `changes` turn off an injected bug. In a custom scenario, those
+ * fields would otherwise keep the bug active.
  */
 function withoutBugs(
   scenario: Run['scenario'],
@@ -102,8 +102,8 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
- * Returns the run switched to `mode`. On leaving Tunable mode, the user's quorum settings are set aside in `parked`. If
- * they stayed in force, they could make AP mode reject requests.
+ * Returns the run switched to `mode`. On leaving Tunable mode, moves the user's quorum settings to `parked`, so that
+ * they do not override the new mode's own quorums.
  */
 export function switched(
   before: Run,

@@ -31,8 +31,8 @@ export interface TimelineResults {
   /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
   /**
-   * The cases behind each subscribed metric, e.g. the operations it counted. Keyed by the JSON of `{ casesOf: metric
-   * }`.
+   * The items behind each subscribed metric, such as the operations that it counted. Each key is the JSON of `{
+   * casesOf: metric }`.
    */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
 }

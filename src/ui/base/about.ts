@@ -26,8 +26,8 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
     app.store,
     useShallow(({ scenario }) => {
       const { kept, settings, service, key } = focusOf(scenario);
-      // Treat the stored values as timestamps if any client writes timestamps. A settings preset (`strategies`) that
-      // turns this on counts too, because it may be running side by side with this run.
+      // The stored values are timestamps if a client of this service writes timestamps. Also check the settings presets
+      // (`strategies`), since a side-by-side run may use one that turns this on.
       const isTime =
         scenario.clients.some((one) => one.service === service && one.workload?.writesTime) ||
         Object.values(scenario.strategies ?? {})

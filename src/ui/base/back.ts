@@ -10,8 +10,8 @@ interface Entry {
   /** The number of open overlays that stay open across navigation, such as presenter view. */
   readonly lasting?: number;
   /**
-   * The number of overlays (such as the side-by-side view) carried over from the previous page. They have no history
-   * entries of their own.
+   * The number of overlays, such as the side-by-side view, that were already open when this history entry was created.
+   * They have no history entries of their own.
    */
   readonly inherited?: number;
   readonly panel?: string;

@@ -37,8 +37,8 @@ const ZOOM = 1.5;
 const PAN = 0.2;
 
 /**
- * Builds a key handler that zooms or pans the map. Keys that normally scroll the page (`isPages`) act only while the
- * map is zoomed in and no form field has focus.
+ * Builds a key handler that zooms or pans the map. Set `isPages` for a key that normally scrolls the page. Such a key
+ * moves the map only while it is zoomed in and no form field has focus.
  */
 const changesView =
   (change: (view: MapViewTransform) => MapViewTransform, isPages = true): KeyHandler =>

@@ -23,10 +23,7 @@ export interface ShellContext {
         readonly text: SystemText;
         /** For a run that is a variant of a case study: the original case study and scenario. */
         readonly base?: { readonly record: SystemRecord; readonly scenario: Run['scenario'] };
-        /**
-         * False if a custom scenario reuses a built-in case study's controls, but that study's demos do not work with
-         * it.
-         */
+        /** False if the case study's scripted demos do not work with this run's custom scenario. */
         readonly hasStory?: boolean;
       }
     | undefined;

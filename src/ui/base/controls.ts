@@ -84,7 +84,7 @@ export interface RunName {
   readonly detail: string | undefined;
 }
 
-/** Names a side-by-side run after its mode or preset. If that is the same in all runs, uses its slider values. */
+/** Builds a side-by-side run's heading from its mode or preset, and any slider values that differ between runs. */
 export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
   const record = shell.system?.record;
   const choices = comparedChoices(record, run.scenario);

@@ -40,7 +40,7 @@ export async function loadSystem(
   if (!found) return { system: undefined, notice: omissionNotice(own) };
   const { record, builtIn } = found;
   const baseScenario = withoutVariant(scenario);
-  // Warn about missing parts only for the base case study, since a variant may omit parts on purpose.
+  // Report problems only in the base case study. A variant of it may leave parts out on purpose.
   const ofBase = baseScenario === scenario ? own : readCarriedSystem(baseScenario);
   const base = ofBase.carried?.record ?? record;
   const system = {

@@ -22,8 +22,8 @@ const TRANSFERS = [100, 300, 2000, 9000];
 const MOST_PAYEES = 8;
 const ONE = [1];
 /**
- * The first two clients' default payments, as indexes into the amounts on offer. They differ so that a partition's two
- * sides end up with different balances.
+ * Default payment amounts of the first two clients, as indices into the list of amounts. They differ so that replicas
+ * on opposite sides of a partition end up with different balances.
  */
 const FIRST = [4, 3];
 

@@ -7,8 +7,8 @@ import '../../report/report.css';
 import './report-print.css';
 
 /**
- * Renders a report as React elements, with `heading` in place of `h2`. `linked` can turn a figure that counts
- * operations into a link.
+ * Renders a report as React elements. `heading` is the tag to use instead of `h2`. If given, `linked` renders each
+ * count of operations as a link.
  */
 export function rendered(
   node: ReportNode,

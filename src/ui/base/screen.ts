@@ -24,7 +24,7 @@ export interface Screen {
   readonly view: MapViewTransform;
   /** The ids of the two clients whose panels are shown. An empty string selects the default client. */
   readonly cards: readonly [first: string, second: string];
-  /** The client whose payment the user chose to watch. Expires once a payment newer than `since` (an id) is made. */
+  /** The client whose payment the user is watching. Ignored once there is a payment with an id above `since`. */
   readonly followed?: { readonly client: string; readonly since: number | undefined };
   /** True in presenter view, which enlarges everything. */
   readonly room: boolean;
@@ -50,8 +50,8 @@ export interface Screen {
   /** Set by an open lesson, so that the presentation remote steps through the lesson instead of the run. */
   readonly leader?: ((direction: 1 | -1) => void) | undefined;
   /**
-   * False while the learner has yet to make a prediction for this lesson step or the next. Until then, the map must not
-   * reveal the answer.
+   * False while a lesson's current or next step has an unanswered prediction question. The map must not reveal the
+   * answer during that time.
    */
   readonly betSettled: boolean;
   /** While the user is placing a message-loss area on the map, how long the loss will last (µs). Otherwise null. */

@@ -8,8 +8,8 @@ import type { ShellContext } from './context.ts';
 import { withPrices } from './prices.ts';
 
 /**
- * True if the scenario may need a case study's controls to be loaded. This includes a custom scenario that declares
- * data types (`keys`), because it may reuse those controls.
+ * True if the scenario may need the case study UI to be loaded. A custom scenario that declares data types (`keys`) may
+ * need it too.
  */
 export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
   typeof scenario === 'string'

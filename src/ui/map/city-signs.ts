@@ -31,7 +31,10 @@ export function citySigns(
   });
 }
 
-/** The text of a label shared by replicas: their common value, or "differ". `room` is the text that sets its width. */
+/**
+ * Returns the text of a label shared by replicas: their common value, or "differ". `room` is the text that sets the
+ * label's width.
+ */
 function valueOf(
   { map }: Messages,
   copies: readonly SignModel[],

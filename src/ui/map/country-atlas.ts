@@ -21,8 +21,8 @@ const LEAST_SPAN = 8;
 type Cities = Record<string, string[]>;
 
 /**
- * Groups hosts by city. Normally each site is a city. But a site's `region` may name another site that has no hosts of
- * its own; that other site then counts as the city.
+ * Groups hosts by city. A host's city is normally its site. If that site's `region` names a site with no hosts, the
+ * region is used as the city instead.
  */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};

@@ -11,7 +11,7 @@ interface CableProps {
   readonly layout: MapLayout;
   readonly curve: CableCurve;
   readonly cable: CableModel;
-  /** Where the user's drag crosses this link, per mille of its length, or null. */
+  /** Where the user's drag crosses this link, from 0 to 1000 along its length. Null if it does not cross. */
   readonly marked: number | null;
   /** True if this link is cut and has just lost a message. A cross is then drawn in the link's gap. */
   readonly died: boolean;
@@ -151,7 +151,7 @@ function Cable({ layout, curve, cable, marked, died, onPick }: CableProps) {
   );
 }
 
-/** Draws all network links. The highlight that suggests a link to cut is drawn first, so that it covers no link. */
+/** Draws all network links, on top of the highlight that suggests which link to cut. */
 export function MapCables({
   layout,
   cables,

@@ -116,14 +116,14 @@ export const previewOf = (
   };
 };
 
-/** Adds each map node without a replica, such as a junction, to the partition side that it is connected to. */
+/** Adds the nodes that hold no replica, such as junctions, to the partition sides they are connected to. */
 export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
   groups: readonly G[],
   layout: MapLayout,
   cut: ReadonlySet<string>,
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
-/** Updates the label (`chip`) of each partition side to include the side's nodes that have no replica. */
+/** Returns the model with each partition side (`chips`) extended to include its nodes that hold no replica. */
 export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
   const chips = withPlaces(model.chips, layout, new Set(cutPlaces(model.cables).keys()));
   return chips === model.chips ? model : { ...model, chips };

@@ -58,7 +58,7 @@ export interface MapStageProps {
   /** Changing this value makes the canvas painter re-read its colours. */
   readonly theme?: string;
   readonly reducedMotion?: boolean;
-  /** False disables drawing cuts, as on the guided intro's closing screen or during a replay. Default true. */
+  /** Whether the user can drag across links to cut them (default true). False during a replay, for example. */
   readonly canDraw?: boolean;
   /** If true, plays a looping animation that shows how to drag across the cables that the user is asked to cut. */
   readonly ghost?: boolean;

@@ -1,3 +1,3 @@
-/** Lazy chunk that draws and places the labels needed only when the map shows a partition. */
+/** Lazy-loaded code that positions and draws the map's labels for a partition. */
 export { bubbleCorner, placePlates } from '../../render/plates.ts';
 export { MapBubble, MapChips, MapCounter } from './map-plates.tsx';

@@ -65,7 +65,7 @@ export function useAtlas(scenario: Scenario): SignedAtlas {
         .catch(() => undefined);
   }, [map, atlasOf]);
   const atlasKey = useMemo(() => atlasKeyOf(scenario), [scenario]);
-  // Keyed on `atlasKey`, so that a mode change does not lay the map out again.
+  // Depend on `atlasKey` instead of `scenario`, so that changing the consistency mode does not redo the layout.
   // oxlint-disable-next-line react/exhaustive-deps
   return useMemo(() => atlasOf?.(scenario) ?? SEA, [atlasOf, atlasKey]);
 }

@@ -18,7 +18,7 @@ import { readPalette } from './palette.ts';
 import { drawnPlates } from './lazy-parts.tsx';
 import type { Stroke } from './use-stroke.ts';
 
-/** One frame to paint. `epoch` changes on a seek or restart, which clears the marks left by lost messages. */
+/** One frame to paint. When `epoch` changes, e.g. after a rewind, the marks for lost messages are cleared. */
 interface PainterFrame {
   readonly dots: readonly DotModel[];
   readonly epoch?: number;

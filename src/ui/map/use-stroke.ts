@@ -176,7 +176,7 @@ export const useStroke = (options: Options): Stroke => {
       return;
     }
     const fresh = marksNow(held);
-    // If the user dragged only across links that are already cut, still report those links, so a notice can say so.
+    // If the drag crossed only links that are already cut, report those links so that the UI can tell the user.
     const final = fresh.length > 0 ? fresh : marksNow(held, options.layout.cables);
     finish();
     if (final.length > 0) options.onEnd(final);

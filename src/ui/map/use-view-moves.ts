@@ -44,7 +44,7 @@ const useOncePerFrame = (
   const onViewRef = useRef(onView);
   useLayoutEffect(() => {
     onViewRef.current = onView;
-    // The zoom or pan was changed from outside this hook, so continue from the new view.
+    // If something outside this hook changed the zoom or pan, continue from that view.
     if (view !== reported.current) pending.current = view;
     reported.current = view;
   });
@@ -110,7 +110,7 @@ const useWheel = (
 interface PointerState {
   /** Pointer id -> touch position, as a fraction of the map's size. */
   readonly fingers: Map<number, Point>;
-  /** True from when a second finger touches until all fingers lift; touches move the map meanwhile. */
+  /** True during a multi-touch pan or zoom: from the second finger's touch until all fingers have lifted. */
   together: boolean;
   drag: { readonly id: number; at: Point } | null;
 }

@@ -84,8 +84,8 @@ function usePreloadSystemPage(panel: PanelId | null): void {
 }
 
 /**
- * The panel to show. The `why` panel can explain violations only for registers and CRDTs, so other data types fall back
- * to the `cases` panel.
+ * Returns the panel to show. The `why` panel explains violations only for registers and CRDTs. For other data types,
+ * the `cases` panel opens in its place.
  */
 function shownPanel({ panel, scenario }: State): PanelId | null {
   if (panel !== 'why') return panel;

@@ -103,8 +103,8 @@ function HighlightedReplicas({
   const message = messageAt(evidence, shown, layout, frame());
   const readerNode = layout.nodes[missed.host ?? ''];
   const end = message?.died ? strings.message.died : strings.message.flying;
-  // Put the label on the message that carried the missed write. If no such message was sent, put it on the reader's
-  // replica, but only on a wide map, since a narrow one has no room.
+  // Label the message that carried the missed write. If none was sent, label the reader's replica instead. A narrow map
+  // has no room for a label on the replica.
   const at = message?.at ?? (layout.kind === 'wide' ? readerNode : undefined);
   return (
     <g className="moment-copies" aria-hidden="true">

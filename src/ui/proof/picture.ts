@@ -3,8 +3,8 @@ import type { ProofMessages } from '../../i18n/proof/en.ts';
 
 export interface PictureBar extends ProofBar {
   /**
-   * The operation's role in a violation's proof. `misled` got the wrong reply. The proof shows that it must come both
-   * before and after the operation marked `clash`, which is impossible.
+   * The operation's role in a violation's proof. The `misled` operation got the wrong reply: it would have to come both
+   * before and after the `clash` operation.
    */
   readonly part: 'misled' | 'clash' | 'origin' | 'other';
 }

@@ -93,7 +93,7 @@ function Strips({ layout, picture, letter }: Part) {
 
 const spanOf = ({ y, height }: ProofLayout['rows'][number]) => ({ y, height });
 
-/** Marks the point in the diagram at which no valid order of the operations remains possible. */
+/** A vertical line that marks the moment from which the history is no longer linearizable. */
 function Since({ layout, picture }: Part) {
   const { since, top, height } = layout;
   if (!since) return null;

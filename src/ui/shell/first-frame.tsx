@@ -28,7 +28,7 @@ function stillShell(): ShellContext {
   const state: State = { ...initialState(NOTHING_SAVED, false), openingStep: 'hello' };
   const app: App = {
     store: createStore<State>(() => state),
-    // No action can run before the script loads; early-presses.ts records clicks until then.
+    // Prerendering needs no actions. Clicks made before the script loads are applied later by early-presses.ts.
     actions: {} as Actions,
     storage: { getItem: () => null, setItem: () => undefined },
     frame: () => null,

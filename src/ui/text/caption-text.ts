@@ -127,8 +127,8 @@ function refusedText(words: Messages, { facts, slice }: CaptionState): CaptionTe
   const ravi = facts?.ravi;
   const side =
     ravi?.outcome === 'ok' && slice.groups.find(({ hosts }) => hosts.includes(ravi.host));
-  // In this intro step, one client's payment was refused. Once the other client (`ravi`) has paid, describe that
-  // instead.
+  // This intro step describes a refused payment, until the second client (`ravi`) pays successfully. Then it describes
+  // that payment.
   if (ravi && side) {
     const name = personName(words, ravi.client);
     const where = { side: inGroupName(words, side.name), copies: side.copies, of: side.of };

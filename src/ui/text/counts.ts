@@ -20,7 +20,7 @@ export interface AnsweredRow {
 type RowFor = (asked: Pick<OperationRecord, 'place' | 'service' | 'replica'>) => string | undefined;
 type MeterState = Pick<State, 'scenario' | 'slice'>;
 
-/** The finished operations that were invoked since the current cut began. With no cut, all finished ones. */
+/** Returns the finished operations that were invoked since links were cut, or all finished ones if none is cut. */
 export function sinceCut({ slice }: MeterState): readonly OperationRecord[] {
   const since = slice.cutSince ?? 0;
   const from = since > 0 ? slice.operations.findLastIndex((one) => one.invokedAt < since) + 1 : 0;
@@ -28,8 +28,8 @@ export function sinceCut({ slice }: MeterState): readonly OperationRecord[] {
 }
 
 /**
- * Builds the table of answered requests: one row per city, or per side during a partition. A multi-city scenario with
- * several hosts in one city always has a row per city.
+ * Builds the table of answered requests, with one row per city. During a partition it has one row per side instead,
+ * except in a multi-city scenario where hosts share a city.
  */
 export function answeredRows(words: Messages, state: MeterState): readonly AnsweredRow[] {
   const { scenario, slice } = state;

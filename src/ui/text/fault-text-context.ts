@@ -30,8 +30,8 @@ export function faultTextContext(
 }
 
 /**
- * Names the place on the map where `client` is drawn when it uses `host`. This is normally the host's location. It is
- * the client's own home if `host` is its default host and the two are at different sites.
+ * Names the place where the map draws `client` while it uses `host`: normally the host's location. A client that uses
+ * its default host from another site is drawn at its own home.
  */
 export function standsAt(
   { words, scenario, nameOf }: FaultTextContext,

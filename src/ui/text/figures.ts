@@ -11,7 +11,7 @@ export type Grade = 'good' | 'partial' | 'bad' | 'none';
 export const COUNTS_BELOW = 20;
 /** The lowest availability rated good: the smallest value that rounds to 95%. */
 const GOOD_FROM = 0.945;
-/** Availability below this is `bad`. The limit is low so that a service answering only reads is `partial`. */
+/** Availability below this is rated `bad`. It is set low so that a service that answers only reads rates `partial`. */
 const BAD_BELOW = 0.25;
 
 /** Formats a share as a whole percentage, or with one decimal if rounding would wrongly give 0 or 100. */
@@ -54,7 +54,7 @@ export const hasClients = (
   clients.length === 0 ||
   clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
 
-/** The title of the chart of lagging replicas. It says "any data" if the service has several kinds of data. */
+/** Returns the title of the chart of lagging replicas, using a broader wording if the service has several data types. */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
   const { service } = focusOf(scenario);
   const kinds = focusOptions(scenario).filter((one) => one.service === service);

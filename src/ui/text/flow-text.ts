@@ -130,8 +130,8 @@ export function callName(
 }
 
 /**
- * Whether this call itself took effect. For an undo or a commit (`settle`), this must be derived, because its `effect`
- * field describes the earlier call that it undoes or commits.
+ * Returns whether a call took effect. An undo or commit (`settle`) needs special handling, because its `effect` field
+ * describes the earlier call that it undoes or commits.
  */
 export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
   if (effect === 'unknown') return effect;
@@ -210,8 +210,8 @@ function stageCaption(speech: FlowWords, slice: RunSummary, trail: Trail): strin
 }
 
 /**
- * A caption for a network fault that splits the displayed service or cuts it off from a service that it calls. Null if
- * there is no such fault.
+ * Returns a caption if a network fault splits the displayed service, or separates it from a service that it calls.
+ * Otherwise returns null.
  */
 function reachCaption({ words, says, scenario }: FlowWords, slice: RunSummary): string | null {
   const { service, settings } = focusOf(scenario);

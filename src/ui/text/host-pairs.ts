@@ -16,7 +16,7 @@ export const bothWays = (a: string, b: string): DirectedHostPair[] => [
   [b, a],
 ];
 
-/** Classifies pairs for display: one direction, both directions, all from a host, all to a host, or many. */
+/** Summarises (sender, receiver) host pairs for display: one way, both ways, all from or to one host, or just a count. */
 export function describeHostPairs(
   pairs: readonly DirectedHostPair[],
   hosts: readonly string[],

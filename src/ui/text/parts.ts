@@ -92,8 +92,8 @@ export class SentenceParts {
   }
 
   /**
-   * The name that the event log shows for operation `id`. In a log line that merges several events, background
-   * operations get a generic name.
+   * Names operation `id` for the event log. If the log line covers several events, an operation that the user did not
+   * issue gets a generic name.
    */
   what(id: OperationId, none: string = this.context.inside.feed.whose.unnamed): string {
     const record = this.record(id);

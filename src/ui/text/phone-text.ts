@@ -103,7 +103,7 @@ export function ticketText(
       );
     case 'ok':
       if (pays) {
-        // For a text key (shown as `lines`), `balance` is only a character count, so do not show it as money left.
+        // If the value is text (`lines`), `balance` holds its length, which must not be shown as money left.
         const isCounted = balance !== null && shown?.as !== 'lines';
         const left = isCounted ? text.left({ left: balance }) : '';
         return ticket('paid', text.paid, itemText(words, operation) ?? left);

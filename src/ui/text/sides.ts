@@ -4,8 +4,8 @@ import { list } from '../../i18n/format.ts';
 import { groupName, inGroupName, placeName } from '../../i18n/names.ts';
 
 /**
- * Returns a function that maps a site to its city. A site maps to itself if it has no hosts, or if the scenario has
- * only one city.
+ * Returns a function that gives a site's city. It gives the site's own id instead if the site has no hosts, or if the
+ * scenario has only one city.
  */
 export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
   const machines = new Set(hosts.map(({ site }) => site));

@@ -9,7 +9,7 @@ export function levelsName({ feed: { words } }: TimelineTextContext, run: Run): 
   return levels ? capital(words.rule.levels({ writes: levels.write, reads: levels.read })) : null;
 }
 
-/** Labels `run` with its quorum levels and client count. Leaves out either if the run on screen has the same value. */
+/** Names `run` by how it differs from the run on screen: in its quorum levels, its client count or both. */
 export function numbersName(context: TimelineTextContext, onScreen: Run, run: Run): string {
   const { called } = context.says;
   const levels = levelsName(context, run);

@@ -44,7 +44,7 @@ export function parseInUnit(unit: DisplayUnit, text: string): number {
   return Math.round(number * IN_FILE[unit]);
 }
 
-/** Formats two durations briefly. If they would look equal, the longer one gets full precision. */
+/** Formats two durations in short form. If rounding makes them look equal, the longer one is shown exactly. */
 export function shortTimes(less: number, more: number): readonly [string, string] {
   const [short, long] = [shortTime(less), shortTime(more)];
   const alike = short === long && more > less;

@@ -31,8 +31,8 @@ function begin(question: Question): void {
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<Question>) => {
-  // A batch blocks the event loop, so first wait until the worker holds its liveness Web Lock (lifeline.ts). That lock
-  // was requested earlier, so it is held by the time this dummy lock is granted.
+  // Wait until this worker holds the Web Lock that lets the page detect its death (lifeline.ts), because a batch blocks
+  // the event loop. To wait, request a second lock, which is granted after the first.
   const held = navigator.locks
     ?.request(`${self.name} begins`, () => undefined)
     .catch(() => undefined);

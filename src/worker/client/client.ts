@@ -130,8 +130,8 @@ export class EngineClient {
   }
 
   /**
-   * Switches to a run that was simulated in advance. If it is already on screen (`isShown`), lets the browser paint
-   * before messaging the worker.
+   * Switches to a run that was simulated in advance. If that run is already on screen (`isShown`), messages to the
+   * worker are deferred so that the browser can paint first.
    */
   show(checkpoint: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];

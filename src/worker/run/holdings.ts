@@ -1,4 +1,4 @@
-/** Computes what the map shows at each host besides the selected key, such as the host's share of a counter. */
+/** Computes extra details for each host on the map, such as the host's contribution to a counter. */
 import { SECOND } from '../../engine/internal.ts';
 import type { ServiceSign, Holdings } from '../shared/slice-types.ts';
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';
@@ -6,7 +6,7 @@ import type { FlowsSeen } from '../../engine/internal.ts';
 import { isFlow, shardsOf, valueKindOfKey } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
 
-/** Picks the key to display for a service. Tries `inView`, then a key that a client uses, then the service's first key. */
+/** Picks a service's key to display: `inView` if the service has it, else a key that a client uses, else its first key. */
 function shownKeyOf(
   { services, clients }: Scenario,
   service: string,

@@ -18,8 +18,8 @@ const OPERATIONS_PER_CLONE = 5000;
 /** Target wall time for replaying from one keyframe to the next. */
 const REPLAY_MS = 4;
 /**
- * The most time to spend cloning keyframes, as a fraction of the wall time spent simulating. Cloning really costs about
- * three times this, because copy-on-write defers some of the copying.
+ * Caps the time spent cloning keyframes (simulation snapshots), as a fraction of the time spent simulating. The true
+ * cost is about three times higher, because copy-on-write defers some copying.
  */
 const CLONE_SHARE = 0.0125;
 const SPACING_MIN = 200;

@@ -16,8 +16,8 @@ export class OtherRunCache {
   private runs = new Map<string, Simulation>();
 
   /**
-   * Some metrics (`readings`) are measured on a rerun with another mode or settings preset. Advances each rerun to the
-   * time of `simulation`, and drops those no longer needed.
+   * Advances the reruns that these metrics (`readings`) need to the time of `simulation`, and drops any others. A rerun
+   * is the same run with another mode or settings preset.
    */
   *catchUp(readings: readonly Reading[], simulation: Simulation): Generator<undefined, OtherRuns> {
     const wanted = new Map<string, Measurement[]>();

@@ -44,8 +44,8 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Test each replica's last update first, since its result includes the earlier ones. Testing every update would
-    // wrongly report an item as missing if it was added and later removed.
+    // Skip a replica if the client's value includes its last update, which covers all its earlier ones. Testing each
+    // update separately would report an item that was added and then removed as missing.
     .filter((made) => isMissed(made.at(-1)!))
     .map((made) => firstOf(made, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));

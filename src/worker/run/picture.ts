@@ -126,8 +126,8 @@ function isLacking(value: Value, other: Value, lacks: (value: Value, other: Valu
 }
 
 /**
- * Returns a function that tests whether a CRDT replica is stale: it lacks an update that another side of the partition
- * has. Other missing updates do not count, since some are always in flight.
+ * Returns a function that tests whether a CRDT replica is stale, meaning that it lacks an update held across a
+ * partition. Updates missing within its own side are ignored, since some are always in flight.
  */
 function missingMerged(simulation: Simulation, scenario: Scenario): Misses {
   const cut = scenario.fibres.filter((_, fibre) => simulation.cuts[fibre]! >= 0);

@@ -149,8 +149,8 @@ export class QueryRunner {
   }
 
   /**
-   * Finds when the replicas stopped changing. Replays from time `from` until they hold the same versions as in `scout`,
-   * a simulation that has already run ahead.
+   * Returns the time at which the replicas reached the versions that they hold in `scout`, the look-ahead simulation.
+   * Finds it by replaying the run from time `from`.
    */
   private *rest(from: Micros, scout: Simulation): Generator<undefined, Micros, undefined> {
     const rests = this.host.at(from);

@@ -1,6 +1,6 @@
 /**
- * Simulates one run, serves its frames and records interventions: `shown` is the displayed simulation, and `scout` runs
- * ahead to save keyframes. Has no messaging or clock of its own, so it also runs in Node.
+ * Simulates one run, produces its animation frames and records the user's interventions. One simulation (`shown`) is
+ * displayed, while a second (`scout`) runs ahead to save snapshots. Uses no worker API, so it also runs in Node.
  */
 import {
   isSameExceptInterventions,
@@ -139,8 +139,7 @@ export class RunHost {
   /** Simulates ahead of playback for up to about `budgetMs`. Returns true if urgent work remains. */
   work(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // Simulate at full priority up to `SOON` past the playhead, or up to the furthest time played (`frontier`) if that
-    // is later.
+    // The urgent work is to simulate `SOON` past the playhead, and at least to the furthest time played (`frontier`).
     const soon = Math.max(this.playhead + SOON, this.frontier);
     const target = Math.max(this.playhead + AHEAD, soon);
     const begun = wallMs();
@@ -370,8 +369,8 @@ export class RunHost {
   }
 
   /**
-   * If the run was played past `now` or has later interventions, saves it as a timeline branch that the user can
-   * revisit.
+   * Saves the run as a timeline branch that the user can revisit, if it was played past `now` or has interventions
+   * after `now`.
    */
   private fork(now: Micros, leftAt = now): void {
     const ends = now < this.frontier || this.run.interventions.some(({ at }) => at > now);
@@ -386,7 +385,8 @@ export class RunHost {
   private show(time: Micros): void {
     const keyframe = this.keyframes.before(time);
     const ahead = keyframe.now - this.shown.now;
-    // A clone shares its keyframe's history, so cloning again after many new operations saves memory.
+    // Clones share the keyframe's history. Once the keyframe is far ahead, clone it again: replaying would store a
+    // second copy of the same operations.
     const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
     if (this.shown.now > time || ahead > WORTH_A_CLONE || isApart) {
       this.shown = keyframe.clone();

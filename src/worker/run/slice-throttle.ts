@@ -1,4 +1,4 @@
-/** Limits run summaries to five a second. If only volatile fields such as the trace hash change, sends one a second. */
+/** Limits run summaries sent to the UI to five a second, or one a second if only details like the trace hash change. */
 import type { Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
 import { measuredPart } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/slice-types.ts';
@@ -7,7 +7,7 @@ import { sliceKey, takeSlice } from './slice.ts';
 const SLICE_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
 
-/** For long histories, the interval between run summaries is 1 ms for every this many operations. */
+/** Slows run summaries for long histories: the interval in ms is the operation count divided by this number. */
 const OPERATIONS_PER_MS = 60;
 
 /**

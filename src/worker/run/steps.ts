@@ -44,8 +44,8 @@ export class StepReader {
     const decision = [...answers, ...led];
     const event = [...noted, ...asked, ...answers, ...fault, ...contradiction];
     const byHand = run.interventions.map(({ at }) => at).filter(isNew);
-    // Presenter view pauses at each reply. With background traffic that is too often, so use only the user's
-    // operations.
+    // Collect the times at which presenter view pauses. If there is background traffic, leave out its replies, or the
+    // pauses would be too frequent.
     const isQuiet = (scenario.crowd?.size ?? 0) === 0;
     const narrated = [
       ...ended.filter((one) => isQuiet || one.byHand).map(({ finishedAt }) => finishedAt),

@@ -27,7 +27,7 @@ export function saveBranch(
   return [...branches.slice(1 - MAX_BRANCHES), { id, name: null, run, leftAt, shownUntil }];
 }
 
-/** Finds the timeline branch that was saved when the `newest` interventions forked the run. Undo returns to it. */
+/** Finds the timeline branch that undo returns to: the one saved when the `newest` interventions were applied. */
 export function endedBy(
   newest: readonly Intervention[],
   checkpoint: RunCheckpoint,

@@ -16,7 +16,7 @@ export interface Focus {
   readonly key: Key;
   readonly settings: ServiceSettings;
   readonly kept: StoredValueKind;
-  /** True if the key is a public display board, for which the UI shows read results, not stored values. */
+  /** True if the key models a departure board. The UI then shows what a read returns, not the stored value. */
   readonly isBoard: boolean;
   /** True if concurrent versions are merged (a CRDT), so that a version has no single writer. */
   readonly merges: boolean;
@@ -151,8 +151,8 @@ const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
     const seen = new Map<StoredValueKind, Focus>();
     for (const key of Object.keys(settings.initial)) {
       const option = focusFor(services, service, key);
-      // Card terminals and payment orders only forward payments to another service, so they are shown with that service
-      // and cannot be selected.
+      // Offer no keys of card terminals or payment orders. These only forward payments, so the UI shows them with the
+      // service that receives the payments.
       const isFrontEnd = /terminal|orders/.test(groupOf(settings, key)?.kind ?? '');
       if (!isFrontEnd && !seen.has(option.kept)) seen.set(option.kept, option);
     }
@@ -163,7 +163,7 @@ const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
 const isAsked = ({ service, hasFrontServices }: Focus, asked: string, key: Key): boolean =>
   asked === service || (hasFrontServices && key.startsWith(`${service}:`));
 
-/** The other services that store a shard of the displayed value, under the same key. */
+/** When the displayed value is split over several services, returns those other than the displayed service. */
 export function shardsOf(scenario: Scenario): ServiceSettings[] {
   const focus = focusOf(scenario);
   return Object.entries(scenario.services).flatMap(([id, settings]) => {
@@ -178,8 +178,8 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
 }
 
 /**
- * Returns the key that a user-controlled client acts on. This is normally the client's own key, but is the displayed
- * key if that holds a different kind of value (e.g. a count instead of rupees).
+ * Returns the key that a user-controlled client acts on: its own key, unless the user is viewing another kind of value
+ * (e.g. a count instead of rupees). In that case, returns the key being viewed.
  */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
   const { key, settings, kept: valueKind } = focus;

@@ -97,8 +97,8 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
 }
 
 /**
- * Returns how many of `hosts` are Raft voters (`have`), and the total number of voters (`of`). Joint consensus has two
- * voter sets; the result is for the set in which `hosts` is further from a majority.
+ * Returns how many of `hosts` are Raft voters (`have`), and the total number of voters (`of`). During joint consensus,
+ * uses whichever of the two voter sets gives `hosts` the smaller margin of votes.
  */
 export function votesOf(
   deciders: Group['deciders'],
@@ -134,7 +134,7 @@ interface Known {
   readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
-/** Returns whether each running host can read and write. Null unless Raft is set to serve reads locally. */
+/** Returns whether each running replica on `hosts` can read and write. Null unless Raft serves reads locally. */
 export function withLocalReads(
   simulation: Simulation,
   { service, key, settings }: Focus,
@@ -200,7 +200,8 @@ export function patternsOf<S extends Side>(
   const service = mainService(scenario);
   const replicasIn = ({ hosts }: Side): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
-  // Sort largest first, and equal sides in reverse order. The first side then keeps its pattern if the other splits.
+  // Largest first. In a tie the later side comes first, so that the earlier side keeps its pattern if the later one
+  // splits.
   const bySize = sides.toReversed().sort((x, y) => replicasIn(y) - replicasIn(x));
   return new Map(bySize.map((side, rank) => [side, rank === 0 ? 2 : rank % 2 === 1 ? 1 : 3]));
 }
@@ -217,14 +218,14 @@ export function groupsOf(
 ): Group[] {
   const service = mainService(scenario);
   const sides = sidesOf(scenario, cut);
-  // True if we know which replicas vote: from their state (`known`), or because the mode replicates a log.
+  // True if the replicas' state is available (`known`) or the mode uses log-based consensus, and so has voters.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { keepers, decidersFor, powersFor } = known ?? {
     keepers: service.hosts,
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // Say which requests each side can serve only in a partition, and only if no injected bug or sharding affects that.
+  // Omit the text on what each side can serve if there is no partition, or if a bug or sharding could make it wrong.
   const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));

@@ -71,8 +71,8 @@ type RunRequest =
       readonly time: Micros;
     }
   /**
-   * Replaces this run's interventions with another run's. Validation is skipped: it would reject an intervention that
-   * had an effect in the other run's consistency mode but has none in this one.
+   * Replaces this run's interventions with another run's, without validating them. Validation rejects any intervention
+   * that has no effect, and whether one has an effect can depend on the run's consistency mode.
    */
   | {
       readonly type: 'adopt';

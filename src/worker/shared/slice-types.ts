@@ -127,8 +127,8 @@ export interface RunSummary extends Holdings {
    */
   readonly signs: readonly (DisplayValue | null)[] | null;
   /**
-   * What a read would report at each replica: the data's age, in µs rounded down to whole seconds, or null if the read
-   * would be refused. Absent if the map shows stored values rather than read results.
+   * For each replica, the age of the data that a read would return (in µs, rounded down to whole seconds), or null if
+   * it would refuse the read. Present only if the map shows read results.
    */
   readonly looks?: readonly (ReplicaReadStatus | null)[];
   /** Each host's role and replication lag. Set only if the service has non-voting replicas or had a forced failover. */
@@ -218,7 +218,7 @@ export interface Holdings {
   readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
   /** Each host's contribution to a counter-like value: the sum of the acknowledged writes sent to that host. */
   readonly contributions?: Readonly<Record<string, number>>;
-  /** For each host, the acknowledged amount that its counter is missing. Omits hosts that lag by less than 1 s. */
+  /** For each host, the sum of the acknowledged writes that its counter lacks. Omits hosts less than 1 s behind. */
   readonly lacking?: Readonly<Record<string, number>>;
   /** For each host, the keys whose value on that host is negative. */
   readonly belowZero?: Readonly<Record<string, readonly Key[]>>;

@@ -1,4 +1,4 @@
-/** A view of the log and simulation as of an earlier time. Operations that finished later appear as pending. */
+/** Shows the message log and simulation as they were at a given time. Operations that finished later appear pending. */
 import type {
   Flight,
   Micros,

@@ -14,8 +14,8 @@ export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
   kind === 'merkle' ? 'beat' : messageClass;
 
 /**
- * Whether a message is `drawn`, or else why not. `not-asked` means that it is unrelated to the selected row or
- * operation, so it is not counted as omitted.
+ * Whether the diagram draws a message, or the reason why not. `not-asked` means that the user's row or operation filter
+ * excludes it; such messages are not counted as omitted.
  */
 type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
 
@@ -102,7 +102,7 @@ function isRepeat({ flight }: Passage, { flight: before }: Passage, own: boolean
   if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
     return false;
   const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;
-  // `own` means that the message serves a client shown in the diagram. Such a message counts as a repeat only if the
-  // previous one was dropped, and never if it is a request.
+  // Be stricter if the message serves a client shown in the diagram (`own`): it is a repeat only if it is not a request
+  // and the previous message was dropped.
   return same && (!own || (before.fate === 'died' && flight.messageClass !== 'request'));
 }

@@ -308,7 +308,7 @@ export const INITIAL_FAULTS = [
   { kind: 'hold' as const, at: 700_000, pairs: [['vashi', 'bkc']] as [string, string][] },
 ];
 
-/** The faults to test. Their order ensures that each can be applied, even if a test skips some of the earlier ones. */
+/** The faults to test, ordered so that each can be applied whether or not the earlier ones were. */
 export const FAULT_CASES: readonly FaultCase[] = [
   {
     name: 'isolate',

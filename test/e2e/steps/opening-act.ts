@@ -178,7 +178,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     await expectSideLabel(context, 'north', 3, null);
     await actions.saw?.('refused');
     await expectShown(context, 'ravi', words.outcome.paid, words.outcome.left({ left: 200 }));
-    // Check the verdict first: on a small screen, the mode selector soon replaces it.
+    // Check the consistency verdict first, because on a small screen the mode selector soon takes its place.
     await expect(on.verdict(visit)).toContainText(words.verdict.fits);
     await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 3 }));
     const north = { side: words.inGroup.north, copies: 3, of: 5 };

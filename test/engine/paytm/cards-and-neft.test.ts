@@ -151,7 +151,7 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
   );
 });
 
-test('retries of a call to another service continue after the call is refused twice at the same instant', () => {
+test('a call to another service keeps being retried, even if two retries are requested at the same instant', () => {
   const errands: OutboundCalls = new Map();
   const asked: number[] = [];
   const out = { call: (_: string, __: unknown, attempt: number) => asked.push(attempt) };

@@ -58,7 +58,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
     },
   );
 
-  // Checks acknowledged payments only. Leaving CP mode also applies uncommitted ones, which may overdraw the balance.
+  // This test checks acknowledged payments, not the balance: leaving CP mode can overdraw it with uncommitted payments.
   test(
     'acknowledged payments never total more than the initial balance, even across a switch to CP and back',
     { timeout: LONG },
@@ -128,7 +128,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
 describe('a ledger with a spending limit for partitions', () => {
   const beyond = (kind: Kind, runs: number) =>
     findFailingPlan(
-      // Remove the mode switches from the random plan, since the overdraft limit does not apply in CP mode.
+      // Disable mode switches, because CP mode does not enforce the spending limit.
       (plan) => lowest({ ...plan, switches: [] }, LIMIT, kind) >= -LIMIT * (CITIES.length - 1),
       runs,
     );

@@ -10,7 +10,7 @@ import { checkpointAt } from '../../worker/opening-run.ts';
 import { check, ISLAND, ms, pay, resolved, runOf, switchTo } from '../runs.ts';
 import { HOME_MODES, home } from './home.ts';
 
-/** Scenarios cannot define new modes, so the toy protocol `home` takes over the AP mode. */
+/** The mode under which the toy protocol `home` runs. It replaces AP, because scenarios cannot define new modes. */
 const HOME: Mode = 'ap';
 const parts: FullEngineParts = {
   ...fullEngineParts,

@@ -76,7 +76,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type in mode %s',
   });
 });
 
-test('an ordinary wallet is stored as a plain number, without the `is` field that holds structured values', () => {
+test('a built-in wallet’s stored value has no `is` field, which only structured data types use', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100)] });
   const simulation = composeSimulation(run, composed(run).scenario, fullEngineParts);
   simulation.runUntil(ms(2000));

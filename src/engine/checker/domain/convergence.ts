@@ -1,8 +1,8 @@
 /**
- * Checks eventually consistent sets and counters (as in Maelstrom). No read may show something never added, and final
- * reads must show every add. If the history marks no read as final, a read is final when no other read starts after it
- * ends (Jepsen's set-full). A stale read that is its process's last, but is not final, makes the verdict unknown: the
- * replica may still catch up.
+ * Checks eventually consistent sets and counters (as in Maelstrom). No read may show a value that was never added, and
+ * final reads must show every add. If the history marks no read as final, a read counts as final if no other read
+ * starts after it ends (as in Jepsen's set-full). If a process ends on a stale read that is not final, the verdict is
+ * unknown, because its replica may still catch up.
  */
 import { byKey, firstUnder, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';

@@ -33,7 +33,7 @@ export function judgeDomain(
   initial: (service: string, key: Key) => number,
   scopes: Partial<Record<'doubleBooking' | 'overselling', Scope>> = {},
 ): DomainJudged {
-  // Mark operations outside an invariant's scope as failed; removing them would shift the indices in violations.
+  // To exclude an operation from a check, mark it as failed. Removing it would shift the reported indices.
   const within = (scope: Scope = () => true): readonly OperationRecord[] =>
     records.map((record) => (scope(record) ? record : { ...record, outcome: 'failed' }));
   return {

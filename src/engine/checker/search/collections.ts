@@ -10,7 +10,7 @@ export interface Sequential<State> {
   /** The state after `operation`, or undefined if its result is impossible. An unknown outcome allows any result. */
   after(state: State, operation: RecordedOperation): State | undefined;
   looks(operation: RecordedOperation): boolean;
-  /** Returns values that must be written before `operation` can apply in `state`. Used only to prune the search. */
+  /** A pruning hint for the search: the values that must be written before `operation` is legal in `state`. */
   wants?(state: State, operation: RecordedOperation): readonly unknown[];
   gives?(operation: RecordedOperation, want: unknown): boolean;
   /** For an operation of unknown outcome, the event index after which it has no visible effect. Prunes the search. */

@@ -21,8 +21,8 @@ export class Configurations {
   private count = 0;
 
   /**
-   * Records a visit to the configuration `same`. `spent` counts the unknown-outcome operations used to reach it, per
-   * group of identical ones. Returns false if an earlier visit used at most as many from every group.
+   * Records a visit to the search configuration `same`. `spent` counts the unknown-outcome operations used so far, by
+   * group. Returns false (prune) if `same` was already reached without using more from any group.
    */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);

@@ -82,8 +82,8 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
 }
 
 /**
- * The write `other` cannot fall between a read and the write that it saw. If the known order rules out one side, adds
- * an edge that puts `other` on the remaining side.
+ * Orders the write `other` relative to a read of the same key. It must precede the write that the read saw, or else
+ * follow the read. If one of these is ruled out, adds an edge for the alternative.
  */
 function inferOverwrite(order: Order, { by: reader, of }: Observation, other: number): void {
   if (of === null) order.add({ from: reader, to: other, why: 'overwrite' });
@@ -128,8 +128,8 @@ function observationsIn(
       const same = writes.filter(
         (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
       );
-      // The read may have seen any write of this value. Exclude a write if a later write of the same value completed
-      // before the read began.
+      // Find the writes of this value that the read may have seen. Exclude any that was followed by another write of
+      // the same value before the read began.
       const again = Math.max(
         -1,
         ...same.map(({ call, end }) => (end < operation.call ? call : -1)),

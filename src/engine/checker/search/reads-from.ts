@@ -5,8 +5,8 @@ import type { RecordedTransaction } from '../steps.ts';
 /** A transaction, or a part of one, that the search orders as one atomic step. */
 export interface SerialUnit {
   /**
-   * The transaction took effect between the event indices `call` and `end`. `end` is lowered if a transaction that read
-   * its writes completed sooner.
+   * The transaction took effect between the event indices `call` and `end`. `end` is the earliest completion of this
+   * transaction or of any that read its writes.
    */
   call: number;
   end: number;

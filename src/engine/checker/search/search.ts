@@ -63,8 +63,8 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly frames: Frame[] = [];
   private state: number;
   /**
-   * The memoization key of the current search position: [next operation to complete, model state, ...operations in
-   * progress at that completion]. It includes only operations that are not yet linearized.
+   * The memoization key of the current search position: [task, state, ...open]. `task` is the earliest-completing
+   * operation not yet linearized, and `open` lists the unlinearized operations invoked before it completes.
    */
   private readonly here: number[] = [];
   /**

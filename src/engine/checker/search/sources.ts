@@ -23,8 +23,8 @@ const MOST_SLOWLY = 3000;
 export function sourcesOf(model: RecordedModel, known: Operations): Links | null {
   if (known.length > MOST) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
-  // If the last operation to complete is a failure, treat its outcome as unknown: a read may have seen its value before
-  // it failed.
+  // If the last operation to complete failed, treat its outcome as unknown. A read may have seen its value before it
+  // failed.
   const adjusted = known.map((operation): RecordedOperation => {
     const refused = operation.type === 'fail' && operation.end === last;
     return refused ? { ...operation, type: 'info' } : operation;
@@ -157,7 +157,7 @@ function mayDependOn(reader: RecordedOperation, other: RecordedOperation): boole
   switch (f) {
     case 'get':
       return other.f !== 'get' && type === 'ok' && String(answered).includes(String(other.asked));
-    // A dequeue depends on the enqueue of its item. An enqueue depends on any dequeue that may have removed its item.
+    // A dequeue depends on its item's enqueue, and an enqueue on any dequeue that may have taken its item.
     case 'dequeue':
       return other.f === 'enqueue' && type === 'ok' && isSameRecordedValue(answered, other.asked);
     case 'enqueue':

@@ -88,8 +88,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
     taken ? [] : [{ since: put.end, due: due[at]! }],
   );
   /**
-   * Some elements must have left the queue, yet no dequeue returned them. True if dequeues of unknown outcome could
-   * have removed them all in time, assuming that the queue was empty at `emptyAt`.
+   * Whether dequeues of unknown outcome can account for the elements that must have left the queue but that no dequeue
+   * returned. Each must leave by its own deadline, and by `emptyAt` if it was enqueued before then.
    */
   const canGo = (emptyAt: number): boolean => {
     const gone = left
@@ -100,8 +100,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
   return empty.every(({ call, end }) =>
-    // A dequeue that returned "empty" is valid only if the queue could be empty at some point during the call. Look for
-    // that point from the call's start, and from the start of each dequeue of unknown outcome during the call.
+    // If a dequeue found the queue empty, find a moment during that call when it could have been. Search from the start
+    // of the call, and again from the start of each dequeue of unknown outcome within it.
     [call, ...open.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
@@ -109,7 +109,7 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   );
 }
 
-/** Each element's deadline for leaving the FIFO queue: the earliest time by which a later one was dequeued. */
+/** For each element, the time by which FIFO requires it to be gone: the first dequeue of a later element. */
 function deadlines(elements: readonly Element[]): readonly number[] {
   const due = elements.map(() => Infinity);
   const late = [...elements.keys()].sort((a, b) => elements[b]!.put.end - elements[a]!.put.end);

@@ -53,7 +53,8 @@ function hasOrder(register: Register): boolean {
     }
     chains.push(chain);
   }
-  // Chains start at a blind write or the initial value. A value in no chain means that updates form a cycle.
+  // Every value must be in a chain of updates that starts at a blind write or the initial value. A value left over
+  // means that updates form a cycle.
   return chained === values.size && areOrderable(chains);
 }
 

@@ -66,7 +66,7 @@ export class HistorySubset {
   }
 
   private isLink({ f, type }: RecordedOperation): boolean {
-    // A read-modify-write need not be removed with the write that it read: it can become a blind write.
+    // Keep a read-modify-write even if the write that it read is removed. It then counts as a blind write.
     return this.chained && f !== 'read' && (f !== 'cas' || type !== 'fail');
   }
 }

@@ -56,7 +56,7 @@ class IntList {
 }
 
 export class DependencyGraph {
-  /** The number of transactions, which are the first nodes. Later nodes are helpers that only connect them. */
+  /** The number of transactions. They are nodes 0 to `transactions - 1`; all other nodes are auxiliary. */
   readonly transactions: number;
   private nodes: number;
   private readonly from = new IntList();

@@ -129,7 +129,7 @@ export class RwRegisters {
     register.writers = [...writers].toSorted(
       (a, b) => this.transactions[a]!.call - this.transactions[b]!.call,
     );
-    // The version order is total only if every writer, except possibly the first, read the version that it replaced.
+    // The version order is total only if there is no blind write, apart from the register's very first write.
     const [first, ...others] = [...register.versions.values()];
     const updates = others.flatMap(({ updaters }) => updaters).length + first!.updaters.length;
     const blind = writers.size - updates;

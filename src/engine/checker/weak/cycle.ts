@@ -76,8 +76,8 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
   };
   const isLeft = ({ from, to }: OrderEdge): boolean => !clear[from] && !clear[to];
   clearSorted(edges);
-  // The sort above removed the nodes that are unreachable from any cycle. Now sort the reversed graph to remove those
-  // that cannot reach a cycle, so that every remaining node has a successor.
+  // Prune the graph so that every node has a successor. The topological sort above removed the nodes upstream of all
+  // cycles. Sorting the reversed graph now removes those downstream.
   const left = edges.filter(isLeft);
   clearSorted(left.map((edge) => ({ ...edge, from: edge.to, to: edge.from })));
   const core = left.filter(isLeft);

@@ -102,10 +102,7 @@ export class SessionDependencies implements SessionChains {
     this.edges = this.visible();
   }
 
-  /**
-   * Given one session's writers of a key, returns the last one among the session's first `count` transactions, or
-   * `NOBODY`.
-   */
+  /** Returns the last of `writers` among their session's first `count` transactions, or `NOBODY` if there is none. */
   lastWriter({ by: writers }: Writes, count: number): number {
     let low = 0;
     let high = writers.length;

@@ -95,7 +95,7 @@ export class Interleaving {
           this.place(next);
         }
       });
-      // Repeat until nothing changes: placing a read may unblock a write in an earlier session.
+      // Repeat until nothing changes: ordering a read may unblock a write in a session already visited.
       if (this.placed.length === before) return writes.sort((a, b) => a - b);
     }
   }

@@ -25,7 +25,7 @@ export const WEAK_MODELS = [
 export type WeakModel = (typeof WEAK_MODELS)[number];
 
 const SEARCH_BUDGET = 1_000_000;
-/** Step limit for the first, quick attempt to find a valid order. One more step is allowed per transaction. */
+/** Step limit for the first, quick search for a valid order. The number of transactions is added to it. */
 const QUICK_BUDGET = 1000;
 const PROOF_BUDGET = 10_000;
 

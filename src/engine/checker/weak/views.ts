@@ -141,7 +141,7 @@ export function saturateEdges(
   }
 }
 
-/** Picks an earliest element of `some` and drops those that follow it. By transitivity, they need no edges. */
+/** Picks an earliest element of `some` and drops all that follow it. By transitivity, those need no edges. */
 function foremost(
   some: readonly number[],
   precedes: (a: number, b: number) => boolean,

@@ -17,7 +17,7 @@ export interface Posting {
   /** Change to the balance in rupees; negative for a debit. */
   readonly amount: number;
   readonly fate: PostingStatus;
-  /** How many extra times retries applied this debit or credit. An undo does not reverse those duplicates. */
+  /** How many times a retry wrongly applied this debit or credit again. An undo does not reverse these. */
   readonly repeats?: number;
 }
 
@@ -131,7 +131,7 @@ export const account: Kind = {
   mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
 };
 
-/** The rupees that the account overspent by relying on incoming payments that a saga later cancelled. */
+/** How far the account was overdrawn, in rupees, by spending incoming payments that were later cancelled. */
 export function spentOfCancelled({ postings }: Account, opening: number): number {
   let [balance, cancelled, spent] = [opening, 0, 0];
   for (const posting of postings) {

@@ -27,7 +27,7 @@ interface SwitchSnapshots extends PnCounter {
 }
 
 interface Shared extends CounterState {
-  /** Snapshots of the counter from the last switch to a mode in which each replica sells its stock independently. */
+  /** The replicas' counter snapshots from the last switch to a mode in which they sell without coordinating. */
   readonly versions?: SwitchSnapshots;
   /** The counter snapshots that replicas exchanged at the last switch to a log-based mode such as Raft, if any. */
   readonly log?: SwitchSnapshots;
@@ -50,15 +50,15 @@ function partOf(state: Shared, replica: ReplicaId, copies: number): number {
 }
 
 /**
- * The stock that is safe to sell after a switch to Raft. A replica that has not yet reported its sales is assumed to
- * have sold its whole share.
+ * The stock that is safe to sell after a switch to Raft. Before the switch, each replica sold from its own share. A
+ * replica that has not yet reported its sales is assumed to have sold all of that share.
  */
 function commonIn(state: Shared): number {
   const { from, log, versions } = state;
   const left = from + total(state);
   if (!log || isWhole(log)) return left;
-  // Each replica's share is computed from all replicas' snapshots at the earlier switch to independent selling. If a
-  // snapshot is missing, the shares are unknown, so sell nothing.
+  // The replicas' shares of the stock are computed from the snapshots in `versions`. If any is missing, the shares are
+  // unknown, so sell nothing.
   if (versions && !isWhole(versions)) return 0;
   const unheard = Array.from({ length: log.copies }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),

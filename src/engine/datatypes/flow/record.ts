@@ -41,7 +41,7 @@ export function calleeOf({ party, key: fixed, service }: FlowCall, payer: Key, p
 const atRisk = ({ stages }: FlowTable, payments: readonly Payment[]): number =>
   payments.reduce((sum, { stage, amount }) => sum + (stages[stage]!.atRisk ? amount : 0), 0);
 
-/** Returns a payment's next stage: `next`, or the `onExceeded` stage if `next` would exceed the risk limit. */
+/** Returns the stage that a payment moves to: `next`, or `onExceeded` if too much money would be at risk. */
 function within(table: FlowTable, others: readonly Payment[], amount: number, next: string) {
   if (!table.limit || !table.stages[next]!.atRisk) return next;
   const { each = Infinity, total = Infinity, onExceeded } = table.limit;
@@ -161,7 +161,7 @@ const transfers = ({ calls }: FlowTable): Partial<Kind> => ({
   needs: (content, payer, asked, id) => {
     const request = actionFieldsOf(asked, 'pay-to');
     if (!request || paymentIn(content, id)) return [];
-    // List the services that the payment calls. Undo and commit calls (which set `of`) add no new services.
+    // List the services that the payment calls. Skip undo and commit calls, which go to the same services.
     return Object.values(calls).flatMap((call) =>
       call.of === undefined ? calleeOf(call, payer, String(request['to'])).service : [],
     );

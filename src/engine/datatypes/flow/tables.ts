@@ -4,8 +4,8 @@ import type { FlowCall, FlowStage, FlowTable } from './table.ts';
 const seconds = (...times: number[]): number[] => times.map((time) => time * 1_000_000);
 
 /**
- * Call settings for a single attempt: the timeout is shorter than the retry delay. We assume 6 s per bank, since UPI
- * (India's instant payment system) must reply within 15 s (NPCI circular, April 2025).
+ * Settings for a call that is never retried, because it times out before the first retry is due. We assume 6 s per
+ * bank, since UPI (India's instant payment system) must reply within 15 s (NPCI circular, April 2025).
  */
 const ONCE = { timeout: 6_000_000, backoff: seconds(12) };
 /** Retries until the bank answers. This models reconciliation, which at real banks may take until the next day. */

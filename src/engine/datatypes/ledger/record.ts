@@ -97,8 +97,8 @@ function unconfirmed(seen: Content, { replica, others = [] }: ChangeContext): nu
 }
 
 /**
- * Bounds overdrafts: a replica's payments that have not reached all other replicas may total at most `limit`. Does not
- * apply with a replicated log.
+ * Limits overdrafts. A replica refuses a payment if it would then have paid out more than `limit` that other replicas
+ * have not confirmed. Does not apply with a replicated log.
  */
 const within = (limit: number): Partial<Kind> => ({
   needsOthers: true,
@@ -146,7 +146,7 @@ export const ledgerWith = (rights: Kind): Kind => ({
   join,
   missing: (content, request) =>
     request.filter(({ id, outcome }) => outcome === 'ok' && !has(content, id)).length,
-  // A key's spending `limit` applies only if replicas merge their ledgers.
+  // A key's spending `limit` applies only if the ledger is replicated as a CRDT (`join: 'merge'`).
   under: ({ join: joining, limit }) => {
     if (joining !== 'merge' || limit === undefined) return {};
     // Other services may not call this key (`serves: []`), as their debits would bypass the spending limit.

@@ -30,7 +30,7 @@ function written(
   return contentOf(insert(state, graphemes, after, nextTag(state, at.replica), at.client));
 }
 
-/** Counts a string's occurrences in `letters`. Their creation order keeps each inserted string in one piece. */
+/** Counts a string's occurrences in `letters`, taken in id order so that later edits do not split it up. */
 const timesWritten = (letters: TextCharacters, textKind: string): number =>
   letters
     .map(({ sign }) => sign)
@@ -38,8 +38,8 @@ const timesWritten = (letters: TextCharacters, textKind: string): number =>
     .split(textKind).length - 1;
 
 /**
- * Counts the characters that acknowledged writes inserted but that have been lost (not deleted). It counts missing
- * single characters and missing whole strings separately, and returns the larger character total.
+ * Counts the characters that were inserted by acknowledged writes and then lost (not deleted). Returns the larger of
+ * two estimates: one compares single characters, the other whole inserted strings.
  */
 export function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
@@ -85,8 +85,8 @@ export const textKind: Kind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // Edit positions refer to the text that the client saw, so return the ids of that text's characters. Omit any that
-    // a last-writer-wins merge has since discarded.
+    // Returns the character ids of the text that the client saw, since its edit positions refer to that text. Omits
+    // characters that a last-writer-wins merge has since discarded.
     const there = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {

@@ -18,7 +18,7 @@ export const likes: Lesson = {
   version: 1,
   id: 'likes',
   run: { scenario: 'merging', settings: FANS_STOP, seed: SEED },
-  // Start before any client sends a like, so that each partitioned city counts only its own likes.
+  // Start the lesson before the first like, so that no like replicates between cities before the partition.
   starts: ms(1000),
   steps: [
     {

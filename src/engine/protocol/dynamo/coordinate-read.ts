@@ -15,7 +15,7 @@ import type { Coordination, DynamoMessage, DynamoStep } from './types.ts';
 
 const NO_REPLICAS: readonly ReplicaId[] = [];
 
-/** Cached one-replica lists. They save memory, as the history keeps the list of who answered each read. */
+/** Shared one-element replica lists. The history stores who answered each read, so sharing saves memory. */
 const SINGLES: (readonly ReplicaId[])[] = [];
 const only = (replica: ReplicaId): readonly ReplicaId[] => (SINGLES[replica] ??= [replica]);
 

@@ -58,8 +58,8 @@ export function hintFor(step: DynamoStep, owner: ReplicaId, version: DynamoVersi
 }
 
 /**
- * After a restart, resends every stored version to all peers. Staleness bounds depend on knowing which writes each peer
- * has received, and the crash erased that knowledge.
+ * After a restart, resends every stored version to all peers, if staleness is tracked. The staleness bounds need to
+ * know which writes each peer has, and this replica forgot that in the crash.
  */
 export function resendAllAfterRestart(step: DynamoStep): void {
   const { state, config, now } = step;

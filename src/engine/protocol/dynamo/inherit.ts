@@ -30,8 +30,9 @@ function versionOf(
 }
 
 /**
- * Builds a replica's initial journal after a switch to Dynamo. Values of keys that it does not own become hints. If
- * hinted handoff is on, CRDT values converted by the switch are also stored as hints, so that peers get them sooner.
+ * Builds a replica's initial journal after a switch to Dynamo. It stores the values of keys that it owns, and keeps the
+ * rest as hints for their owners. With hinted handoff on, CRDT values converted by the switch become hints too, to
+ * reach peers sooner.
  */
 export function inherit(
   self: ReplicaId,

@@ -85,8 +85,8 @@ export function mergingVersion(
 }
 
 /**
- * Returns a write's timestamp, later than any that this replica has issued. By default it is also later than the key's
- * known versions, to withstand clock skew. The settings `bareClock` and `stamp: 'client'` turn that off.
+ * Returns a write's timestamp, later than any that this replica has issued. To withstand clock skew it is also later
+ * than the key's known versions, unless `bareClock` or `stamp: 'client'` is set.
  */
 function nextStamp(
   { state, config, now }: DynamoStep,

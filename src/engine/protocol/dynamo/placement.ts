@@ -12,7 +12,7 @@ import type { Ring, PreferenceList } from './ring.ts';
 import { rankOf } from './round-trips.ts';
 import type { DynamoConfig, DynamoState, Placed, Placement, DynamoStep, Target } from './types.ts';
 
-/** One ring shared by all replicas of a service, so that it stays in the CPU cache. */
+/** Caches each service's hash ring, so that all its replicas share one object. This is faster than a copy each. */
 const rings = new WeakMap<DynamoConfig, Ring>();
 
 export function ringUnder(config: DynamoConfig): Ring {

@@ -45,7 +45,7 @@ export function leastOverlap(
   owners: readonly ReplicaId[],
   region: RegionOf,
 ): { readonly write: readonly ReplicaId[]; readonly read: readonly ReplicaId[] } {
-  // If only one quorum is restricted by region, choose it first, so that the other can avoid its replicas.
+  // Pick the region-restricted quorum first. The unrestricted quorum can then avoid those replicas.
   if (isAnywhere(write) && !isAnywhere(read)) {
     const swapped = leastOverlap(read, write, owners, region);
     return { write: swapped.read, read: swapped.write };

@@ -35,8 +35,8 @@ export function resolveDynamoConfig(setup: ProtocolSetup): DynamoConfig {
 }
 
 /**
- * Forces `batch` (sync before acknowledging) if staleness is tracked, because staleness bounds assume that no
- * acknowledged write is lost.
+ * Returns the commit log's sync mode. It is always `batch` (sync before acknowledging) if staleness is tracked, because
+ * staleness bounds assume that no acknowledged write is lost.
  */
 function resolveCommitLog({
   age,

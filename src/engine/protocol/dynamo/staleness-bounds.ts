@@ -47,7 +47,10 @@ export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void 
   if (state.debts.length > 0) state.debts = state.debts.filter((debt) => debt.owner !== owner);
 }
 
-/** The time, on `peer`'s clock, up to which `peer` has all of this replica's writes. Null if unknown. */
+/**
+ * Returns a time T, on `peer`'s clock, such that `peer` has all writes that this replica made before T. Null if
+ * unknown.
+ */
 export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId): Micros | null {
   const { sentAt, heardAt } = state.ways[peer]!;
   if (sentAt === null) return null;

@@ -98,7 +98,7 @@ function storeJoined({ state, out }: DynamoStep, version: DynamoVersion): void {
   out.persist(appliedRecord(version));
 }
 
-/** The injected bug `tombstone-dropped`: a delete loses its timestamp, so any older version revives the key. */
+/** Applies the injected bug `tombstone-dropped`, if on: a delete loses its timestamp, so an old value can reappear. */
 function withTombstoneBug(version: DynamoVersion, { bug }: DynamoConfig): DynamoVersion {
   const dropped = bug === 'tombstone-dropped' && version.value.data === null;
   return dropped ? { ...version, stamp: FIRST_STAMP } : version;

@@ -132,7 +132,7 @@ export interface HintStore {
   /** All hints, oldest first. */
   list: Hint[];
   /**
-   * By target replica and client: the highest write id stored as a hint so far. A hint with a higher id cannot be a
+   * The highest write id stored as a hint so far, per target replica and client. A hint with a higher id cannot be a
    * duplicate, so adding it needs no search.
    */
   readonly latest: Map<ClientId, VersionId>[];

@@ -117,8 +117,8 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
 const USUAL_REPLICATION = 3;
 
 /**
- * Returns settings that store each key on three replicas, in total or per region. Null if every host must store every
- * key, or if the quorums need more replicas.
+ * Returns settings that store each key on three replicas, in total or per region. Null if three are too few: staleness
+ * tracking needs a copy on every host, or a configured quorum is larger.
  */
 function threeReplicas(
   setup: ProtocolSetup,

@@ -140,8 +140,8 @@ function followIfLonger(state: NakamotoState, tip: LedgerBlock): number {
 }
 
 /**
- * Tries the request on the balances at the tip and at the newest confirmed block. Returns the failure reply if both
- * attempts fail, otherwise null.
+ * Returns the reply that refuses a request, such as an unaffordable payment, or null to accept it. The request is
+ * refused only if it fails both at the chain's tip and at the newest confirmed block.
  */
 function refusalOf(state: NakamotoState, request: Request): Reply | null {
   const { key } = request.op;
@@ -281,7 +281,7 @@ function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
 }
 
 const branches: Branches<Types> = {
-  // Rank all forks equally, since any could still become the longest. So a payment is lost only if no fork has it.
+  // All forks rank equally, since any could still become the longest. A payment counts as lost only if no fork has it.
   rank: () => 1,
   operations: ({ state, journal }, from) =>
     requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),

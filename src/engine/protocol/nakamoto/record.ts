@@ -17,7 +17,7 @@ import { confirmedIn, isOnChain, nakamotoProtocol as protocol } from './nakamoto
 import type { NakamotoConfig, NakamotoState } from './nakamoto.ts';
 
 const CONFIRMATIONS_MAX = 1000;
-/** Shorter block intervals would use too much memory, since a replica stores the balances for every block. */
+/** The minimum block interval in µs. It limits memory use, since a replica stores the balances after every block. */
 const BLOCK_INTERVAL_MIN = 100_000;
 
 const schema = v.strictObject({

@@ -84,8 +84,8 @@ function commandFor(
   if (protocol.facts(state).role !== 'leader')
     return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
-  // This replica already leads, so the takeover only changes the voters. `yields` lets a non-leader's concurrent
-  // takeover win.
+  // This replica is already the leader, so the forced takeover only changes the voters. `yields` gives priority to a
+  // concurrent takeover by another replica.
   return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 

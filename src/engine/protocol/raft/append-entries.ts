@@ -189,7 +189,7 @@ function commitUpTo(
   if (match <= state.commitIndex) return false;
   advanceCommit(state, lead, context);
   if (state.commitIndex < lastIndex(state.log)) return false;
-  // All entries are committed, so no further append is due to carry the new commit index. Send it now.
+  // Followers normally learn the commit index from the next append. No entries are pending, so send it now.
   replicate(state, lead, context, serves);
   return true;
 }

@@ -37,8 +37,8 @@ export function breakerStateOf(
 }
 
 /**
- * Returns the breaker's stored state. Unlike `breakerStateOf`, it still says `open` after the pause has ended, until a
- * trial request is admitted.
+ * Returns a circuit breaker's state without checking the clock. Unlike `breakerStateOf`, it reports `half-open` only
+ * once a trial request has been admitted.
  */
 export function recordedBreakerState(breakers: Breakers, service: string): AwaitedCalls['breaker'] {
   const breaker = breakers.get(service);

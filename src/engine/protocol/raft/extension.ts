@@ -23,7 +23,7 @@ function handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext
     if (message.kind !== 'forward' || !isDraining(state)) return false;
     context.out.send(from, { kind: 'not-leader', id: message.request.id });
   } else if (input.kind === 'timeout') {
-    // The `ship` timer only wakes the leader. Log entries that are due are sent to learners after every input anyway.
+    // The `ship` timer needs no action here, because entries that are due are sent to learners after every input.
     if (input.timer !== 'election' || !state.opening) return input.timer === 'ship';
     open(state, context);
   } else if (input.kind === 'invoke') {

@@ -9,14 +9,14 @@ import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * When a service leaves Raft, versions that never reached the log must lose to logged ones. This factor scales their
- * timestamps to below 1, the lowest Raft term. It is a power of two, so no precision is lost.
+ * Scales down the timestamps of data that never reached the Raft log, so that logged data wins after a switch away from
+ * Raft. Logged data has timestamps of 1 or more. A power of two loses no precision.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 
 /**
- * Exports the data, including uncommitted entries, for a switch to another protocol. Each version gets its (term,
- * index) as its timestamp. That is far below any clock time, so writes made after the switch win.
+ * Exports a replica's data, including uncommitted entries, for a switch to another protocol. Each version's timestamp
+ * is its (term, index). These numbers are far smaller than clock times, so writes made after the switch win.
  */
 export function exportVersions(
   state: RaftState,

@@ -36,8 +36,8 @@ export interface JoiningState extends RaftState {
 }
 
 /**
- * After a switch to Raft, the leader logs a command to start serving clients. The command uses this fake client id, so
- * that its retries are deduplicated.
+ * A fake client id for the log command that opens the service to clients after a switch to Raft. Having a client id
+ * lets Raft deduplicate retries of that command.
  */
 const OPENER = -2;
 const joinerOf = (replica: ReplicaId): number => OPENER - 1 - replica;

@@ -18,8 +18,8 @@ type ReadSettings = Pick<RaftScenarioSettings, 'maxAge' | 'age' | 'session' | 'w
 /** The leader's record of a follower's clock, used to bound the staleness of that follower's reads. */
 interface FollowerClock {
   /**
-   * A clock time that the follower reported, and when the leader received it. The leader uses the time only after a
-   * majority has acknowledged a later heartbeat, which proves that it still led.
+   * A clock reading from the follower, and when the leader received it. It waits here until a majority acknowledges a
+   * later heartbeat, which proves that the leader had not been deposed.
    */
   readonly waiting: { readonly time: Micros; readonly receivedAt: Micros } | null;
   readonly confirmed: Micros;
@@ -52,8 +52,8 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
   let { waiting, confirmed, mark } = state.clocks[to] ?? UNHEARD;
   if (!lead) return null;
   if (waiting && waiting.receivedAt < lead.confirmed) [confirmed, waiting] = [waiting.time, null];
-  // `mark` tells the follower that the log up to `index` was current at `time`. If the follower gets entries in
-  // periodic batches, keep the old mark while any committed entry is waiting for the next batch.
+  // Update `mark`, which tells the follower that the log up to `index` was current at `time`. Skip the update if the
+  // follower gets entries in batches and its current batch ends before the commit index.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
   if (isReachable && confirmed > -Infinity) mark = { time: confirmed, index: state.commitIndex };
   state.clocks = { ...state.clocks, [to]: { waiting, confirmed, mark } };
@@ -128,8 +128,8 @@ export function createLocalReadsRaft(
         const { request } = input;
         if (isRecent(state, request, now))
           return raft.step(state, input, config, effects(state, now, ageOf(state, now), out));
-        // This replica is too stale, so refuse the read or forward it to the leader. Always refuse if the client has
-        // seen a forced failover that this replica has missed, because this replica's leader is then stale too.
+        // This replica is too stale for the read, so refuse it or forward it to the leader. Never forward if the client
+        // has seen a later forced failover than this replica has: the request would go to a deposed leader.
         if (whenStale === 'refuse' || (request.after?.[0] ?? 0) > epoch) {
           out.note({ kind: 'refused', id: request.id, why: 'too-old' });
           return out.respond(request.id, { outcome: 'failed', why: 'too-old', answeredBy: [] });

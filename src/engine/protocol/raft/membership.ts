@@ -55,8 +55,8 @@ function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members 
 }
 
 /**
- * Lets the only voter acknowledge its own heartbeats, so that it stays leader even if no learner replies. Skipped in a
- * single-replica service, where it would change how previously saved runs replay.
+ * If the leader is the only voter, confirms its heartbeat rounds without waiting for replies from learners. Does
+ * nothing in a single-replica service, so that saved runs still replay identically.
  */
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { configuration, members, role: lead, self } = state;
@@ -94,8 +94,8 @@ export function changeMembers(state: RaftState, context: RaftContext): void {
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Ignore a requested membership (`wanted`) that is outdated or already in effect. Keep the request, though, because
-  // this leader's member list may be stale.
+  // Do nothing if the requested membership (`wanted`) is outdated or already in effect. Do not clear `wanted`, because
+  // this leader's view of the membership may be stale.
   if (!wanted || wanted.order < order || isSameSet(members, wanted.members)) return;
   // A leader must commit an entry in its own term before changing voters. The algorithm in dissertation 4.1 is unsafe
   // without this.

@@ -76,7 +76,7 @@ export function syncCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // This call is still needed in the payment's new stage, so restart the call's backoff and timeout.
+      // The payment moved to a new stage that waits for the same call, so restart the call's backoff and timeout.
       const nextAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
     }
@@ -118,7 +118,7 @@ export function armCallTimer(outboundCalls: OutboundCalls, now: Micros, out: Out
   else out.cancelTimer('call');
 }
 
-/** Builds the log command that stores the reply to a call to another service. `by` is the key to update. */
+/** Builds the log command that records the result of a call to another service. `by` is the key to update. */
 export function callResultCommand(
   { call, by }: OutboundCall,
   answer: Returned,

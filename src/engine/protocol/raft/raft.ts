@@ -69,7 +69,7 @@ function onStarted(state: RaftState, context: RaftContext): void {
     context.out.persist({ kind: 'entries', from: 0, entries: state.log.entries.slice() });
     if (context.config.past) return resumeElectionTimer(context, context.config.past.elapsed);
   } else {
-    // After a restart, act as if a leader was just heard, so as not to vote while its lease may still be valid.
+    // After a restart, assume recent contact with a leader. That delays voting until any leader's lease has expired.
     state.heardAt = context.now;
   }
   resetElectionTimer(context);

@@ -36,7 +36,8 @@ export function sendAppend(
     context.extension?.sendSnapshot(state, lead, context, to);
     return;
   }
-  // If the follower's next entry was compacted, this is just a heartbeat. Use index 0, where all logs match.
+  // If the follower's next entry was compacted but no snapshot is due yet, this is just a heartbeat. Use index 0, where
+  // all logs match.
   const prevLogIndex = isCompacted ? 0 : progress.next - 1;
   const keepsUp = due > 0 && lead.newest.length > 0 && progress.next === lastIndex(state.log);
   const entries = keepsUp

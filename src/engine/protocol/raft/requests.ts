@@ -48,7 +48,7 @@ function serve(
   }
   const appended = lead.writes.has(request.id);
   lead.writes.set(request.id, origin);
-  // A retry of an already appended operation only changes where the reply goes.
+  // If this is a retry of an operation that is already in the log, do not append it again.
   if (appended && context.config.bug !== 'no-dedupe') return;
   appendToLog(state, lead, context, { term: state.term, kind: 'command', request });
   replicate(state, lead, context, request.id);
@@ -64,8 +64,8 @@ function hold(state: RaftState, context: RaftContext, request: Request): void {
 }
 
 /**
- * Probes which members are reachable, using pre-vote requests. It never starts an election, since elections that are
- * not triggered by randomized timers could split the vote (§5.2).
+ * Finds which members are reachable by sending them pre-vote requests. It never starts an election, because without a
+ * randomized delay that could split the vote (§5.2).
  */
 function probePeers(state: RaftState, context: RaftContext, serves: OperationId): void {
   const round = state.asking.round + 1;

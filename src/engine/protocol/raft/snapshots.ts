@@ -137,8 +137,8 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // Explicitly refuse a snapshot from an old term. If its sender has since been re-elected, the reply carries that
-    // sender's current term, and would otherwise look like a success.
+    // Mark the reply as a refusal if the snapshot came from an old term. The reply's term alone is not enough: the
+    // sender may since have become leader of that term, and would read the reply as a success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,

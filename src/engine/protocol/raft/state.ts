@@ -102,7 +102,7 @@ export interface ForwardedRequest {
   readonly to: ReplicaId;
   /** For a follower read: the log index that must be applied before the read is served (dissertation 6.4). */
   readonly readIndex?: number;
-  /** Set during a leadership transfer. The old leader will still reply, so the request stays pending. */
+  /** Set during a leadership transfer, to keep the request pending when the leader changes. The old leader will reply. */
   readonly outlastsLeader?: true;
 }
 

@@ -79,7 +79,7 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   onStored(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
   applyCommitted(state, context);
-  // `install` swaps in a restored state machine. Keep the original, which records the keys that this input changed.
+  // `install` replaces the state machine with a copy. Put the original back, as only it knows which keys just changed.
   const { machine } = state;
   install(state, context, takeSnapshot(state, context)!);
   state.machine = machine;
@@ -148,13 +148,13 @@ export function crossesEpochs(
   }
   if (message.kind === 'install-snapshot') {
     if (epoch > state.epoch) join(state, context, from, message);
-    // An `invitation` snapshot only announces a forced takeover. Hide it from Raft, which would treat its sender as
-    // leader.
+    // Consume an `invitation` snapshot, which only announces a forced takeover. Ordinary Raft would mistake its sender
+    // for the leader.
     return message.invitation === true;
   }
   if (epoch === state.epoch) return false;
-  // The message comes from a later epoch, that is, from after a forced takeover. Reject it, so that its sender notices
-  // this replica's older epoch and sends a snapshot.
+  // The sender knows of a forced takeover that this replica missed. Reject the message: the rejection carries this
+  // replica's older epoch, which prompts the sender to send a snapshot.
   context.out.send(from, {
     kind: 'append-entries-reply',
     term: state.term,

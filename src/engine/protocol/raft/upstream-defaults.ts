@@ -53,8 +53,8 @@ export const RAFT_UPSTREAM_DEFAULTS = [
     sets: { own: { diskStallsLeader: true } },
   },
   {
-    // etcd does not deduplicate requests, so unlike this simulator it retries a write only if it was never sent (etcd
-    // client/v3/retry.go).
+    // etcd does not deduplicate requests, so its client retries only writes that were never sent (client/v3/retry.go).
+    // This simulator deduplicates retries.
     id: 'retries',
     modes: ['cp'],
     whose: 'etcd',

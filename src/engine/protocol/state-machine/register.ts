@@ -57,12 +57,12 @@ function outcomeOf(
   return content;
 }
 
-/** Upper bound on Raft terms. `writerOf` reserves this many CRDT author ids for each Raft log, one per term. */
+/** Upper bound on the number of Raft terms. `writerOf` uses it to give each term its own CRDT author id. */
 const TERMS = 2 ** 16;
 
 /**
- * A Raft leader changes CRDTs under the author id `writerOf(...) + term`. These ids never clash with replica ids, or
- * with those of another Raft log. `since` is the time at which this log began.
+ * Returns the base of the CRDT author ids for a Raft log that began at time `since`. Each leader adds its term to get
+ * its own id. The ids never clash with replica ids or with another log's ids.
  */
 export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
 

@@ -16,8 +16,8 @@ interface Equivocation {
 }
 
 /**
- * A Byzantine behaviour: it proposes a different block to each half of the replicas, and agrees with every vote that it
- * receives. At every third height, one of the blocks also repeats old requests.
+ * A Byzantine strategy: propose a different block to each half of the replicas, and echo every vote received. At every
+ * third height, one of the two blocks also repeats requests that were already decided.
  */
 const split: Equivocation = {
   proposals(state, real, to) {

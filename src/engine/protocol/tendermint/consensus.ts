@@ -222,7 +222,10 @@ const RULES: readonly Rule[] = [
   uponAnyPrecommits,
 ];
 
-/** Drops messages of old rounds. Dropping precommits is safe: if they decided a block, replicas stay locked on it. */
+/**
+ * Drops messages of old rounds. This is safe even if they decided a block, as enough replicas stay locked on that
+ * block.
+ */
 function pruneLog(state: TendermintState): void {
   const isNeeded = ({ round }: Signed): boolean =>
     Math.abs(round - state.round) <= 1 || round === state.valid?.round;
@@ -269,8 +272,8 @@ export function logMessage(state: TendermintState, message: Signed): void {
 export function catchUp(state: TendermintState, log: readonly Signed[], out: TendermintOut): void {
   for (const message of log) {
     logMessage(state, message);
-    // Check for a decision even if the message is a duplicate. Its first copy may have arrived before the replica
-    // reached this height, and only been stored.
+    // Check for a decision even after a duplicate message. The first copy may have been stored unprocessed, because it
+    // arrived before the replica reached this height.
     if (message.height === heightOf(state)) uponPrecommitsForBlock(state, out);
   }
 }

@@ -8,10 +8,16 @@ import { MUMBAI_CUTS, MUMBAI_FIBRES, MUMBAI_SITES, mumbai } from './mumbai.ts';
 
 const WALLETS = ['wallet-1', 'wallet-2', 'wallet-3', 'wallet-4', 'wallet-5'];
 const CUSTOMERS_A_PLACE = 2;
-/** High enough that few payments are declined: each wallet gets about 150 payments of Rs 55 per minute. */
+/**
+ * Each wallet's initial balance in rupees. High enough that few payments are declined, at about 150 payments of Rs 55
+ * per wallet per minute.
+ */
 const OPENING_BALANCE = 20_000;
 
-/** Client i uses wallets i and i + 1 (mod 5), so every wallet is used on both sides of the partition. */
+/**
+ * Builds client i, which uses wallets i and i + 1 (mod 5). That puts every wallet in use on both sides of the
+ * partition.
+ */
 function customer(index: number, site: string): ClientSettings {
   const wallet = (offset: number): string => WALLETS[(index + offset) % WALLETS.length]!;
   return {

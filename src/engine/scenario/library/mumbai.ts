@@ -32,7 +32,7 @@ export const MUMBAI_CUTS: NamedCut[] = [
   {
     id: 'island-city',
     fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'],
-    // Draw each cut where its link crosses the creek, so that the map's partition border follows the creek.
+    // Where along each link the cut is drawn, in thousandths. These points lie on the creek that divides the city.
     where: [400, 500, 500],
     groups: [
       { name: 'south', hosts: ['nariman-point', 'worli'] },

@@ -44,8 +44,8 @@ export function withContention(
   const keys = Object.keys(main.initial).slice(0, dice.between(1, 3));
   const isPoor = dice.chance(30);
   const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
-    // If balances are low, one client makes deposits. If a bug re-executes a declined payment, the payment can then
-    // succeed, which exposes the bug.
+    // If balances are low, make one client deposit money. This exposes bugs that re-execute a declined payment, because
+    // the higher balance lets the second execution succeed.
     const deposits = isPoor && index === 0 && client.workload!.blind !== true;
     const workload = { ...client.workload!, keys, ...(deposits && { change: 'add' as const }) };
     const calm = { gapMin: PATIENCE + MS, gapMax: PATIENCE + 500 * MS };

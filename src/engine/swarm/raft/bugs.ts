@@ -96,8 +96,8 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     weather: { cut: 60 },
   }),
   raft('membership-before-own-term-commit', 'leader-completeness', {
-    // The bug needs four voters and two partitions, each right after an election. Two successive leaders then remove
-    // different voters, which leaves two disjoint majorities.
+    // To trigger this bug, two successive leaders must each remove a different one of four voters, which leaves two
+    // disjoint majorities. That takes a partition right after each election.
     raft: {
       membership: 'single-server',
       preVote: true,

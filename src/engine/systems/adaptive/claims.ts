@@ -120,13 +120,14 @@ export const CLAIMS = [
   on('local-quorum')('local-answered', 'answered', [0.995, 1]),
   on('local-quorum')('local-stale', 'stale-share', [50 / 15_000, 200 / 15_000]),
   on('by-load')('load-answered', 'mumbai-at-peak', [0.95, 1]),
-  // Choosing the level by load keeps half the clients at QUORUM, so 50 to 200 fewer reads are stale than at ONE.
+  // The `by-load` policy keeps half the clients at QUORUM. Expect 50 to 200 fewer stale reads than with all at ONE.
   on('by-load')('load-stale', 'fewer-stale', [50, 200]),
 
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),
   on(null, 'mixed-storm', AFTER_STORM)('mixed-storm-stale', 'stale', [1, 25]),
 
-  // With no hold time, a replica switches policy rule up to 30 times in 30 s. A 10 s hold time cuts that to 4.
+  // With no hold time (minimum time between changes), a replica changes its active rule up to 30 times in 30 s. A 10 s
+  // hold time cuts that to 4.
   on('by-lateness', 'peak-no-hold', HALF_MINUTE)('no-hold-changes', 'most-changes', [5, 30]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-changes', 'most-changes', [1, 4]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),

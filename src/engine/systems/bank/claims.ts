@@ -25,7 +25,10 @@ const switchover = (at: number, to: string): Intervention => ({
 });
 const DRILL = [switchover(10, 'hyderabad'), switchover(20, 'mumbai')];
 
-/** Settings for a standby that is too slow even to forward requests, so all clients connect directly to the primary. */
+/**
+ * Settings that slow the standby to 50 ms per message. That is too slow even to forward requests, so clients connect
+ * directly to the primary.
+ */
 const OLD_MACHINE = [
   { path: 'hosts.hyderabad.serviceMicros', value: ms(50) },
   { path: 'clients.customer-*.host', value: 'mumbai' },
@@ -103,8 +106,8 @@ export const CLAIMS: Claim[] = [
   ...about('partition-operator', 'sync', 38, ['unanswered', [1230, 1320]], ['lost', 0]),
   // About 250 payments are lost: the primary acknowledges 25 a second for 10 s without replicating, then crashes.
   ...about('two-faults', 'semi-sync', 21, ['lost', [210, 265]]),
-  // `lost`: the old primary accepts 625 payments during the 25 s partition, and had 50 unreplicated before it.
-  // `second-confirmed`: the standby confirms 25 payments/s for the 17 s after it takes over.
+  // Expect about 675 lost payments: 625 that the old primary accepts during the partition, and 50 not yet replicated
+  // when it starts. The standby confirms about 425: 25 a second for 17 s after taking over.
   ...about(
     'partition',
     'async',

@@ -57,8 +57,8 @@ export const CLAIMS = [
   story('promised', [4500, ANY]),
   roomFirst('paid-in-3-hours', [5900, 6400]),
   roomFirst('let-in', [0.97, 1]),
-  // At most 200 customers are charged although their request timed out. This happens to up to 40 customers a second,
-  // and only in the 5 s before admission control starts.
+  // At most 200 customers are charged for a request that timed out: up to 40 a second, during the 5 s before admission
+  // control starts.
   roomFirst('untold-in-3-hours', [0, 200]),
   roomFirst('promised', [2300, 2500]),
   roomFirst('left', 0),

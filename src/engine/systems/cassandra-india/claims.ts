@@ -47,7 +47,7 @@ export const READINGS = {
 
 export const PARTITIONS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
 
-/** Lists of the cities that can still serve requests. Each array below gives one such list per entry of `PARTITIONS`. */
+/** The cities that can serve requests. The arrays below have one such list for each partition in `PARTITIONS`. */
 const [BOTH, MUMBAI, DELHI, NEITHER] = [['mumbai', 'delhi'], ['mumbai'], ['delhi'], []];
 const TWO_OF_THREE = [BOTH, BOTH, DELHI, BOTH, BOTH];
 const FIVE_OF_NINE = [BOTH, BOTH, BOTH, MUMBAI, NEITHER];

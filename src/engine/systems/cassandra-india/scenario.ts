@@ -37,7 +37,7 @@ const WALLETS_PER_CITY = 4;
 const wallet = (city: number, index: number) =>
   `family-${(city % CITIES.length) * WALLETS_PER_CITY + (index % WALLETS_PER_CITY) + 1}`;
 
-/** Eight background clients per city. Four use their own city's wallets, and four use those of the next in `CITIES`. */
+/** Eight background clients per city: four use their own city's wallets, and four use the next city's wallets. */
 const CUSTOMERS = CITIES.flatMap((site, city) =>
   Array.from({ length: 2 * WALLETS_PER_CITY }, (_, index) => ({
     id: `crowd-${city * 2 * WALLETS_PER_CITY + index + 1}`,
@@ -73,7 +73,7 @@ export const CUSTOMERS_PAY: Setting[] = CUSTOMERS.flatMap(({ id }) => [
   { path: `clients.${id}.workload.end`, value: ms(57_000) },
 ]);
 
-/** Each wallet is shared by two clients. These settings make both of them come from the same city. */
+/** Settings that make every background client use a wallet of its own city, so that cities share no wallets. */
 export const LOCAL_WALLETS: Setting[] = CUSTOMERS.filter(
   ({ shared, local }) => shared !== local,
 ).map(({ id, local }) => ({ path: `clients.${id}.workload.keys`, value: [local] }));

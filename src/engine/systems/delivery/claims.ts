@@ -22,7 +22,10 @@ const behind = (percentile: number, filter: Filter) =>
 const asha = { client: TRACK.watcher };
 const calm = { from: ms(5000), to: CUT.at };
 const inCut = { from: CUT.at, to: HEAL.at };
-/** Selects the isolated site's requests from 0.5 s after the cut (time to detect it) until 1 s before the heal. */
+/**
+ * Selects requests at the isolated site during the partition, except in its first 0.5 s (the time to detect it) and its
+ * last 1 s.
+ */
 const cutOff = { site: 'andheri', from: CUT.at + ms(500), to: HEAL.at - ms(1000) };
 const inRain = { from: ms(40_000) };
 
@@ -39,7 +42,8 @@ export const READINGS = {
   availability: { measure: 'availability', operation: 'read', unit: 'share' },
   'cut-off-reads': { measure: 'requests', operation: 'read', ...cutOff, unit: 'count' },
   'cut-off-answers': { measure: 'ok', ...cutOff, unit: 'count' },
-  // The largest move that readers at the Vashi site see for the delivery riders at the partitioned Andheri site.
+  // The largest forward jump in the position of a rider at the isolated Andheri site, as read at Vashi during the
+  // partition.
   'cut-off-riders': metres({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
   'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL.at, unit: 'ms' },
   'healed-worst': behind(100, { ...asha, from: HEAL.at + ms(7000) }),

@@ -12,8 +12,8 @@ const REGIONS = [
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716, toCloud: 12 },
 ];
 /**
- * The edge sites. `near` and `far` name the sites whose wallets this site's clients read. `near` is in the same region
- * (it may be this site), and `far` is in another region.
+ * The edge sites. Each site's clients read the wallets of two sites: `near`, in the same region (possibly the site
+ * itself), and `far`, in another region.
  */
 const EDGES = [
   { id: 'ahmedabad', lon: 72.5714, lat: 23.0225, home: 'mumbai', near: 'goa', far: 'lucknow' },

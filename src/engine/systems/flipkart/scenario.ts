@@ -15,8 +15,8 @@ export const CUT = { from: 12 * SECOND, to: 50 * SECOND };
 export const PRICE = 15_000;
 
 /**
- * The service and key that hold the number of phones in stock. The buyers' checkout keys share the prefix `stock:`,
- * because the UI groups keys by prefix.
+ * The service and key that hold the number of phones in stock. The UI groups keys by prefix, so the checkout keys below
+ * also start with `stock:`.
  */
 export const STOCK = { service: 'stock', key: 'stock:phones' };
 export const PLENTY = { path: `services.stock.initial.${STOCK.key}`, value: 500 };

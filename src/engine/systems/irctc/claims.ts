@@ -63,7 +63,7 @@ function outcome(
       }),
     );
   return [
-    // Without a partition, all 240 clients get a reply, so no berth is booked without the client knowing.
+    // Without a partition, all 240 clients get a reply, so every booking is acknowledged to its client.
     ...claims('whole', { ...whole, answered: 240, 'taken-untold': 0 }),
     ...claims('cut', cut),
   ];

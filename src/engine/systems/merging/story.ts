@@ -49,7 +49,7 @@ const buys = (client: string): Action => ({
 
 /** How long the demos' partition lasts, in ms: long enough for the replicas' counts of "likes" to differ by hundreds. */
 const ALONE = 6000;
-/** Several demos start here: 1.5 s before the partition, and before the scripted edits to the list and document. */
+/** A demo start time 1.5 s before the partition. The scripted list and document edits have not begun by then. */
 const EARLY = CUT.from - ms(1500);
 /** A demo start time just before the seat sale begins; later in the run no seats are left. */
 const BEFORE_SALE = ms(11_500);

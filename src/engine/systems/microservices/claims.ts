@@ -50,7 +50,7 @@ export const VARIANTS: Record<string, Variant> = {
   'orders-off': off('orders', 20, 25),
   'pay-off': off('pay', 35, 45),
   'slow-points': { timeline: [{ ...slow('points', 600), at: 2 * SECOND }] },
-  // Datagrams can be reordered, so a refund sent after the congestion overtakes a charge sent during it.
+  // Slows the payment link for 10 s and allows reordering, so that a refund can overtake its delayed charge.
   'pay-congested': {
     settings: [{ path: 'transport', value: 'datagram' }],
     timeline: [
@@ -101,8 +101,8 @@ export const CLAIMS: Claim[] = [
   ...about('pay-off', 'refund-once', ['no-lunch', [6, 12], [9.25, 10.75]]),
   ...about('pay-off', null, ...NO_VICTIM, ['caught-up', [0, 8500]]),
   ...about('pay-off', 'forgets-undos', ['no-lunch', 0]),
-  // With `forgets-undos`, a refund that arrives before its delayed charge is ignored. So the customers of about 20
-  // orders (placed from 40 to 42 s) pay but get no lunch.
+  // The `forgets-undos` preset has a bug: it ignores a refund that arrives before its charge. Expect about 20
+  // customers, who ordered between 40 and 42 s, to pay but get no lunch.
   ...about('pay-congested', 'forgets-undos', ['no-lunch', [13, 31], [20.5, 23]]),
   ...about('pay-congested', null, ...NO_VICTIM),
   // Every reward is applied twice: the first retry is sent after 1 s, but the reply takes 1.2 s.

@@ -9,7 +9,7 @@ import type { ClientSettings, KeySettings, Scenario, Setting } from '../../scena
 
 export const PRICE = 200;
 export const BALANCE = 5000;
-/** Every service's keys have this prefix, so that the UI treats them as accounts of the `pay` service. */
+/** The key prefix for all services. The UI groups keys by prefix, so it shows them with the payment accounts. */
 const KEYS = 'pay:';
 export const keyOf = (diner: string): string => KEYS + diner;
 

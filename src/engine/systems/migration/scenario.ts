@@ -73,7 +73,7 @@ const TO_NEW = { host: 'hyderabad', hosts: NEW };
 /** The timeline for each way to migrate: first the migration, then its rollback. */
 const PLANS = {
   'stop-and-copy': [
-    // Model the old host's downtime during the data copy as a forced failover that lasts `COPY`.
+    // Takes the old database offline while it is copied. This is simulated as a failover with a delay of `COPY`.
     { id: 'close-old', kind: 'takeover', at: MOVE, service, host: 'mumbai', delay: COPY },
     { id: 'open-new', kind: 'transfer', at: OPEN + ms(100), service, ...TO_NEW },
     { id: 'reopen-old', kind: 'takeover', at: OPEN + TRIAL, service, host: 'mumbai' },
@@ -131,8 +131,8 @@ export const migration: Scenario = {
   ],
   hosts: [...SITES.map(({ id }) => ({ id, site: id, disk })), { id: 'app', site: 'mumbai' }],
   services: {
-    // `old`, `new` and `app` are used only when migrating by dual writes. They come first because the UI shows the
-    // first service on each host.
+    // The services `old`, `new` and `app` are used only in the dual-write migration. They are listed first so that the
+    // UI, which shows only each host's first service, displays them.
     old: { ...alone('mumbai'), ...ACCOUNTS },
     new: { mode: 'cp', hosts: NEW, raft: ELECTIONS, ...ACCOUNTS },
     app: {

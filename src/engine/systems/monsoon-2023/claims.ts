@@ -38,8 +38,8 @@ function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Rang
     claim(`${strategy}-elsewhere`, 'lowest-elsewhere', [elsewhere, 1]),
     claim(`${strategy}-lost`, 'lost-writes', lost),
     claim(`${strategy}-converged`, 'not-converged', 0),
-    // Payments stay in CP mode, so the cut-off Andheri client is refused for 75 s of the 178 s run. Its availability is
-    // about 58%.
+    // The payment service is always in CP mode. So a client at the Andheri site is refused while that site is cut off
+    // (75 s of the 178 s run), which gives about 58% availability.
     claim(`${strategy}-pay-andheri`, 'pay-andheri-availability', [0.53, 0.63]),
     claim(`${strategy}-pay-violations`, 'pay-violations', 0),
   ];
@@ -59,8 +59,8 @@ export const CLAIMS = [
   // The `stay` preset stays in AP mode longer, so the cut-off site is unavailable for only 10 s of 178 s.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   under('stay')('stay-violations', 'violations', [210, 340]),
-  // The `forward` preset resolves conflicts by keeping the greatest value. Such keys are not checked for
-  // linearizability, so check instead that values never go backwards.
+  // The `forward` preset resolves conflicts by keeping the greatest value. The linearizability check skips keys that
+  // merge this way, so check instead that values never decrease.
   ...outcome('forward', [0.98, 1], 0.98, 0),
   under('forward')('forward-regressions', 'regressions', 0),
 ];

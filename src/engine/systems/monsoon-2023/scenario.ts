@@ -97,8 +97,8 @@ const decisions = (off: boolean): Setting[] => [
 ];
 
 /**
- * Makes clients write the current time, so that they never run out of new values. By default they write an order
- * status, of which there are only four.
+ * Settings that make clients write the current time instead of one of the four order statuses, so that written values
+ * keep increasing.
  */
 const WRITE_THE_TIME: Setting[] = customers.flatMap(({ id }) => [
   { path: `clients.${id}.workload.blind`, value: true },

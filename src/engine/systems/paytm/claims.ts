@@ -92,8 +92,8 @@ export const CLAIMS = [
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Only the 20 wallets used on both sides of the partition can be overdrawn. Not all of them are: on average, a wallet
-  // has Rs 380 left when the partition starts, and the two sides together spend Rs 360.
+  // Expect 1 to 16 overdrawn wallets, out of the 20 used on both sides of the partition. It varies because the average
+  // spending during the partition (Rs 360) is close to the average balance (Rs 380).
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
   // No overdraft exceeds Rs 300. Only two cities use each wallet. During the partition, each may spend at most the
   // balance, capped at Rs 300, so together they overspend by at most Rs 300.

@@ -48,7 +48,7 @@ export const NORTH_OFF = [
 ];
 export const CUT = { from: 20 * SECOND, to: 50 * SECOND };
 
-/** The most rupees that one city may spend from a wallet while other cities have not yet acknowledged the payments. */
+/** The limit, in rupees, on one city's payments from a wallet that other cities have not yet acknowledged. */
 export const LIMIT = 300;
 /** The batch interval, a scaled-down version of the half hour used by NEFT (Indian bank transfers). */
 export const BATCH = 10 * SECOND;

@@ -27,7 +27,7 @@ const kabirReads = {
 } as const;
 const cut = (fibre: string) => step(0, { kind: 'cut', fibres: [fibre] });
 
-/** Time (ms) to wait after the cut, so that the other side of the partition has updated an arrival time. */
+/** A wait (ms) after the cut, long enough for a train's arrival time to be updated during the partition. */
 const LATER = 7000;
 /** Time (ms) to wait after the cut, so that the two northern replicas have detected the partition. */
 const NOTICED = 300;

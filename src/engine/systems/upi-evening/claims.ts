@@ -45,13 +45,13 @@ const IN_THE_CUT = { at: ms(90_000) };
 export const CLAIMS = [
   whole('whole-answered', 'payment-availability', [0.99, 1], ALL_FINISHED),
   whole('whole-pending', 'timed-out', 0, ALL_FINISHED),
-  // The median latency is about three commits (24 to 28 ms each), two bank calls, and 5 ms each to process nine
-  // messages.
+  // A typical payment needs three Raft commits (24 to 28 ms each) and two calls to banks. Processing its nine messages
+  // adds 5 ms each.
   whole('whole-median', 'payment-median', [150, 350], ALL_FINISHED),
   // About 152 payments time out: those sent in the first 19 s of the 30 s partition, at 8 per second. Later ones
   // succeed on a retry.
   cut('cut-pending', 'timed-out', [115, 190]),
-  // About half of the timed-out payments complete later: those where the unreachable bank is the payee's.
+  // A timed-out payment completes later if the unreachable bank is the payee's, which is true of about half.
   cut('cut-paid-late', 'paid-late', [45, 105]),
   cut('cut-open', 'unresolved', 0),
   // The last payment resolves about 20 s after the heal: its retry fails just before the heal, then backs off 20 s.

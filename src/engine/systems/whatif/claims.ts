@@ -65,13 +65,13 @@ export const CLAIMS = [
   wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
   wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
   wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),
-  // A CP write takes two round trips. Placing the leader farther away lengthens each by 5 ms in the `radio` preset
-  // (fast mobile links), and by 3 ms in the `straight` preset (straight-line fibre).
+  // A CP write takes two round trips. A more distant leader adds 5 ms to each with fast mobile links (`radio`), and 3
+  // ms with straight-line fibre (`straight`).
   wholeCp('radio', 'bengaluru')('radio-far-leader', 'p50-above-ap', [90, 100]),
   wholeCp('straight', 'delhi')('straight-far-leader', 'p50-above-ap', [23, 33]),
 
-  // Replication takes 26 ms, so only a read that arrives sooner after a write can be stale. On today's network, the
-  // write's reply and the next read take 36 ms. Fast mobile links (`radio`) make stale reads possible.
+  // Today's network gives no stale reads: replication takes 26 ms, but a client needs 36 ms to get a write's reply and
+  // then read. With faster mobile links (`radio`), the read can arrive before the write has replicated.
   wholeAp('today')('today-stale', 'stale-reads', 0),
   wholeAp('radio')('radio-stale', 'stale-reads', [110, 210]),
   wholeAp('nothing')('nothing-stale', 'stale-reads', 0),

@@ -27,8 +27,8 @@ export const CONTROLS: Controls = {
     },
     {
       id: 'extra',
-      // A run can select only one preset, and the `network` slider does that. So this slider copies its presets'
-      // settings.
+      // Each step applies a preset's settings directly instead of selecting the preset. A run can select only one
+      // preset, and the `network` slider already does so.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatif.strategies![id] ?? [],

@@ -90,8 +90,8 @@ export const whatif: Scenario = {
       ...SATELLITES_STAY_UP,
       ...SATELLITES.flatMap(({ id }) => delay(id, ms(240), ms(250))),
     ],
-    // Presets for the two results of a coin toss that the cities share through quantum entanglement, which cannot carry
-    // messages. The toss decides which host is the only Raft voter.
+    // These two presets model a coin toss whose result all cities learn without messages (by quantum entanglement).
+    // Heads makes a Delhi host the only Raft voter, and tails a Mumbai host.
     heads: onlyVoter('delhi-1'),
     tails: onlyVoter('mumbai-1'),
   },

@@ -20,7 +20,10 @@ const cutOf = ({ fibres }: NamedCut, ...settings: NonNullable<Variant['settings'
 
 export const VARIANTS: Readonly<Record<string, Variant>> = {
   calm: {},
-  /** Each post is read half a replication interval (plus network delay) after it is written, so half the reads miss it. */
+  /**
+   * Times the reads so that about half are stale: each comes half a replication interval, plus network delay, after its
+   * write.
+   */
   'half-batch': {
     settings: [
       ...Object.entries({ near: 160, middle: 1520, far: 10_030 }).map(([who, after]) => ({
@@ -103,8 +106,8 @@ const half = on('half-batch', 'eventual');
 const mumbaiOff = on('mumbai-off', 'session', HEAL);
 const routesStay = on('routes-stay', 'session');
 
-// The `half(…)` entries expect about half of the reads to miss a new post. The two ranges are for a single run and for
-// the mean of all runs.
+// The case study's expected results. An entry with two ranges gives one for a single run and one for the mean of all
+// runs.
 export const CLAIMS = [
   half('near-missing', [0.19, 0.81], [0.4, 0.6]),
   half('middle-missing', [0.3, 0.7], [0.43, 0.57]),

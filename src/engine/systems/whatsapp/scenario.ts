@@ -60,8 +60,8 @@ const logOf = (home: string): ServiceSettings => ({
     reads: 'local',
     session: true,
   },
-  // A replica refuses requests once 4 peers have been silent for 1 s. This models DNS servers that withdraw their
-  // routes when they are cut off.
+  // An optional policy that makes an isolated replica refuse requests, once 4 peers have been silent for 1 s. It models
+  // DNS servers that withdraw their routes when they are cut off.
   policy: {
     off: true,
     every: ms(250),

@@ -144,7 +144,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   };
 }
 
-/** Replacement text for AP mode with a staleness bound, whose usual name, "Always answer", would be false. */
+/** Text overrides for AP mode with bounded staleness. It may refuse reads, so it cannot be named "Always answer". */
 export const darkening: Partly<Messages> = {
   rules: { ap: { name: 'Bounded staleness' } },
   free: {

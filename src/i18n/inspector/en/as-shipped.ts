@@ -13,7 +13,10 @@ export const asShipped = {
   what: 'What',
   ours: 'Ours',
   shipped: 'As shipped',
-  /** The heading of the column whose values the run is using, in the table that compares default settings. */
+  /**
+   * The heading of the column that holds the run's current settings, in the table that compares our defaults with those
+   * of real systems.
+   */
   now: (p: { name: string }) => `${p.name}, now`,
   whose: { etcd: 'etcd', cassandra: 'Cassandra', dynamo: 'Dynamo' },
   /** The label for a behaviour of the real system that the simulator describes but cannot reproduce. */

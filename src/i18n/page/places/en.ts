@@ -176,8 +176,8 @@ export const en = {
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'Legend',
     /**
-     * Says that the map shows only one key; `of` is the number of keys. `phones` is true if the user-controlled clients
-     * use the key shown.
+     * Says that the map shows only one of the scenario's keys. `of` is the total number of keys. `phones` is true if
+     * the key shown is the one that the user's clients use.
      */
     signsShow: (p: { of: number; wallets: boolean; phones: boolean }) =>
       `The map shows ${p.phones ? 'the phones’' : 'one'} ${p.wallets ? 'wallet' : 'key'}. The dashboard judges all ${p.of} ${p.wallets ? 'wallets' : 'keys'}.`,

@@ -13,8 +13,8 @@ const OUTLINES: Readonly<Record<keyof typeof DRAWN, string>> = {
 };
 
 /**
- * An `<svg>` holding the outlines of Devanagari words. It has zero size, since hiding it would break references to
- * them.
+ * Returns an `<svg>` that defines the outlines of the Devanagari words. It has zero size instead of being hidden,
+ * because hiding it would break the references to those outlines.
  */
 export const outlines = (): string =>
   `<svg class="outlines" width="0" height="0" aria-hidden="true">${Object.entries(DRAWN)

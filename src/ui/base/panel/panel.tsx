@@ -28,8 +28,8 @@ export function Panel(props: {
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().room;
-  // A panel normally blocks the page by making the main area (`.stage`) inert. In a side-by-side comparison the panel
-  // is inside that area, so it uses a native modal dialog instead.
+  // A panel normally blocks the page by making the main area inert. Use a native modal dialog instead if the page has
+  // no header, or in a side-by-side comparison, where the panel is inside that area.
   const [modal] = useState(() => !modeless && (headless || runIndex !== undefined));
   const covers = !modeless && !modal;
   const { before, left } = use(PanelStackContext);
@@ -38,7 +38,7 @@ export function Panel(props: {
     if (dialog.current?.open) return;
     if (modal) dialog.current?.showModal();
     else dialog.current?.show();
-    // On returning from another panel (`left`), restore the focus to the row that opened it.
+    // After Back, focus the row that had opened the panel which the user just left.
     const rows = left && `[data-panel=${left}], [data-panel=${panelOf(left)}]`;
     if (rows) dialog.current?.querySelector<HTMLElement>(rows)?.focus();
   }, [modal, left]);

@@ -11,7 +11,7 @@ function stepsTo(
   embedded: boolean,
 ): readonly PanelId[] {
   if (panel === 'system') return [panel];
-  // Skip full-page panels, which add their own browser history entry unless the app is embedded.
+  // Leave out full-page panels, which add their own history entry. In an embedded app they do not, so keep them.
   return [...before, panel].filter((one) => embedded || !isPage(one));
 }
 

@@ -106,7 +106,7 @@ function OpeningBar() {
   const actions = useActions();
   const [asked, canUndo] = useApp(useShallow((state) => [state.asked, state.canUndo]));
   const label = promptLabel(words, asked);
-  // For the "pay" and "switch mode" prompts, only phones get a button in this bar. Wider screens highlight the control.
+  // These prompts point to a control outside this bar, so the bar shows a button for them only on phones.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
   const room = useScreen((state) => state.room);
@@ -140,8 +140,8 @@ function OpeningBar() {
           type="button"
           className={`button beat ${asked === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {
-            // Ignore the second click of a double click unless this button is Next. The first click may have replaced
-            // Next with a different action.
+            // Ignore the second click of a double click, since the first may have changed this button's action.
+            // Repeated clicks on Next are allowed.
             if (asked === 'next' || detail < 2) actions.proceed();
           }}
         >

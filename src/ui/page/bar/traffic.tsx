@@ -18,7 +18,7 @@ export function TrafficChoice() {
   const room = useScreen((state) => state.room);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
-      // Prefer the background client count in `run`, because `scenario` is updated only after a replay.
+      // Read the number of background clients from `run` first, since `scenario` is stale until the run is replayed.
       scenario.crowd && (crowdSize(run) ?? scenario.crowd.size),
       hasScriptedClients(scenario),
     ]),
@@ -37,7 +37,7 @@ export function TrafficChoice() {
         onBlur={() => (pointed.current = false)}
         onChange={({ target }) => {
           setTraffic(target.value as TrafficLevel);
-          // Blur the menu after a click or tap. Otherwise a presentation remote's keys would change the traffic level.
+          // Blur after a click or tap, or a presentation remote's keys would change this dropdown's value.
           if (pointed.current) target.blur();
         }}
       >

@@ -62,7 +62,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.slice.time === state.playhead,
     ]),
   );
-  /** The latest caption and the playback time at which it appeared. That step is not skipped, so the user can read it. */
+  /** The last text shown and its playback time. A step that shows new text must not be skipped automatically. */
   const last = useRef({ sentence, caption: '', playhead: -1, captionAt: -1 });
   useEffect(() => {
     if (!isShown) {
@@ -70,7 +70,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       return undefined;
     }
     const { current } = last;
-    // Record a new caption at once: the user may press Next before the simulation has reached the playhead.
+    // Record new text without waiting for the simulation to catch up, because the user may press Next before it does.
     const isNew = sentence !== null && sentence !== current.sentence;
     const isNewCaption = caption !== current.caption;
     if (isNew || isNewCaption) {

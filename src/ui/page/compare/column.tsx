@@ -46,7 +46,7 @@ export function ComparisonColumn(place: ColumnProps) {
         {index === 0 && <Trouble />}
         <div className="lane-said">
           {!blank && <Replaying />}
-          {/* While the map shows a past violation, label that moment here. The first run's column uses the toast area instead. */}
+          {/* Labels the past violation that the map is showing. For the first run, the toast area shows this label. */}
           {index > 0 && shown && <shown.MomentPlate {...shown} />}
           {broke && <p className="lane-broke">{text.broke}</p>}
         </div>

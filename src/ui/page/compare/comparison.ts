@@ -43,7 +43,7 @@ export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
 
 /** The best runs by each criterion, as indices into the list of compared runs. */
 export interface Winners {
-  /** How many sides the latest partition has. 0 if there was no partition or a side has had no request yet. */
+  /** Number of sides in the latest partition. 0 if there was no partition, or until every side has had a request. */
   readonly sides: number;
   readonly available: readonly number[];
   /** Among the runs that count as available (about 95% of requests answered, or more), the lowest availability. */

@@ -5,7 +5,7 @@ import type { Messages } from '../../../i18n/en.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { useRunName } from '../../base/controls.ts';
 
-/** The detail beside a mode's name: "Raft", quorum sizes ("N 5, R 3, W 3"), or region-aware level names. */
+/** Returns the text shown beside a mode's name: its protocol ("Raft"), quorum sizes or consistency levels. */
 export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): string {
   if (isVoted(mode)) return words.rules[mode].system;
   const { read, write } = levelsOf(scenario, mode);

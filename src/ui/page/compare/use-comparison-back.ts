@@ -7,8 +7,8 @@ export function useComparisonBack(): void {
   const { app } = useShell();
   useEffect(() => {
     const { embedded } = app.store.getState();
-    // Add a history entry so that Back closes the comparison. Skip this if a share link opened the comparison, or if
-    // the app is embedded, where Back belongs to the host page.
+    // Make the browser's Back button close the comparison. Skip this if the user arrived directly from a share link, or
+    // if the app is embedded, where Back belongs to the host page.
     const hasNavigated = above() > 0 || navigator.userActivation?.hasBeenActive;
     if (embedded || !hasNavigated) return undefined;
     enterOverlay('beside', { close: () => app.actions.compare([]) });

@@ -118,7 +118,7 @@ function otherText(words: Messages, { says: messages, scenario, other }: Dashboa
 function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
   const { metrics, other } = view;
   const isInForce = (period: number): boolean => period === metrics.periods.length - 1;
-  // Draw the thin line of the largest partition side (`pattern` 2) last, so wider lines do not hide it.
+  // Draw the largest partition side's line (`pattern` 2) last. It is thin, so the wider lines would hide it.
   const rank = (side: ShownSide | null): number => Number(!side || side.pattern === 2);
   const own = availabilityLines(metrics)
     .toSorted((a, b) => rank(a.side) - rank(b.side))
@@ -141,7 +141,7 @@ function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
 function glossOf({ periods }: Metrics) {
   const partition = latestPartition(periods);
   if (partition) return partition.until === null ? 'glossInPartition' : 'glossSinceRepair';
-  // A link cut resets the availability figure even without a partition, so its description says "since the cut".
+  // Availability is counted afresh after any link cut, even one that causes no partition. Say "since the cut" then.
   return periods.length > 1 ? 'glossSinceCut' : 'gloss';
 }
 

@@ -21,7 +21,7 @@ import './dashboard.css';
 
 /** Minimum span of the time axis, so that a new run fills the charts from the left. */
 const LEAST_SPAN: Micros = 10 * SECOND;
-/** The displayed run and the comparison run (in another mode) count as in sync within this much playback time. */
+/** How far the displayed run and the comparison run may drift apart in playback time and still count as in sync. */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
 /** Label widths in percent of the axis. */
 const LABEL_WIDTH = { tick: 12, partition: 30 };

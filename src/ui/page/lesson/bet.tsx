@@ -81,7 +81,7 @@ export function BetResult({ tongue: context, progress, lesson, step }: StepProps
           {context.words.verdict.seeWhy}
         </button>
       </p>
-      {/* Counts the results of rerunning with other seeds. `aria-live` is off so screen readers do not announce every update. */}
+      {/* The results with other seeds. `aria-live` is off so that screen readers do not announce every update. */}
       <p className="lesson-seeds" aria-live="off">
         {seeds && text.seeds(seeds)}
       </p>

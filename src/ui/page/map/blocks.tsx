@@ -70,7 +70,7 @@ function titleOf(
 ): readonly [string, string] {
   if (!lane.isDiscarded)
     return [name, lane.tally ? says.votes(lane.tally) : says.height(lane.height)];
-  // The writes undone on this fork. It is an estimate, as `lostWrites` does not record the fork.
+  // Estimate how many writes were lost with this fork. `lostWrites` does not say which fork each write was on.
   const undone = Math.min(
     lostWrites.length,
     lane.blocks.reduce((sum, { writes }) => sum + writes, 0),

@@ -58,8 +58,7 @@ function linkTags(
   return links.flatMap(({ caller, callee, overdue, breaker }) => {
     const theirs = services[callee]?.hosts ?? [];
     const sites = new Set(hosts.filter(({ id }) => theirs.includes(id)).map(({ site }) => site));
-    // Badges about calls between services go on the callee's host, or on the caller's if the callee spans several
-    // sites.
+    // Put the badge on the called service's host. If that service spans several sites, use the caller's host.
     const host = (sites.size === 1 ? theirs : services[caller]?.hosts)?.[0] ?? '';
     const id = `${caller} ${callee}`;
     const isTripped = breaker === 'open' || breaker === 'half-open';
@@ -138,8 +137,8 @@ function moneyTags(
   }
   for (const [host, { service, key, kept, value }] of Object.entries(serviceSigns)) {
     if (kept === 'unfinished' || value === null || tags.has(service)) continue;
-    // A badge shows how much a service's value has changed since the start. Small maps show badges only for money, and
-    // only while no link has a fault.
+    // Each badge shows a service's change in value since the start. To save space, a small map shows them only for
+    // money, and hides them while any link has a fault.
     if (isSmall && (kept !== 'rupees' || Object.keys(faults.fibres).length > 0)) continue;
     const change = value - (scenario.services[service]?.initial[key] ?? 0);
     if (change !== 0)
@@ -178,8 +177,8 @@ function sumTags(
         : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
       return [tag(`below ${host}`, host, 'bad', full, short)];
     }),
-    // Add a badge to each replica that is missing writes. Skip this if another service runs transactions on the key,
-    // because every replica would then get the same badge.
+    // Add a badge to each replica that is missing writes. Skip keys that are updated by another service's transactions,
+    // where every replica would get the same badge.
     ...Object.entries(isBehindFlows ? {} : lacking).map(([host, amount]) =>
       tag(
         `lacks ${host}`,

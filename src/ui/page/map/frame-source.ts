@@ -42,8 +42,8 @@ export function createFrameSource(
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
     const { factor } = speed;
-    // Label each message with its type while paused. Do so in slow motion too, unless the map also shows multi-step
-    // payments or per-host sums. Never do so in the guided intro.
+    // Whether to label messages with their type. True when paused, or in slow motion if the map is not busy with
+    // multi-step payments or per-host sums. Always false in the guided intro.
     const named =
       openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return {

@@ -41,7 +41,7 @@ export function LegendButton() {
   );
 }
 
-/** Returns N for the note "Map shows 1 of N keys". The note is hidden if N is 1. */
+/** Returns the total for the note "Map shows 1 of N keys". Returning 1 hides the note. */
 function keysJudged(scenario: Scenario): number {
   const focus = focusOf(scenario);
   if (focus.isFlow || focus.addsUp) return 1;

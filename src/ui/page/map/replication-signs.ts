@@ -43,7 +43,7 @@ function briefOf(words: Words, now: ReplicationRole): string {
   return now.lag ? words.lagBrief({ seconds: secondsOf(now.lag) }) : words.noPrimaryBrief;
 }
 
-/** A shared map label describes its highest-ranked replica. The primary ranks highest, then the one that lags most. */
+/** Ranks the replicas that share a map label, to pick which one it describes: the primary, then the most lagging. */
 function rankOf(now: ReplicationRole): number {
   if (now.role === 'down') return -1;
   return now.role === 'primary' ? Infinity : (now.lag?.time ?? Number.MAX_VALUE);
@@ -71,7 +71,7 @@ export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel
         }),
       }));
 
-/** Hides a follower's replication lag if its label also shows the age of its data. For maps too small for both. */
+/** Saves space on a small map: hides a follower's replication lag if its label already shows the age of its data. */
 export function withOneAge(sign: SignModel): SignModel {
   const { status, age, leader } = sign;
   if (!status || age === undefined || leader) return sign;
@@ -104,7 +104,7 @@ export function withReplication(
   const { lines, room } = short
     ? brief
     : { lines: linesOf(words, now), room: widest(LONGEST.flatMap((role) => linesOf(words, role))) };
-  // In the accessible name, put the status after the value and its note, as on screen.
+  // The text shown above the status line. Screen readers should read the status after it.
   const above = `: ${[sign.value, sign.age ?? sign.note].filter(Boolean).join(', ')}`;
   const added = spoken(lines);
   return {

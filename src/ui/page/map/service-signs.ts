@@ -45,7 +45,7 @@ export function serviceSign(
   if (!own) {
     if (!looked.addsUp || looked.kept !== 'rupees') return sign;
     const note = ownerOf(speech, looked.key);
-    // Never mark the value as stale if multi-step payments update this key, because its staleness is not measured.
+    // Staleness is not measured for keys that multi-step payments update, so never mark their values as stale.
     const stale = sign.stale && !looked.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
@@ -99,7 +99,7 @@ export function serviceChips(
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
-  // A custom payment flow may not work offline, so do not relabel any side of the partition as "offline".
+  // If the scenario has a custom payment flow, keep the labels: that flow may not support offline payments.
   const keys = Object.values(scenario.services).flatMap((one) => Object.values(one.keys ?? {}));
   if (keys.some(({ flow }) => flow)) return chips;
   // Card terminals still accept payments when cut off, so label their side "offline", not "refusing".

@@ -198,7 +198,7 @@ export function MapTraffic(props: TrafficProps) {
     if (retrying.has(client)) return 'refused';
     if (pending.has(client)) return 'unknown';
     const outcome = outcomeOf(last[client]);
-    // A payment that timed out but is no longer pending counts as answered: its client learned the outcome by polling.
+    // Show a timed-out payment as answered once it is no longer pending: the client has polled for its outcome.
     return outcome === 'unknown' && slice.flows && last[client]?.op.f === 'update'
       ? 'answered'
       : outcome;

@@ -175,8 +175,8 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
             name={group}
             checked={view === shown}
             onChange={() => show(index)}
-            // Clicking the already selected option fires no `change` event. Handle the click anyway, to show this
-            // option's key again in case a panel has switched the display to another key.
+            // Clicking the selected option fires no `change` event. Show its data anyway, because a panel may have
+            // switched the display to other data in the meantime.
             onClick={() => view === shown && show(index)}
           />
           {names[index]}

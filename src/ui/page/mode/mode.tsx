@@ -59,7 +59,7 @@ function Overridden() {
   );
 }
 
-/** True if the user's last action was to change the mode of a run with interventions, which replays them. */
+/** True if the user's last action was a mode change that replayed the run's interventions. */
 function isReplayed({ changes, run }: State): boolean {
   const last = changes.done.at(-1);
   const interventionCount = run.interventions.length;

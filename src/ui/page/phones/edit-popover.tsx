@@ -89,7 +89,7 @@ function Versions(props: {
         className="button quiet"
         onClick={({ currentTarget }) => {
           focusPopover(currentTarget);
-          // Any write merges the conflicting versions, so re-add an existing item to merge them and add nothing new.
+          // Merge the conflicting versions by adding an item that is already in the list. Any write merges them.
           actions.change(props.client, { kind: 'act', name: 'add', fields: { item: first } });
         }}
       >

@@ -85,7 +85,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // An `aria-label` must contain the button's visible text. If `label` might not, set it as `title` instead.
+      // Use `label` as the `aria-label` only if it contains the visible text. Otherwise use it as the `title`.
       {...{ [shown || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))
@@ -103,7 +103,7 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
   );
 }
 
-/** The id of the operation whose reply gave the client its displayed balance, as a list of one. Empty if none. */
+/** Finds the operation that returned the client's displayed balance. Returns `[id]`, or `[]` if there is none. */
 function behindBalance(phone: PhoneState, { scenario, slice }: State): readonly number[] {
   const reply = slice.operations.findLast(
     (one) =>

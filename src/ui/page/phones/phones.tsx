@@ -40,7 +40,7 @@ function FlowPhones() {
   const followed = useApp(({ slice }) => followedIn(slice, state.followed)) ?? shown[0]?.client;
   const first = shown[0]?.client ?? '';
   const isShown = shown.some(({ client }) => client === followed);
-  // Keep the client whose payment is being traced (`followed`) on screen, in the second row if need be.
+  // If the user is watching a payment whose client is not on screen, show that client in the second row.
   useEffect(() => {
     if (!isShown && followed !== undefined) screen.setState({ cards: [first, followed] });
   }, [screen, isShown, first, followed]);

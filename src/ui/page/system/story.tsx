@@ -22,7 +22,7 @@ export function StoryCard() {
   const isRoom = useScreen(({ room }) => room);
   const name = system ? (system.text['name'] ?? id) : says?.scenarios[id]?.name;
   useSubject(isLesson ? null : (name ?? null));
-  // The `key` keeps these links mounted when the case study finishes loading, so they lose no focus or click.
+  // The `key` stops these links from remounting, and losing focus, when the case study finishes loading.
   const links = <StoryLinks key="links" />;
   if (!says || !system) return <section>{links}</section>;
   const { tries = [] } = system.record;

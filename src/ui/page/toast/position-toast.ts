@@ -45,7 +45,7 @@ export function toastOffset(
 
 export function positionToast(toast: HTMLElement): void {
   toast.style.translate = '';
-  // On a phone the toast need not avoid map labels, because it sits over the caption.
+  // Narrow screens: the toast is over the caption, not the map, so it does not need to avoid map labels.
   if (!matchMedia(BREAKPOINTS.wide).matches) {
     // Keep the toast from covering a lesson's caption or the button in the share link's banner.
     const above = [...document.querySelectorAll('.lent, .lesson-said')];

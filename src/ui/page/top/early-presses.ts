@@ -1,6 +1,6 @@
 /**
- * Applies a language choice or a click on Skip made before the script loaded. Both controls are native inputs that keep
- * their own state, because the content security policy forbids inline event handlers.
+ * Applies a language choice or a click on Skip made before the script loaded. Inline event handlers are forbidden by
+ * the content security policy, so both controls are native inputs whose state is read here.
  */
 import type { Language } from '../../../engine/internal.ts';
 import type { Actions } from '../../../store/state/state.ts';

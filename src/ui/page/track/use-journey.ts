@@ -10,8 +10,8 @@ export interface Journey {
   readonly key: string;
   readonly at: number;
   /**
-   * The last position that another client read (`at`), and the furthest position it ever read. Null before its first
-   * read, or if its last read failed.
+   * What the watching client has read: the last position (`at`) and the furthest so far. Null before its first read, or
+   * if its last read failed.
    */
   readonly dot: { readonly at: number; readonly age: Micros; readonly furthest: number } | null;
   readonly isRefused: boolean;

@@ -54,7 +54,7 @@ export function trailSteps(
     return {
       mark,
       state,
-      // When upcoming steps (`plan`) are drawn too, space is tight. The only detail shown is then the attempt count.
+      // If upcoming steps (`plan`) are also drawn, save space by showing only the attempt count of a retried call.
       details: plan ? (isRetried ? [speech.says.trail.attempts(call.attempts)] : []) : details,
       id: name,
       column: columns.indexOf(of ?? name) + 1,

@@ -9,8 +9,8 @@ import './verdict.css';
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
-  // Truthy once the guided intro needs the linearizability result. It is the step id, so each step retries a failed
-  // load.
+  // Falsy until the linearizability result is needed. Then it is the guided intro's step id, so that a failed load is
+  // retried whenever the step changes.
   const wanted = useApp(({ openingStep }) => !isPrelude(openingStep) && openingStep);
   const { store } = useShell().app;
   // If loading fails, show a notice but leave any open panel open.

@@ -28,7 +28,7 @@ export interface SharedChartState {
 export interface ChartFrameProps {
   readonly shared: SharedChartState;
   readonly title: string;
-  /** The plot's height in pixels. `label` is the width of the label to the right of the plot, in characters. */
+  /** `plot` is the plot's height in pixels. `label` is the width of its right-hand label, in characters. */
   readonly plot: number;
   readonly label: number;
   readonly foot: string;

@@ -39,7 +39,7 @@ function CheckedRun() {
     );
   }
   if (checked === null) return <CheckingModels />;
-  // If no operations have occurred since the consistency check ran, report its result as of the current time.
+  // If there are no new operations since the check ran, its result still holds, so show the current time.
   const at = slice.operations === checked.operations ? slice.time : checked.at;
   const { ladder: report, rules } = checked.promises;
   return (

@@ -18,7 +18,7 @@ function numberIn(typed: string): number {
 export function DecisionField(props: {
   readonly text: DecideMessages;
   readonly label: string;
-  /** A note beside the label. If there is no note, the label is visually hidden and only screen readers get it. */
+  /** A note beside the label. Without a note, the label is hidden too, except from screen readers. */
   readonly hint?: string;
   readonly value: number | null;
   readonly range: readonly [least: number, most: number];

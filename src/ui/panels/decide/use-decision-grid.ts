@@ -18,7 +18,7 @@ export function openAddressed(): void {
   if (value && value !== encodeDecision(draft.store.getState().file)) draft.readLink(value);
 }
 
-/** Debounces the form's inputs (`file`), and stores them in the URL so that a reload restores them. */
+/** Returns the form's inputs once the user stops typing. Also saves them in the URL, so that they survive a reload. */
 function useSettledFile(file: DecisionFile): DecisionFile {
   const [settled, setSettled] = useState(file);
   useEffect(() => {

@@ -179,7 +179,7 @@ export function NameField({
       onKeyDown={(event) => {
         // Commit on Escape too: it closes the panel, and a removed input fires no blur event.
         if (event.key === 'Enter' || event.key === 'Escape') commit();
-        // While the user is typing, keep keys from the editor's shortcuts, so that Ctrl+Z undoes only the typing.
+        // While the user is typing, bypass the editor's shortcuts, so that Ctrl+Z undoes only the typing.
         else if (typed !== null) event.stopPropagation();
       }}
     />

@@ -38,8 +38,8 @@ function leftCut({ timeline }: Scenario): string[] {
 }
 
 /**
- * The hosts that run `service` under every settings preset, so that an intervention on them is always valid. If there
- * are none, returns all of its hosts.
+ * Returns the hosts that run `service` whichever settings preset is chosen, so that they are safe targets for an
+ * intervention. Falls back to all of the service's hosts if there are none.
  */
 function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
   const { hosts } = draft.services[service]!;
@@ -107,7 +107,7 @@ export function defaultIntervention(
       return service && last ? { kind, at, service, host: last } : null;
     }
     case 'switch': {
-      // Find a service that can switch mode mid-run. A service cannot if its data or its policy requires Raft.
+      // Find a service that can switch mode mid-run, i.e. one whose data and policy do not depend on Raft.
       const service = Object.entries(draft.services).find(
         ([, one]) =>
           !needsLog(one) && !one.policy?.rules.some((rule) => rule.takeover ?? rule.members),

@@ -231,7 +231,7 @@ function Pairs({
   );
 }
 
-/** An unused host pair, preferably the reverse of the last one in `pairs`. Null if all are used. */
+/** Returns a host pair that is not in `pairs`, preferably the last pair reversed. Null if there is none. */
 function freePair(
   hosts: readonly string[],
   pairs: readonly (readonly [string, string])[],

@@ -19,7 +19,7 @@ interface ExportOptionsProps {
   readonly open: boolean;
 }
 
-/** `save` builds and downloads one file, or one per compared run. `failed` is true if the last attempt failed. */
+/** Returns `save`, which builds and downloads export files, and `failed`, which is true if the last export failed. */
 function useSaving() {
   const { app } = useShell();
   const [failed, setFailed] = useState(false);

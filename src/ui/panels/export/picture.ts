@@ -59,7 +59,7 @@ const said = (broken: string | null): readonly TextBlock[] =>
 export const headingOf = (words: Messages, state: State, index: number): string =>
   `${index + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`;
 
-/** The exported image's caption. Uses the wording for read-only runs, which never tells the reader to click. */
+/** Returns the image's caption. It is worded as for a read-only run, so that it never tells the reader to click. */
 const captionOf = (words: Messages, state: State): string =>
   captionText(words, { ...state, lock: 'play' }).main;
 

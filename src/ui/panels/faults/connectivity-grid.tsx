@@ -35,8 +35,8 @@ const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): s
 };
 
 /**
- * Builds an intervention that toggles a block or hold fault (`press`) on the host `pairs`. It removes the fault if
- * every pair has it, and otherwise applies it. `on` lists the pairs that have the fault now.
+ * Builds an intervention that toggles a fault (`press`: block or hold) on the given host pairs. If they all have the
+ * fault already (they are in `on`), it is removed. Otherwise it is applied.
  */
 function togglePairs(
   pairs: readonly DirectedHostPair[],

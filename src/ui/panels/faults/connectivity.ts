@@ -6,8 +6,8 @@ import { isPair } from '../../text/host-pairs.ts';
 type Network = Pick<RunSummary, 'faults' | 'groups'>;
 
 /**
- * Whether messages from host `from` reach host `to` and, if not, why. A block or hold takes priority over other
- * reasons, because it outlasts a healed link or a restart.
+ * Says whether messages from host `from` reach host `to` and, if not, why. Blocked or held messages are reported ahead
+ * of a cut link or a crash, because healing the link or restarting the host does not clear them.
  */
 export function linkStateBetween(
   { faults, groups }: Network,

@@ -69,8 +69,8 @@ const RECEIVER_OFFSET = 240;
 type Pair = readonly [from: string, to: string];
 
 /**
- * Marks a one-way partition only on the links that it crosses, since marking every blocked pair of hosts would clutter
- * the map.
+ * Reduces the blocked host pairs of a one-way partition to one pair per link that it crosses. Marking every blocked
+ * pair would clutter the map.
  */
 function collapseOneWayCuts(
   blocked: readonly Pair[],
@@ -107,7 +107,7 @@ function BlockedDirections(props: MarksProps) {
     if (!found) return null;
     const { way: path, direct, towards } = found;
     const [from, to] = pair;
-    // Do not draw dotted lines from an isolated host to all the others: its label already says it is cut off.
+    // If a host is isolated, its label says so. Do not also draw a dotted "blocked" line to every other host.
     if (!direct && kind === 'block' && (muted(from) || muted(to))) return null;
     const oneWay = kind === 'block' && !blocked.some(isPair(to, from));
     const back = towards === 'b' ? 'a' : 'b';
@@ -196,8 +196,8 @@ export function linkFaultTexts(
 }
 
 /**
- * Describes a host's faults other than a crash or pause. For a map badge (`where` is 'plates'), omits a block that
- * affects only some peers, because the map already shows it with icons.
+ * Describes a host's faults, except a crash or pause. On the map (`where` is 'plates'), a block of only some peers is
+ * left out, because icons already show it.
  */
 export function hostFaultTexts(
   { says: messages, scenario }: FaultTextContext,

@@ -162,7 +162,7 @@ function NoSuchMessageNote({ tongue: context }: ToolProps) {
   return <p className="map-in-vain">{context.says.message.notHere({ what })}</p>;
 }
 
-/** Shows a notice if an intervention's target message is never sent, once per mode and intervention. */
+/** Tells the user if a fault targets a message that is never sent. Notifies once per fault in each mode. */
 function NotifyNoSuchMessage({ app }: Pick<ToolProps, 'app'>) {
   const inVain = useApp(({ slice }) => slice.faults.messages?.inVain);
   const notified = useRef(new Set<string>());

@@ -89,7 +89,7 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
   );
 }
 
-/** Leadership controls for a leader-based service on this host. Prefers the service being viewed. */
+/** Leadership controls for a service on this host. If several services have leaders, uses the displayed one. */
 function Leadership({
   breaking,
   now,

@@ -54,7 +54,7 @@ const TRAFFIC = { 'crowd.size': 12 };
 const ALL_FIVE = { ...TRAFFIC, 'services.main.read': 5, 'services.main.write': 5 };
 const NO_HINTS = { 'services.main.dynamo.hintedHandoff': false };
 const NO_ROUNDS = { 'services.main.dynamo.antiEntropyInterval': 0 };
-/** Injects a Raft bug that allows two leaders. CheckQuorum is off so that the old leader does not step down. */
+/** Settings that inject a Raft bug allowing two leaders. CheckQuorum is off, or the old leader would step down. */
 const BUG = {
   'services.main.raft.bug': 'majority-of-reachable',
   'services.main.raft.checkQuorum': false,
@@ -67,7 +67,7 @@ const BUSY = mumbaiRun('cp', [cut(4)], TRAFFIC);
 /** Cutting these links leaves the leader connected to just one other replica. */
 const AROUND_LEADER = ['mahim-causeway', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli'];
 const TWO_LEADERS = mumbaiRun('cp', [cut(1.5, AROUND_LEADER), ...BOTH_PAY.slice(1)], BUG);
-/** Two simultaneous payments, when the balance covers only one of them. */
+/** An example run with two simultaneous payments from a balance that covers only one. */
 const CONTENDED = mumbaiRun('tunable', [pay(2, 'asha', 400), pay(2, 'ravi', 300)], {
   'services.main.read': 'SERIAL',
   'services.main.write': 'SERIAL',

@@ -11,7 +11,7 @@ export type Example =
   | { readonly system: string; readonly try: string }
   | SmallRun;
 
-/** Opens a glossary term's example: a lesson step, a scripted demo, or a small run with `watch` as caption. */
+/** Opens a glossary term's example: a lesson step, a scripted demo or a small run. `watch` captions the small run. */
 export function openExample(shell: ShellContext, example: Example, watch: string): void {
   const { app } = shell;
   if ('lesson' in example) {

@@ -29,7 +29,7 @@ export function KeysPanel() {
     const does = list[what];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
     const row = text === '' ? [] : [[own[shown] ?? shown, text] as const];
-    // Insert the shortcuts that open panels before the row for the A key. This help panel's own goes before Escape.
+    // Insert the panel shortcuts before the A row, except the shortcut for this help panel, which goes before Escape.
     const panels = PANEL_KEYS.filter(([, panel]) =>
       what === 'a' ? panel !== 'keys' : what === 'escape' && panel === 'keys',
     );

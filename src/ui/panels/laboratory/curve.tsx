@@ -10,7 +10,7 @@ import '../charts/charts.css';
 
 const HEIGHT = 130;
 const SIZE = { width: 340, height: 180 };
-/** The shared chart code divides times by a million (µs to s). Multiply by this so that the axis shows our ms values. */
+/** Scale factor for our ms values. The shared chart code expects µs and divides by a million to label the axis. */
 const ONE = 1_000_000;
 
 export function FreshnessCurve(props: {

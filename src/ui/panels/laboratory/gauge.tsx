@@ -2,7 +2,7 @@ import type { Measured, Published } from '../../../engine/index.ts';
 
 const WIDTH = 132;
 const MIDDLE = WIDTH / 2;
-/** The gauge is five times as wide as the tolerance band around the published value. */
+/** The gauge's width, as a multiple of the tolerance band around the published value. */
 const REACH = 5;
 
 export function Gauge({

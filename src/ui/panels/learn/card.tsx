@@ -18,7 +18,7 @@ export function CardPanel() {
   );
 }
 
-/** The first slide of a classroom talk. It defines C, A and P but omits the trade-off, for the class to predict. */
+/** The first slide of a classroom talk. It defines C, A and P, and leaves the trade-off for the class to predict. */
 export function IntroPanel() {
   const context = useLessonTextContext();
   return (

@@ -39,7 +39,7 @@ function Measures({ meters }: { readonly meters: MeterMessages }) {
       columns,
       bands: bandsOf(scenario, run, time),
       clashes: violations.map((violation) => violation.time),
-      // Clear the selected chart column (`read`) if the run is now too short to have that column.
+      // `read` is the selected chart column. Clear it if the run no longer reaches that column, e.g. after a rewind.
       read: read !== null && read < columns.begun ? read : null,
       onRead: setRead,
       operations: closedByColumn(columns, operations),

@@ -166,7 +166,7 @@ export function Lost({ all, meters, slice }: MetricsSectionProps) {
 export function MessagesSection({ meters, slice }: MetricsSectionProps) {
   const { sent, serving, answered } = slice.meters.traffic;
   const ids = (): readonly number[] => idsOf(operationsWithReplies(slice.operations));
-  // With several services or keys, pass 0 to disable the link: the operations list can show only one at a time.
+  // The operations list shows one service and key at a time. If there are several, pass 0 to disable the link to it.
   const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
   const each = (messages: number): string => (messages / answered).toFixed(1);
   const sentAll = meters.messagesAll({ n: sent, of: answered, each: each(sent) });

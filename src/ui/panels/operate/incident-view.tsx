@@ -40,8 +40,8 @@ export function IncidentView(props: ViewProps) {
   if (!live) return !state.failed && <p>{w.says.measuring}</p>;
   const { run, incident } = live;
   const { advice: says } = w.says;
-  // The stored advice comes from rerunning the incident with other settings. Ignore it if it was computed for a
-  // different run, or for a later point in this run.
+  // Use the cached advice (from rerunning the incident with other settings) only if it was computed for this run, at or
+  // before the current time.
   const reruns =
     state.advice?.run === run && state.advice.before.at <= incident.at ? state.advice : null;
   const done = reruns?.incidents.filter((one) => one !== undefined).length ?? 0;

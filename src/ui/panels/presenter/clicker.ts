@@ -29,7 +29,7 @@ async function startAgain({ store, actions }: App): Promise<void> {
   const { openingStep, lock, language } = store.getState();
   actions.startAgain();
   const { again } = await loadPresenterMessages(language);
-  // Offer Undo only if a restart can discard the user's work: not in the guided intro or a read-only shared run.
+  // Offer Undo, except in the guided intro or a read-only shared run, where a restart loses none of the user's work.
   const undo = openingStep === null && lock === 'none' ? ({ action: 'undo' } as const) : {};
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }

@@ -52,7 +52,7 @@ export function priceOf(state: State, { took }: PresenterState): DailyPrice | nu
   const voted = isVoted(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.
   if (isTuned(currentMode(state))) return null;
-  // `took` is the latency before the mode switch. If `now` still equals it, the new mode has not been measured yet.
+  // `took` was measured before the mode switch. If `now` is the same value, the new mode has no measurement yet.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
     ? { right: now, quick: took.micros, wasCut: false }

@@ -45,7 +45,7 @@ export function ShareForm({ says: text, chosen, onChoose }: Form) {
         options={STARTS}
         names={starts}
         value={chosen.start}
-        // A share link that opens at an earlier point in the run plays automatically by default.
+        // Turn on autoplay if the link starts at an earlier point in the run than the current time.
         onChange={(start) => change({ start, playing: start !== 'here' })}
       />
       <Radios

@@ -45,7 +45,7 @@ function Share({ says: text }: { readonly says: ShareMessages }) {
     playing: false,
     lock,
     language: false,
-    // Include other branches by default only during a comparison, since they make the QR code denser.
+    // Other timeline branches make the QR code denser, so include them by default only when comparing runs.
     branches: comparing,
   });
   const { fragment, leftOut } = actions.link(chosen);

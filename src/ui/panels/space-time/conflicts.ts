@@ -19,7 +19,7 @@ interface Undelivered {
   /** `from` and `to` are replica indices (slots). */
   readonly from: number;
   readonly to: number;
-  /** When the undelivered message is drawn: the time recorded for the violation's cause, or the write's end if earlier. */
+  /** The time at which to draw the message: the recorded time of the violation's cause, or the write's end if earlier. */
   readonly at: Micros;
 }
 

@@ -52,7 +52,7 @@ function placeLabels({ picture, tongue: context }: DiagramLayerProps): readonly 
     const before = operations.slice(0, -1 - i).findLast((other) => other.y === y);
     const edge = edges.get(y) ?? scale.right;
     const over = Math.max(scale.left + 2, x1);
-    // This label may shift left, but must leave room for the shortest label of the previous operation in its row.
+    // Leave room on the left for the previous operation in this row to show at least its shortest label.
     const shortest = before ? operationForms(context, before.record).at(-1) : undefined;
     const taken = before && shortest ? before.x1 + wide(shortest) + GAP * letter : scale.left + 2;
     const from = Math.min(over, Math.max(scale.left + 2, taken));

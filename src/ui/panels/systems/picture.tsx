@@ -22,13 +22,13 @@ import { useAtlas } from '../../map/use-atlas.ts';
 
 /** The thumbnail is laid out at twice its displayed size, because the map's margins would crowd a smaller layout. */
 const SIZE = { width: 320, height: 360 };
-/** Gap on each side of a cut, in per mille of the cable's length. */
+/** Width of the gap drawn on each side of a cut, in thousandths of the cable's length. */
 const GAP = 90;
 
 /** How long a thumbnail must stay in view before its preview starts, so that scrolling past starts no worker. */
 const SETTLE_MS = 400;
 
-/** A thumbnail is laid out when it first comes into view, and simulated only while it is in view. */
+/** A case study's thumbnail. It renders when first scrolled into view, and animates only while in view. */
 export function Picture({ system }: { readonly system: SystemRecord }) {
   const place = useRef<HTMLSpanElement>(null);
   const sight = useSight(place);

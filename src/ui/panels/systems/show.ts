@@ -60,7 +60,7 @@ function play({ app, screen }: Led, one: Try): void {
   };
   const begin = (): void => {
     isThere = true;
-    // Do not offer to jump back to the time before this seek, because the demo made it and the user did not.
+    // The demo made this seek, not the user, so do not offer to jump back to the previous position.
     store.setState({ cameFrom: null });
     goOn();
     actions.play(true);
@@ -150,7 +150,7 @@ function forgetLater({ app, screen }: Led): void {
  */
 function beginAnew({ store, actions }: App, until: number): boolean {
   const { run, lock, frontier } = store.getState();
-  // Also restart if the run was played past `until`. Otherwise the demo would trigger the "viewing the past" notice.
+  // Playing past `until` counts as a change: the demo would otherwise start with a "viewing the past" notice.
   const isTouched =
     frontier >= until ||
     run.mode !== undefined ||

@@ -22,8 +22,8 @@ interface Props {
 }
 
 /**
- * Names the settings preset that a case study starts with, or its mode if no preset matches. The preset is preferred
- * because the mode can mislead: "asynchronous replication" is simulated with a Raft mode.
+ * Returns the name of the case study's initial settings preset, or of its mode if no preset matches. The mode's name
+ * can mislead: "asynchronous replication" is simulated with a Raft mode.
  */
 function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const { scenario } = record;

@@ -24,8 +24,8 @@ function isSameRequest(a: OperationDifference, b: OperationDifference): boolean 
 }
 
 /**
- * Pairs each request with the identical request nearest in time in the other run, and drops the pairs that had the same
- * outcome.
+ * Matches identical requests across two compared runs, choosing the nearest in time. Drops the pairs whose outcome is
+ * the same in both runs.
  */
 export function paired(operations: readonly OperationDifference[]): readonly OperationDifference[] {
   const left = operations.filter(({ here }) => here === null);

@@ -6,7 +6,7 @@ import type { AxisStretch } from '../../../render/space-time.ts';
 
 const SPANS: readonly Micros[] = [10, 20, 30, 60, 120, 300, 600].map((s) => s * 1_000_000);
 
-/** The playhead can be dragged only to this fraction of the timeline; any further and the timeline would rescale. */
+/** How far the playhead can be dragged, as a fraction of the timeline. Beyond this, the timeline would rescale. */
 export const FARTHEST = 0.95;
 
 /** Number of columns into which the timeline groups events: about as many as the eye can tell apart. */
@@ -39,7 +39,7 @@ export function evenScale(span: Micros): Scale {
   return { span, x, time, ticks, folds: [], edges: edgesOf(time) };
 }
 
-/** The timeline is linear from `BEFORE` µs before each intervention to `AFTER` µs after it, enough to show a reply. */
+/** Time (µs) before and after each intervention that the timeline never collapses. It is enough to show a reply. */
 const [BEFORE, AFTER]: readonly Micros[] = [200_000, 800_000];
 /** On the timeline, any idle period longer than this is drawn as if it lasted only this long. */
 const QUIET: Micros = 600_000;

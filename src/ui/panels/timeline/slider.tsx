@@ -113,7 +113,7 @@ export function TimeSlider({
     <div
       ref={line}
       className={`time-line ${className}`}
-      // A native range input jumps in steps, whereas this thumb must follow every frame.
+      // Not a native range input, because its thumb would jump in steps instead of moving smoothly.
       // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
       role="slider"
       tabIndex={0}

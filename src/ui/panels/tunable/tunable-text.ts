@@ -19,7 +19,7 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
   if (sharedAtHome === 0) return text.misses({ write, read });
   if (standIns) return text.standInsMiss({ write, read });
   if (shared === 0) return text.sharesAtHome({ write, read, shared: sharedAtHome });
-  // Word the quorum overlap as "at least N" unless N is already the maximum, the size of the smaller quorum.
+  // The overlap cannot exceed the smaller quorum. If it equals that size, the text drops the words "at least".
   const all = Math.min(agreement.write.need, agreement.read.need);
   const extent = shared === copies.length ? 'every' : shared === all ? 'just' : 'atLeast';
   return text.shares({ write, read, shared, extent });
@@ -28,7 +28,7 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
 const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
-/** Names a side of a partition. If the side's hosts differ in read or write ability, lists just the hosts in `part`. */
+/** Names a side of a partition. If its hosts differ in whether they can read or write, names the hosts in `part`. */
 function sideName(
   words: Messages,
   text: TunableMessages,

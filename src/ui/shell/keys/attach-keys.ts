@@ -36,7 +36,8 @@ export function attachKeys(
   const handle = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     const target = event.target instanceof Element ? event.target : null;
-    // True if Enter and Space belong to the target: it matches the selector `kinds` and was not focused by a pointer.
+    // True if the target should handle Enter and Space itself: it matches `kinds` and was not focused by a click or
+    // tap.
     const own = (kinds: string): boolean => !pointed.is(target) && target?.closest(kinds) != null;
     if (handleKey(app, screen, event, target, own)) event.preventDefault();
   };

@@ -1,4 +1,4 @@
-/** CSS selector for controls. Clicks on them are tracked so that Space does not press one again and repeat a payment. */
+/** CSS selector for the controls whose clicks are tracked, so that a later Space does not activate them again. */
 const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]';
 /** Keys that move focus. After one of them, the focused control counts as focused by keyboard. */
 const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);

@@ -18,8 +18,8 @@ function roundTime({ state }: DynamoStep, { acceptors, quorum }: Proposer): Micr
 }
 
 /**
- * The minimum and maximum backoff after losing to a higher ballot. After the first loss it is one to four Paxos round
- * times. The maximum doubles with each further loss, up to a quarter of the write timeout.
+ * The minimum and maximum backoff after losing to a higher ballot. The first backoff lasts one to four round trips. The
+ * maximum doubles with each further loss, up to a quarter of the write timeout.
  */
 export function backOffRange(step: DynamoStep, proposer: Proposer): readonly [Micros, Micros] {
   const round = roundTime(step, proposer);

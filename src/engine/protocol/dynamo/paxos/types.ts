@@ -52,7 +52,10 @@ export type PaxosMessage = Header &
     | { readonly kind: 'paxos-read-reply'; readonly version: DynamoVersion }
     | { readonly kind: 'paxos-propose'; readonly proposal: Proposal }
     | { readonly kind: 'paxos-accepted' }
-    /** Under LOCAL_SERIAL, a replica in another region gets `acceptor: false` and only stores the version. */
+    /**
+     * Commits a chosen proposal. If `acceptor` is false (another region, under LOCAL_SERIAL), the receiver only stores
+     * it.
+     */
     | {
         readonly kind: 'paxos-commit';
         readonly proposal: WritingProposal;
