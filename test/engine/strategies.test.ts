@@ -29,7 +29,7 @@ test('if a run’s settings select several strategies (named presets of settings
   expect(boardsOf([choose('say-how-old'), choose('guess')])).toEqual({ mode: 'ap' });
 });
 
-test('a run’s own mode and settings override those of its preset, even if the preset is listed after them', () => {
+test('a run’s own mode and settings override those of its preset', () => {
   expect(boardsOf([choose('guess')], { mode: 'tunable' }).mode).toBe('tunable');
   const dynamo = { age: true, darkAfter: 5_000_000 };
   const own = { path: OLD, value: 5_000_000 };

@@ -86,8 +86,8 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
           return Math.abs(count - p * RUNS) / Math.sqrt(RUNS * p * (1 - p));
         });
       for (const deviation of deviations(EXACT)) expect(deviation).toBeLessThan(3);
-      // The Bitcoin paper's figures (`PRINTED`) are approximate, so the results should deviate from them. Only a run
-      // with `PROVE` set has enough races to show this.
+      // The results match the exact probabilities, so they must differ from the Bitcoin paper's approximations
+      // (`PRINTED`). Only the larger sample under `PROVE` can show the difference.
       if (PROVE) for (const deviation of deviations(PRINTED)) expect(deviation).toBeGreaterThan(3);
     },
   );

@@ -83,7 +83,7 @@ test('a message is positioned along its route and rotated to its heading', () =>
   expect(messagePosition(routes, dot({ at: { fibre: 'nowhere', where: 1 } }))).toBeNull();
 });
 
-test('messages are painted in order of importance, with labels last', () => {
+test('more important messages are painted later, and so on top, and labels are painted last', () => {
   const { ctx, calls } = recorder();
   const dots = [
     dot({ id: 1, weight: 'hero', label: 'make it 500', at: { fibre: 'airoli', where: 500 } }),

@@ -10,7 +10,7 @@ import type { HostPair } from './pairs.ts';
 import type { Replica } from './replica.ts';
 import { Transit } from './transit.ts';
 
-/** Maximum inputs queued for a paused host: enough for a minute of heartbeats among five replicas. */
+/** Maximum inputs queued for a paused host. A minute of heartbeats among five replicas needs 2,400. */
 export const BACKLOG_MAX = 4096;
 
 /** A timer that expired while its host was paused: its index and the deadline it had. */

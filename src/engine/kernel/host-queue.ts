@@ -18,7 +18,7 @@ export interface Rejections {
 
 export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
 
-/** A hard limit on all queued inputs, because the configured limit (`bound`) may apply only to client requests. */
+/** The limit on all queued inputs when the configured limit (`bound`) applies only to client requests. */
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {

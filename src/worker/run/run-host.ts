@@ -1,6 +1,6 @@
 /**
  * Simulates one run, produces its animation frames and records the user's interventions. One simulation (`shown`) is
- * displayed, while a second (`scout`) runs ahead to save snapshots. Uses no worker API, so it also runs in Node.
+ * displayed, while a second (`scout`) runs ahead to save keyframes. Has no messaging or clock, so it also runs in Node.
  */
 import {
   isSameExceptInterventions,

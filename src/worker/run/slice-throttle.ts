@@ -7,7 +7,7 @@ import { sliceKey, takeSlice } from './slice.ts';
 const SLICE_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
 
-/** Slows run summaries for long histories: the interval in ms is the operation count divided by this number. */
+/** The interval between run summaries grows by 1 ms per this many operations, within the limits of `intervalFor`. */
 const OPERATIONS_PER_MS = 60;
 
 /**

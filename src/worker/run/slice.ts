@@ -168,7 +168,7 @@ const VOLATILE_FIELDS = [
 export function sliceKey(slice: RunSummary): string {
   const { operations, violations, lostWrites, seconds: _, ...rest } = slice;
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
-  // Comparing lengths is enough: an operation finishing changes no length, but does change `rest.meters`.
+  // Comparing lengths is enough: an operation may finish without changing a length, but it changes `rest.meters`.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     VOLATILE_FIELDS.includes(name) ? undefined : value,

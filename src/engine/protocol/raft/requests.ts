@@ -48,7 +48,7 @@ function serve(
   }
   const appended = lead.writes.has(request.id);
   lead.writes.set(request.id, origin);
-  // If this is a retry of an operation that is already in the log, do not append it again.
+  // A retry of an operation already in the log is not appended again. It only changes where the reply goes.
   if (appended && context.config.bug !== 'no-dedupe') return;
   appendToLog(state, lead, context, { term: state.term, kind: 'command', request });
   replicate(state, lead, context, request.id);
