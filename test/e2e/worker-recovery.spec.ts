@@ -10,7 +10,7 @@ const KILLS = process.env['PROVE'] ? 20 : 3;
 
 /**
  * A worker that the test tracks. `shownMs` is when it last delivered a complete frame (`performance.now()`). `lead` is
- * how far it had then simulated beyond the requested time.
+ * how far it has simulated beyond the playhead that it was loaded with.
  */
 type Watched = Worker & { shownMs?: number; lead?: number };
 
@@ -24,18 +24,18 @@ async function trackWorkers(page: Page): Promise<void> {
     window.Worker = class extends Real {
       shownMs?: number;
       lead?: number;
-      requested = 0;
+      loadedAt = 0;
       constructor(url: string | URL, options?: WorkerOptions) {
         super(url, options);
         born.push(this);
         this.addEventListener('message', ({ data }) => {
-          if (data.type !== 'frame' || !data.settled) return;
-          this.shownMs = performance.now();
-          this.lead = data.outlook.until - this.requested;
+          if (data.type !== 'frame') return;
+          if (data.settled) this.shownMs = performance.now();
+          this.lead = data.outlook.until - this.loadedAt;
         });
       }
       override postMessage(message, transfer): void {
-        if (message.type === 'frame') this.requested = message.time;
+        if (message.type === 'load') this.loadedAt = message.checkpoint.playhead;
         super.postMessage(message, transfer);
       }
     };
@@ -61,8 +61,8 @@ function kill(page: Page, frames: number): Promise<number> {
 }
 
 /**
- * Waits until the new worker has caught up and so counts as recovered. The app stops restarting it after four deaths
- * with no recovery.
+ * Waits until the new worker has got further than the dead one, because the app gives up after four deaths without that.
+ * Call during playback: a paused page requests no frames, so it does not learn of the worker's progress.
  */
 async function untilRecovered(page: Page): Promise<void> {
   await page.waitForFunction((ahead) => {
@@ -82,6 +82,8 @@ const LEFT: LinkBranch = {
 test('the run, its playback position and its timeline branches survive when the web worker is killed at random times @prove', async ({
   page,
 }, info) => {
+  // Twenty kills take about two minutes on a busy machine.
+  test.slow();
   await trackWorkers(page);
   await openFreePlay(page, `./#${fragmentOf(RUN, 2_600_000, { branches: [LEFT] })}`);
   const took: number[] = [];
@@ -91,9 +93,11 @@ test('the run, its playback position and its timeline branches survive when the 
     const frames = state % 60;
     const playing = i % 2 === 1;
     await page.getByRole('button', { name: en.bar.play, exact: true }).click();
-    if (!playing) await page.getByRole('button', { name: en.bar.pause }).click();
+    if (!playing) {
+      await untilRecovered(page);
+      await page.getByRole('button', { name: en.bar.pause }).click();
+    }
     const before = playing ? null : await readShareLink(page);
-    if (!playing) await untilRecovered(page);
     took.push(await kill(page, frames));
     if (playing) await page.getByRole('button', { name: en.bar.pause }).click();
     const { link } = await readShareLink(page);

@@ -157,4 +157,17 @@ describe('a simulation worker that dies', () => {
     expect(harness.state().trouble).toBeNull();
     expect(harness.workersOpened()).toBe(21);
   });
+
+  test('is always replaced during playback if it got further than the one before it @prove', () => {
+    // Slow the worker, so that playback has resumed before it finishes simulating ahead.
+    const harness = freePlay({ lookMs: 0.05, mailsPerFrame: 4 });
+    harness.app.actions.setSpeed(1);
+    harness.app.actions.play(true);
+    for (let i = 0; i < 5; i++) {
+      harness.frames(60);
+      harness.breakLine();
+    }
+    expect(harness.state().trouble).toBeNull();
+    expect(harness.workersOpened()).toBe(6);
+  });
 });

@@ -49,6 +49,8 @@ export class EngineClient {
   frameOvertaken = false;
   private loading = false;
   private readonly watchdog = new Watchdog();
+  /** The playhead when the last worker died. That worker had simulated at most `AHEAD` beyond it. */
+  private diedAt: Micros = 0;
   private spare: Float64Array | null = null;
   /** Decodes delta-encoded run summaries. It must receive every summary, even for a run that has been replaced. */
   private readonly slices = new SliceReceiver();
@@ -295,6 +297,7 @@ export class EngineClient {
     this.cost = FREE;
     this.before = null;
     if (!this.current) return;
+    this.diedAt = this.current.checkpoint.playhead;
     this.send(this.current.checkpoint);
     for (const study of this.studies.values()) this.study(study);
     this.listener.onReplaced();
@@ -348,8 +351,9 @@ export class EngineClient {
     this.frameAsked = false;
     const frame = decodeFrame(message.block);
     this.cost = message.cost;
-    if (message.outlook.until >= frame.time + AHEAD || this.watchdog.hasRunLong)
-      this.watchdog.recovered();
+    // A worker that gets further than the dead one shows that the run itself does not kill workers.
+    const isFurther = message.outlook.until >= Math.min(this.diedAt, frame.time) + AHEAD;
+    if (isFurther || this.watchdog.hasRunLong) this.watchdog.recovered();
     this.spare = message.block;
     const frontier = Math.max(current.checkpoint.frontier, frame.time);
     current.checkpoint = { ...current.checkpoint, playhead: frame.time, frontier };
