@@ -47,6 +47,16 @@ describe('the app outside the guided intro', () => {
     expect(board).not.toHaveTextContent('Switch traffic on');
   });
 
+  it('before the first reply, the dashboard suggests traffic only while it is off @prove', async () => {
+    const house = await renderFreePlay();
+    expect(get.region('Live metrics')).toHaveTextContent('Switch traffic on');
+    act(() => house.actions.play(false));
+    act(() => house.actions.setTraffic('light'));
+    act(() => house.actions.look(0));
+    house.until(({ scenario, slice }) => scenario.crowd?.size === 12 && slice.time === 0);
+    expect(get.region('Live metrics')).not.toHaveTextContent('Switch traffic on');
+  });
+
   it('switching to AP replays the user’s partition and payments, and explains the resulting double spend @prove', async () => {
     const house = await renderFreePlay();
     press('1');

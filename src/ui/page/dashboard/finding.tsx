@@ -41,9 +41,9 @@ export function DashboardFinding({
     if (merges) return isOrdered ? text.consistency.ordered : text.consistency.merging;
     if (!isRegister) return text.consistency.unchecked;
     if (answers === 0 && closed > 0) return verdict.nobodyAnswered;
-    // If there are no replies yet, suggest turning on background traffic. Show nothing during a lesson, while a request
-    // is pending, or if the scenario has no background clients.
-    if (answers === 0) return isLesson || !scenario.crowd || isWaiting ? '' : text.consistency.idle;
+    // With no replies yet, suggest background traffic if it is off, but not in a lesson or while a request is pending.
+    const isTrafficOff = scenario.crowd?.size === 0;
+    if (answers === 0) return isTrafficOff && !isLesson && !isWaiting ? text.consistency.idle : '';
     if (metrics.verdict !== 'ok') return verdict.notKnown;
     return text.consistency[metrics.lostWrites > 0 ? 'lostUnseen' : 'explained']({ answers });
   };
