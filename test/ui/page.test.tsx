@@ -55,6 +55,13 @@ describe('the app outside the guided intro', () => {
     act(() => house.actions.look(0));
     house.until(({ scenario, slice }) => scenario.crowd?.size === 12 && slice.time === 0);
     expect(get.region('Live metrics')).not.toHaveTextContent('Switch traffic on');
+    // This scenario has no background clients, but its own clients send requests.
+    act(() => house.actions.openStage('mumbai-island-cut'));
+    house.untilScenario('mumbai-island-cut');
+    act(() => house.actions.play(false));
+    act(() => house.actions.look(0));
+    house.until(({ slice }) => slice.time === 0);
+    expect(get.region('Live metrics')).not.toHaveTextContent('Switch traffic on');
   });
 
   it('switching to AP replays the user’s partition and payments, and explains the resulting double spend @prove', async () => {

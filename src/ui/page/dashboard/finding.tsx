@@ -3,6 +3,7 @@ import { useShallow } from 'zustand/shallow';
 import { focusOf } from '../../../store/run/focus.ts';
 import { metricsOf } from '../../../worker/shared/metrics.ts';
 import { leadingViolation, witnessesOf } from '../../../store/run/recounts.ts';
+import { hasScriptedClients } from '../../../store/run/traffic.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { evidenceContext, violationText } from '../../text/evidence.ts';
 import { isOverdrawn, sumAvailability } from '../../text/figures.ts';
@@ -42,7 +43,7 @@ export function DashboardFinding({
     if (!isRegister) return text.consistency.unchecked;
     if (answers === 0 && closed > 0) return verdict.nobodyAnswered;
     // With no replies yet, suggest background traffic if it is off, but not in a lesson or while a request is pending.
-    const isTrafficOff = scenario.crowd?.size === 0;
+    const isTrafficOff = scenario.crowd?.size === 0 && !hasScriptedClients(scenario);
     if (answers === 0) return isTrafficOff && !isLesson && !isWaiting ? text.consistency.idle : '';
     if (metrics.verdict !== 'ok') return verdict.notKnown;
     return text.consistency[metrics.lostWrites > 0 ? 'lostUnseen' : 'explained']({ answers });
