@@ -49,7 +49,7 @@ export class EngineClient {
   frameOvertaken = false;
   private loading = false;
   private readonly watchdog = new Watchdog();
-  /** The playhead when the last worker died. That worker had simulated at most `AHEAD` beyond it. */
+  /** The simulated time of the last frame before a worker died. */
   private diedAt: Micros = 0;
   private spare: Float64Array | null = null;
   /** Decodes delta-encoded run summaries. It must receive every summary, even for a run that has been replaced. */
@@ -351,9 +351,9 @@ export class EngineClient {
     this.frameAsked = false;
     const frame = decodeFrame(message.block);
     this.cost = message.cost;
-    // A worker that gets further than the dead one shows that the run itself does not kill workers.
-    const isFurther = message.outlook.until >= Math.min(this.diedAt, frame.time) + AHEAD;
-    if (isFurther || this.watchdog.hasRunLong) this.watchdog.recovered();
+    // A new worker has recovered once it is `AHEAD` past where the last one died, or past the playhead after a rewind.
+    const hasCaughtUp = message.outlook.until >= Math.min(this.diedAt, frame.time) + AHEAD;
+    if (hasCaughtUp || this.watchdog.hasRunLong) this.watchdog.recovered();
     this.spare = message.block;
     const frontier = Math.max(current.checkpoint.frontier, frame.time);
     current.checkpoint = { ...current.checkpoint, playhead: frame.time, frontier };
