@@ -119,6 +119,7 @@ it('a payment on a discarded blockchain fork is shown as undone, but not when th
   house.until(({ scenario, replaying }) => scenario.name === 'ledgers' && replaying === null);
   house.settle();
   expect(board()).not.toHaveTextContent('Switch traffic on');
+  expect(kabir()).toHaveTextContent('Pay ₹400');
   actions.setSpeed(20);
   act(() => actions.play(true));
   isAt(11);

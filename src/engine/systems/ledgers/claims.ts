@@ -42,6 +42,8 @@ export const READINGS = {
   // Availability in the southern cities from 13 s on, after any election caused by cutting off Delhi.
   'south-settled': { measure: 'availability', site: SOUTH, from: ms(13_000), unit: 'share' },
   answered: count(answered()),
+  // The last payment starts 50 s before the repair, so this leaves out every answer that had to wait for it.
+  'answered-soon': count(answered({ within: ms(50_000) })),
   'anybody-answered': ifAny(answered()),
   'since-repair': { measure: 'elapsed', since: 'heal', unit: 'ms' },
   'others-answered': {
@@ -104,6 +106,7 @@ export const CLAIMS = [
   bank('bank-violations', 'violations', 0, BEFORE_REPAIR),
 
   votes('votes-nobody', 'answered', 0, BEFORE_REPAIR),
+  votes('votes-late', 'answered-soon', 0),
   votes('votes-resume', 'since-repair', [200, 3000], {
     at: { reading: 'anybody-answered', equals: 1, every: ms(50) },
   }),

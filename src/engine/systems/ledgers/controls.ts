@@ -20,7 +20,7 @@ export const CONTROLS: Controls = {
       ],
     },
   ],
-  views: [{ service: 'main', key: 'wallet', amounts: [400, 300, 100] }],
+  views: [{ service: 'main', key: 'wallet', amounts: [50, 100, 200, 300, 400] }],
   scoreboard: [
     { reading: 'delhi-paid' },
     { reading: 'south-paid' },
@@ -30,6 +30,6 @@ export const CONTROLS: Controls = {
   grid: {
     rows: PROTOCOLS,
     columns: ['joined', 'one-rack', 'delhi-off'],
-    cell: ['answered', 'undone', 'payment-p50'],
+    cell: ['answered-soon', 'undone', 'payment-p50'],
   },
 };

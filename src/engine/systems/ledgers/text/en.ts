@@ -83,6 +83,7 @@ export const text = {
   'reading.forked-blocks': 'Blocks off the longest chain',
   'reading.forked-share': 'Share of blocks off the longest chain',
   'reading.answered': 'Answered',
+  'reading.answered-soon': 'Answered within 50 s',
   'reading.delhi-answered': 'Answered in Delhi',
   'reading.south-settled': 'Availability in the south, from 3 s after the cut',
   'reading.others-answered': 'Availability at the other six replicas',

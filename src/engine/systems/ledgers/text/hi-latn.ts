@@ -92,6 +92,7 @@ export const text = {
   'reading.forked-blocks': 'Longest chain se bahar ke blocks',
   'reading.forked-share': 'Longest chain se bahar ke blocks ka hissa',
   'reading.answered': 'Jawab mile',
+  'reading.answered-soon': '50 s ke andar jawab mile',
   'reading.delhi-answered': 'Delhi mein jawab mile',
   'reading.south-settled': 'Network katne ke 3 s baad se south mein availability',
   'reading.others-answered': 'Baaki chhe replicas par availability',

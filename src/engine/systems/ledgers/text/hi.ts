@@ -79,6 +79,7 @@ export const text = {
   'reading.forked-blocks': 'Longest chain से बाहर के block',
   'reading.forked-share': 'Longest chain से बाहर के block का हिस्सा',
   'reading.answered': 'जवाब मिले',
+  'reading.answered-soon': '50 s के अंदर जवाब मिले',
   'reading.delhi-answered': 'दिल्ली में जवाब मिले',
   'reading.south-settled': 'नेटवर्क कटने के 3 s बाद से दक्षिण में availability',
   'reading.others-answered': 'बाक़ी छह replica पर availability',
