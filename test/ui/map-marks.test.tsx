@@ -1,4 +1,4 @@
-import { act, fireEvent, render, screen, within } from '@testing-library/react';
+import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
@@ -299,7 +299,7 @@ test.each(LANGUAGE_CHOICES)(
     const button = get.button(words.map.legend);
     fireEvent.click(button);
     const legend = await find.dialog(words.map.legend);
-    expect(legend).toHaveFocus();
+    await waitFor(() => expect(legend).toHaveFocus());
     for (const text of Object.values(marks))
       expect(
         within(legend).getByText(text).querySelector('svg :is(path, rect, circle)'),
