@@ -41,3 +41,8 @@ test('random runs with mode switches catch an injected bug in which a rejoining 
   injectedBug.on = true;
   expect(ALL.some((i) => violatedProperty(i) === 'linearizable')).toBe(true);
 });
+
+test('replicas count as converged when a switch away from Raft gives one version different timestamps', () => {
+  injectedBug.on = false;
+  expect(trySeed(3_613_875_854, DEFAULT_PROFILE)).toBeNull();
+});

@@ -6,18 +6,18 @@
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
 import type { Flight, ReplicaView, Slot } from '../kernel/ports.ts';
-import type { Key, MessageClass, Micros } from '../model.ts';
+import type { HeldVersion, Key, MessageClass, Micros } from '../model.ts';
 import { branchOf, onSurvivingBranch } from './branches.ts';
 import { versionsOn } from './world.ts';
 import type { LiveRunState, World } from './world.ts';
 
 type Stamp = readonly [number, number];
-/** What replicas must reach to converge: the highest Raft log index, or each key's newest timestamp. */
+/** What replicas must reach to converge: the highest Raft log index, or each key's newest version. */
 type Target = {
   /** The log fork that `index` refers to. Forced takeovers fork the log, and the highest-ranked fork wins. */
   readonly branch: number;
   readonly index: number;
-  readonly stamps: ReadonlyMap<Key, Stamp>;
+  readonly newest: ReadonlyMap<Key, HeldVersion>;
   /** For CRDT keys: the join of all replicas' version vectors. */
   readonly merged: ReadonlyMap<Key, VersionVector>;
 };
@@ -169,7 +169,7 @@ export class Convergence {
 
   private lacking(replica: ReplicaView): number {
     const { state, protocol, service, outdated } = replica;
-    const { branch, index, stamps, merged } = this.targets[service]!;
+    const { branch, index, newest, merged } = this.targets[service]!;
     if (!state || outdated) return Infinity;
     if (protocol.agreesBy === 'log') {
       const own = branchOf(replica);
@@ -180,9 +180,11 @@ export class Convergence {
     }
     const held = versionsOn(replica);
     let lacks = 0;
-    for (const [key, stamp] of stamps) {
+    for (const [key, { stamp, value }] of newest) {
       const own = held(key);
-      if ((!own || older(own.stamp, stamp)) && protocol.responsible(state, key)) lacks++;
+      // After a switch away from Raft, replicas can hold the same version under different timestamps.
+      const isBehind = !own || (own.value.id !== value.id && older(own.stamp, stamp));
+      if (isBehind && protocol.responsible(state, key)) lacks++;
     }
     for (const [key, changes] of merged) {
       if (!protocol.responsible(state, key)) continue;
@@ -196,7 +198,7 @@ export class Convergence {
 const isLive = ({ state, paused }: ReplicaView): boolean => state !== undefined && !paused;
 
 function targetOf(replicas: readonly ReplicaView[]): Target {
-  const stamps = new Map<Key, Stamp>();
+  const newest = new Map<Key, HeldVersion>();
   const merged = new Map<Key, VersionVector>();
   let index = 0;
   // Skip a replica that missed a mode switch: its timestamps are not comparable with the others'.
@@ -208,16 +210,17 @@ function targetOf(replicas: readonly ReplicaView[]): Target {
       continue;
     }
     const hints = protocol.hintsFor(state).map(({ version }) => version);
-    for (const { key, stamp, merged: changes } of [...protocol.versions(state), ...hints]) {
+    for (const version of [...protocol.versions(state), ...hints]) {
+      const { key, stamp, merged: changes } = version;
       if (changes) {
         merged.set(key, joinVectors(merged.get(key) ?? NO_HISTORY, changes));
         continue;
       }
-      const known = stamps.get(key);
-      if (!known || older(known, stamp)) stamps.set(key, stamp);
+      const known = newest.get(key);
+      if (!known || older(known.stamp, stamp)) newest.set(key, version);
     }
   }
-  return { branch: sources[0] ? branchOf(sources[0]) : 0, index, stamps, merged };
+  return { branch: sources[0] ? branchOf(sources[0]) : 0, index, newest, merged };
 }
 
 export function agree(world: World, { replicas }: LiveRunState): boolean {
