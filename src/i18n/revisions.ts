@@ -8,21 +8,27 @@ import type { RevisionMessages } from './revisions/en.ts';
  */
 export type Replay = Readonly<Record<string, string | number>>;
 
+/** Changes to a measure. The trace hash does not cover measures, so these also apply to an identical replay. */
+const MEASURE_CHANGES: ReadonlySet<string> = new Set(['same-value']);
+
 export function revisionText(words: RevisionMessages, replay: Replay): string {
   const newer = replay['newer'] === 1;
   const at = (name: string): number | null => (name in replay ? Number(replay[name]) : null);
   const names = Object.entries(words.differences);
-  const since = String(replay['differences']).split(' ');
-  const differences = names.flatMap(([name, told]) => (since.includes(name) ? [told] : []));
+  const isSame = replay['same'] === 1;
+  const since = String(replay['differences'])
+    .split(' ')
+    .filter((name) => !isSame || MEASURE_CHANGES.has(name));
+  const differences = names.flatMap(([name, text]) => (since.includes(name) ? [text] : []));
   const isMigrated = replay['migrated'] === 1;
-  const made = words.made({ newer }) + (isMigrated ? ` ${words.migrated}` : '');
-  // Say that the replay is identical only if the run was not migrated from an older engine revision. `same` covers only
-  // the part up to the link's playback position, and a migrated run may differ after that.
-  if (replay['same'] === 1) return isMigrated ? made : `${made} ${words.same}`;
   return [
-    made,
+    words.made({ newer }),
+    ...(isMigrated ? [words.migrated] : []),
+    // Say that the replay is identical only if the run was not migrated from an older engine revision. `same` covers
+    // only the part up to the link's playback position, and a migrated run may differ after that.
+    ...(isSame && !isMigrated ? [words.same] : []),
     // `same` is set only once the shared run has been replayed and compared with the original.
-    ...('same' in replay ? [words.replayed({ now: at('now'), was: at('was') })] : []),
+    ...('same' in replay && !isSame ? [words.replayed({ now: at('now'), was: at('was') })] : []),
     ...(differences.length === 0 ? [] : [words.since({ differences })]),
   ].join(' ');
 }

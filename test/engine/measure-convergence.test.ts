@@ -30,6 +30,25 @@ test('replicas count as converged once each holds the last write made before the
   expect(harness.measures().convergedAt).toBe(harness.now);
 });
 
+test.each([
+  { data: 599, title: 'the same data counts as converged', isConverged: true },
+  { data: 550, title: 'other data does not count as converged', isConverged: false },
+])(
+  'a replica that holds the newest version id with an older timestamp and $title',
+  ({ data, isConverged }) => {
+    const harness = new MeasureHarness();
+    harness.cut(0);
+    const id = harness.pay(0);
+    harness.deliver(harness.send(id, 0, 1));
+    harness.store(2).versions.set('wallet', { key: 'wallet', value: { id, data }, stamp: [1, 2] });
+    harness.heal(0);
+    expect(harness.measures()).toMatchObject({
+      convergedAt: isConverged ? harness.now : null,
+      agree: isConverged,
+    });
+  },
+);
+
 test('replicas do not count as converged while any link is cut', () => {
   const harness = new MeasureHarness();
   harness.cut(0);

@@ -145,6 +145,7 @@ describe('opening a share link made with another revision of the simulation engi
     return notice?.key === 'otherRevision' ? revisionText(en, notice.parameters) : '';
   };
   const newer = ENGINE_REVISION + 1;
+  const toAp = { kind: 'switch', at: ms(2000), service: 'main', mode: 'ap' } as const;
 
   test('a notice compares when the first violation occurs in the replay and in the sender’s original run', () => {
     expect(noticeFor(violated, newer, ms(14_100))).toBe(
@@ -185,6 +186,7 @@ describe('opening a share link made with another revision of the simulation engi
     all.push(
       ...differencesSince(4, { ...mumbai, services: { main: { ...payments, raft }, bare } }, []),
     );
+    all.push(...differencesSince(4, mumbai, [toAp]));
     expect(differencesSince(4, mumbai, many)).toEqual([]);
     expect(new Set(all)).toEqual(new Set(Object.keys(messages)));
   });
@@ -209,6 +211,15 @@ describe('opening a share link made with another revision of the simulation engi
     const { notice } = harness.state();
     expect(notice && revisionText(en, notice.parameters)).toBe(
       'Made with an older engine. Here it runs exactly as it did.',
+    );
+  });
+
+  test('a change to a measure is listed even if the run is identical, and other changes are not', () => {
+    const storm = { kind: 'storm', at: ms(1700), fibres: ISLAND, duration: ms(500) } as const;
+    const differences = differencesSince(2, mumbai, [storm, toAp]);
+    expect(differences).toContain('sent-again');
+    expect(revisionText(en, { same: 1, differences: differences.join(' ') })).toBe(
+      `Made with an older engine. Here it runs exactly as it did. New since then: ${en.differences['same-value']}.`,
     );
   });
 

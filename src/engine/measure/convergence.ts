@@ -6,7 +6,7 @@
 import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
 import type { Flight, ReplicaView, Slot } from '../kernel/ports.ts';
-import type { HeldVersion, Key, MessageClass, Micros } from '../model.ts';
+import type { HeldVersion, Key, MessageClass, Micros, Value } from '../model.ts';
 import { branchOf, onSurvivingBranch } from './branches.ts';
 import { versionsOn } from './world.ts';
 import type { LiveRunState, World } from './world.ts';
@@ -31,6 +31,10 @@ const SYNC_CLASSES: ReadonlySet<MessageClass> = new Set(['copy', 'repair', 'vote
 function older(a: Stamp, b: Stamp): boolean {
   return a[0] < b[0] || (a[0] === b[0] && a[1] < b[1]);
 }
+
+/** Equal version ids are not enough: an update that is retried on another replica keeps its id but can give other data. */
+const isSameValue = (a: Value, b: Value): boolean =>
+  a.id === b.id && a.data === b.data && a.mark === b.mark;
 
 export class Convergence {
   private readonly world: World;
@@ -182,8 +186,13 @@ export class Convergence {
     let lacks = 0;
     for (const [key, { stamp, value }] of newest) {
       const own = held(key);
-      // After a switch away from Raft, replicas can hold the same version under different timestamps.
-      const isBehind = !own || (own.value.id !== value.id && older(own.stamp, stamp));
+      // One value can have different timestamps on different replicas: after a retry on another replica, or after a
+      // switch away from Raft if only some replicas had compacted the value's log entry.
+      const isBehind =
+        !own ||
+        (older(own.stamp, stamp) &&
+          (!isSameValue(own.value, value) ||
+            JSON.stringify(own.value.is) !== JSON.stringify(value.is)));
       if (isBehind && protocol.responsible(state, key)) lacks++;
     }
     for (const [key, changes] of merged) {
@@ -230,11 +239,7 @@ export function agree(world: World, { replicas }: LiveRunState): boolean {
       const held = live
         .filter(({ protocol, state }) => protocol.responsible(state!, key))
         .map(({ protocol, state }) => protocol.held(state!, key));
-      // Compare data too: a buggy protocol may store different data under one version id.
-      const [first] = held;
-      return held.every(
-        ({ id, data, mark }) => id === first!.id && data === first!.data && mark === first!.mark,
-      );
+      return held.every((value) => isSameValue(value, held[0]!));
     });
   });
 }

@@ -155,6 +155,17 @@ const DIFFERENCES = {
   'like-etcd': { since: 5, meets: corrected('like-etcd') },
   /** Since engine revision 5, with real-world defaults (`asShipped`), Dynamo stamps writes with the raw clock time. */
   'bare-clock': { since: 5, meets: corrected('bare-clock') },
+  /** Since engine revision 5, replicas that hold the same value count as converged even if its timestamps differ. */
+  'same-value': {
+    since: 5,
+    meets: (played) =>
+      logged(played).length < played.services.length &&
+      played.acts.some(
+        ({ kind }) =>
+          kind === 'switch' ||
+          (kind === 'move' && played.scenario.clients.some(({ retries = 0 }) => retries > 0)),
+      ),
+  },
 } as const satisfies Record<
   string,
   { readonly since: number; readonly meets: (played: Played) => boolean }

@@ -32,6 +32,8 @@ export const en = {
     'like-etcd':
       'as shipped, requests wait for a leader, a follower that hears its leader ignores vote requests, and a stalled disk silences the leader',
     'bare-clock': 'as shipped, a coordinator takes timestamps from its own clock alone',
+    'same-value':
+      'replicas that hold the same value count as converged, even if its timestamps differ',
   },
 };
 

@@ -33,5 +33,7 @@ export const hiLatn: RevisionMessages = {
     'like-etcd':
       'asli defaults ke saath, request leader ka wait karti hai, apne leader ko sun raha follower vote requests ignore karta hai, aur disk atakne par leader chup ho jaata hai',
     'bare-clock': 'asli defaults ke saath, coordinator sirf apni clock se timestamp lagata hai',
+    'same-value':
+      'jin replicas ke paas ek hi value hai, woh converged gine jaate hain, chahe timestamps alag hon',
   },
 };

@@ -31,5 +31,6 @@ export const hi: RevisionMessages = {
     'like-etcd':
       'असली डिफ़ॉल्ट के साथ, रिक्वेस्ट leader का इंतज़ार करती है, अपने leader को सुन रहा follower वोट की रिक्वेस्ट अनसुनी करता है, और डिस्क अटकने पर leader चुप हो जाता है',
     'bare-clock': 'असली डिफ़ॉल्ट के साथ, coordinator सिर्फ़ अपनी घड़ी से timestamp लगाता है',
+    'same-value': 'जिन replica के पास एक ही वैल्यू है, वे converged गिने जाते हैं, चाहे timestamp अलग हों',
   },
 };
