@@ -62,7 +62,15 @@ export const en = {
     'control-room': 'Control room',
     'station-master': 'Andheri’s station master',
   },
-  initials: { asha: 'A', ravi: 'R', meera: 'M', kabir: 'K', divya: 'D', lata: 'L' },
+  initials: {
+    asha: 'A',
+    ravi: 'R',
+    meera: 'M',
+    kabir: 'K',
+    divya: 'D',
+    lata: 'L',
+    'station-master': 'S',
+  },
   homes: { asha: 'Churchgate', ravi: 'Andheri' },
   fibres: {
     'coast-road': 'coast road',

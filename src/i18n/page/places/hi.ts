@@ -63,7 +63,15 @@ export const hi: PlaceMessages = {
     'control-room': 'कंट्रोल रूम',
     'station-master': 'अंधेरी के स्टेशन मास्टर',
   },
-  initials: { asha: 'आ', ravi: 'र', meera: 'मी', kabir: 'क', divya: 'दि', lata: 'ल' },
+  initials: {
+    asha: 'आ',
+    ravi: 'र',
+    meera: 'मी',
+    kabir: 'क',
+    divya: 'दि',
+    lata: 'ल',
+    'station-master': 'स',
+  },
   homes: { asha: 'चर्चगेट', ravi: 'अंधेरी' },
   fibres: {
     'coast-road': 'कोस्ट रोड',
