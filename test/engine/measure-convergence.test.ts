@@ -49,6 +49,26 @@ test.each([
   },
 );
 
+test.each([
+  { is: { items: ['tea'] }, title: 'converge if the state is equal', isConverged: true },
+  { is: { items: ['rice'] }, title: 'do not converge if the state differs', isConverged: false },
+])('replicas with structured state under one version id $title', ({ is, isConverged }) => {
+  const harness = new MeasureHarness();
+  harness.cut(0);
+  const id = harness.pay(0);
+  const hold = (slot: number, state: typeof is, time: number) =>
+    harness.store(slot).versions.set('wallet', {
+      key: 'wallet',
+      value: { id, data: 599, is: state },
+      stamp: [time, slot],
+    });
+  hold(0, { items: ['tea'] }, 2);
+  hold(1, { items: ['tea'] }, 1);
+  hold(2, is, 1);
+  harness.heal(0);
+  expect(harness.measures().convergedAt).toBe(isConverged ? harness.now : null);
+});
+
 test('replicas do not count as converged while any link is cut', () => {
   const harness = new MeasureHarness();
   harness.cut(0);
