@@ -223,6 +223,20 @@ describe('opening a share link made with another revision of the simulation engi
     );
   });
 
+  test.each([
+    { id: 'same', isListed: true },
+    { id: 'new', isListed: false },
+  ] as const)(
+    'for a moved client whose service retries with id $id, the convergence change is listed: $isListed',
+    ({ id, isListed }) => {
+      const retry = { backoff: [ms(1000)], id };
+      const main = { ...mumbai.services['main']!, mode: 'ap', retry } as const;
+      const move = { kind: 'move', at: ms(2500), client: 'asha', host: 'bkc' } as const;
+      const differences = differencesSince(4, { ...mumbai, services: { main } }, [move]);
+      expect(differences.includes('same-value')).toBe(isListed);
+    },
+  );
+
   test('the opened run, and any link shared from it, is stamped with the current engine revision', () => {
     const harness = opened(violated, newer, null);
     expect(harness.state().run.engineRevision).toBe(ENGINE_REVISION);

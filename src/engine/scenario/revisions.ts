@@ -35,6 +35,10 @@ const hasDisks = ({ scenario, acts }: Played): boolean =>
   scenario.hosts.some(({ disk }) => disk !== undefined) ||
   acts.some((act) => act.kind === 'set' && act.path.endsWith('.disk'));
 
+const retriesWithSameId = ({ scenario, services }: Played): boolean =>
+  scenario.clients.some(({ retries = 0 }) => retries > 0) ||
+  services.some(({ settings }) => settings.retry?.id === 'same');
+
 const keysOf = ({ settings }: ResolvedService): readonly KeySettings[] =>
   Object.values(settings.keys ?? {});
 const hasKeys =
@@ -161,9 +165,7 @@ const DIFFERENCES = {
     meets: (played) =>
       logged(played).length < played.services.length &&
       played.acts.some(
-        ({ kind }) =>
-          kind === 'switch' ||
-          (kind === 'move' && played.scenario.clients.some(({ retries = 0 }) => retries > 0)),
+        ({ kind }) => kind === 'switch' || (kind === 'move' && retriesWithSameId(played)),
       ),
   },
 } as const satisfies Record<
