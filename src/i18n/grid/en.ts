@@ -1,7 +1,7 @@
 export const en = {
   title: 'Compare all',
   lead: ({ seed, at }: { seed: number; at: string }) =>
-    `Each cell is a run of its own (seed ${seed}), measured at ${at}, without what you or “Show me” did. Press one to open it on the map.`,
+    `Each cell is a run of its own (seed ${seed}), measured at ${at}. Interventions by you or “Show me” are left out. Press a cell to open it on the map.`,
   legend: 'In a cell, from the top:',
   none: 'This system has nothing to compare.',
   failed: 'target missed',

@@ -3,7 +3,7 @@ import type { GridMessages } from './en.ts';
 export const hiLatn: GridMessages = {
   title: 'Sabki tulna',
   lead: ({ seed, at }) =>
-    `Har cell ek alag run hai (seed ${seed}), jo ${at} par naapa gaya hai. Aapne ya “Dikhaiye” ne jo kiya, woh ismein nahi hai. Koi cell dabaiye, woh map par khulega.`,
+    `Har cell ek alag run hai (seed ${seed}), jo ${at} par naapa gaya hai. Aapke ya “Dikhaiye” ke interventions ismein nahi hain. Koi cell dabaiye, woh map par khulega.`,
   legend: 'Har cell mein, upar se:',
   none: 'Is system mein tulna ke liye kuch nahi hai.',
   failed: 'target poora nahi hua',

@@ -47,7 +47,7 @@ export const en = {
     'in-the-past': 'That moment has passed.',
     'unknown-entity': 'There is nothing of that name here.',
     busy: 'One payment at a time: this phone still waits for its answer.',
-    restored: 'Your last run is back, where you left it.',
+    restored: 'The run is back where you left it.',
     stopped: 'Stopped: this is the run as it was.',
     newSeed: (p: { seed: number }) => `Seed ${p.seed} · a new run`,
     runFailed: 'That run broke the engine and cannot be shown. The one before it is back, paused.',
