@@ -200,6 +200,8 @@ async function moveClient(user: UserDriver): Promise<void> {
  * keyboard menu leaves out the client's current site.
  */
 async function repeatMove(user: UserDriver): Promise<void> {
+  // Wait for the redo to move the pin. Otherwise the drag can start where the pin used to be.
+  await expect(user.person('asha')).toHaveAccessibleName(/Vashi/);
   if (user.way !== 'keyboard') return moveClient(user);
   await user.part('phone');
   return user.press(user.button('Vashi'));
