@@ -27,7 +27,7 @@ function digestOf(seed: number): string {
 }
 
 test('the trace, history and metrics of seeded random runs match their recorded hashes', async () => {
-  const isWhole = process.env['PROVE'] !== undefined;
+  const isWhole = Boolean(process.env['PROVE']);
   const seeds = Array.from({ length: isWhole ? ALL : DAILY }, (_, i) => i + 1);
   const lines = seeds.map((seed) => `${seed} ${digestOf(seed)}`);
   if (isWhole) await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(FILE.pathname);
