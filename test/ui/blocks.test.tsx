@@ -4,10 +4,14 @@ import { SECOND, pay, runOf, simulated } from '../engine/runs.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 import {
   BYZANTINE,
+  LONGER_PARTITION,
   MAJORITY,
   ONLY_THROUGH_MUMBAI,
 } from '../../src/engine/systems/ledgers/scenario.ts';
+import { OPENING_SEED } from '../../src/store/run/first-run.ts';
 import { blockLanes } from '../../src/ui/page/map/block-lanes.ts';
+import { blockTags } from '../../src/ui/page/map/blocks.tsx';
+import { en } from '../../src/i18n/blocks/en.ts';
 import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { renderApp } from './render-app.tsx';
@@ -15,8 +19,13 @@ import { renderApp } from './render-app.tsx';
 const VOTES = { path: 'strategy', value: 'votes' };
 const DELHI = ['delhi-1', 'delhi-2', 'delhi-3'];
 
-function lanesAt(seconds: number, settings: object[] = [], interventions: Intervention[] = []) {
-  const run = runOf({ scenario: 'ledgers', seed: 1, settings: settings as never, interventions });
+function lanesAt(
+  seconds: number,
+  settings: object[] = [],
+  interventions: Intervention[] = [],
+  seed = 1,
+) {
+  const run = runOf({ scenario: 'ledgers', seed, settings: settings as never, interventions });
   const simulation = simulated(run, seconds * SECOND);
   const slice = takeSlice(simulation, run);
   return {
@@ -49,6 +58,21 @@ it('after a partition heals, the blockchain view shows the losing fork as discar
   expect(lanesAt(140).lanes.flatMap(({ blocks }) => blocks)).not.toContainEqual(
     after.lanes[0]!.blocks[0],
   );
+});
+
+it('the blockchain view shows a long discarded fork even if the winning fork is far ahead @prove', () => {
+  const [lost, won] = lanesAt(135, [LONGER_PARTITION], [], OPENING_SEED).lanes;
+  expect(lost).toMatchObject({ isDiscarded: true });
+  expect(won!.height - lost!.height).toBeGreaterThan(20);
+});
+
+it('on a small map, the badge of a Byzantine replica names its city', () => {
+  const { slice } = lanesAt(1, [VOTES, BYZANTINE]);
+  const signs = [
+    { host: 'delhi-1', shortName: 'Delhi' },
+    { host: 'mumbai-1', shortName: 'Mumbai' },
+  ];
+  expect(blockTags(en, slice, signs as never, true)).toMatchObject([{ text: 'Mumbai lies' }]);
 });
 
 it('the blockchain view has a separate row for each isolated group of replicas, and omits the Byzantine replica', () => {
@@ -98,8 +122,14 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   });
   expect(screen.queryByText(/confirmations$/)).toBeNull();
   expect(screen.getAllByText('requests are waiting')).toHaveLength(2);
+  expect(screen.getAllByText('must wait')).toHaveLength(2);
+  expect(screen.queryAllByLabelText(/must refuse/)).toEqual([]);
   const votes = await screen.findByRole('table', { name: 'Votes of this round' });
   expect(votes.textContent.match(/nil/g)).toHaveLength(3);
+
+  act(() => actions.tune([{ ...VOTES, value: 'bank' }]));
+  house.until(({ mode, otherMode }) => mode === 'cp' && (otherMode?.mode ?? 'cp') !== 'cp');
+  await screen.findByRole('checkbox', { name: 'Longest chain, dashed' });
 
   act(() => actions.tune([{ ...VOTES, value: 'chain' }]));
   playTo(73);

@@ -10,6 +10,7 @@ export const en = {
   discarded: (blocks: number) => `${plural(blocks, 'block')} discarded`,
   undone: (n: number) => `${plural(n, 'payment')} undone`,
   byzantine: 'Byzantine: lies',
+  lies: (place: string) => `${place} lies`,
 };
 
 export type BlockMessages = typeof en;

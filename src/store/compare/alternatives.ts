@@ -19,6 +19,9 @@ export interface AlternativesOrigin extends Switched {
   readonly switchedTo: Mode | null;
 }
 
+/** A service with settings for a longest chain is compared with that chain instead of AP. */
+const CHAIN_MODES: readonly Mode[] = ['cp', 'longest-chain'];
+
 /** The displayed service, or null if `run` is invalid or cannot be replayed in another mode. */
 function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
   const resolved = resolveScenario(run);
@@ -45,9 +48,10 @@ export class Alternatives {
     // True if the Raft leader replicates its log only at intervals. Such a run is not compared with other modes,
     // because they replicate immediately and the comparison would be unfair.
     const isBatched = service?.settings.raft?.shipEvery !== undefined;
+    const modes = service?.settings.nakamoto ? CHAIN_MODES : MODES;
     this.modes =
       service && !service.isFlow && !service.hasFrontServices && !isBatched
-        ? MODES.filter((mode) => mode !== now)
+        ? modes.filter((mode) => mode !== now)
         : [];
   }
 

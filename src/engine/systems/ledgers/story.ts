@@ -51,7 +51,7 @@ export const STORY: SystemStory = {
       step(12_000, null, 'try.chain.1'),
       step(44_000, null, 'try.chain.2'),
       step(58_000, speed(1)),
-      step(63_000, null, 'try.chain.3'),
+      step(61_000, null, 'try.chain.3'),
     ]),
     {
       ...bothPay('votes', 'votes', [
@@ -59,12 +59,17 @@ export const STORY: SystemStory = {
         step(8000, speed(8)),
         step(30_000, null, 'try.votes.2'),
         step(58_000, speed(1)),
-        step(64_000, null, 'try.votes.3'),
+        step(61_700, null, 'try.votes.3'),
       ]),
       endings: [{ if: [['double-spends', 'is', 0]], say: 'end.votes' }],
     },
     {
-      ...bothPay('bank', 'bank', [step(4000, null, 'try.bank.1'), step(9000, null, 'try.bank.2')]),
+      ...bothPay('bank', 'bank', [
+        step(4000, null, 'try.bank.1'),
+        step(9000, speed(8), 'try.bank.2'),
+        // Play on until the longest chain, which the dashboard compares with, has answered both sides.
+        step(44_000),
+      ]),
       endings: [{ if: [['delhi-paid', 'is', 0]], say: 'end.bank' }],
     },
     {
@@ -76,14 +81,14 @@ export const STORY: SystemStory = {
           step(25_000, null, 'try.deeper.1'),
           step(95_000, null, 'try.deeper.2'),
           step(118_000, speed(1)),
-          step(123_000),
+          step(121_000, null, 'try.chain.3'),
         ],
         step(0, set(confirmations(12), LONGER_PARTITION)),
       ),
       endings: [{ if: UNDONE, say: 'end.deeper' }],
     },
     {
-      // This demo ends before the scenario's partition and background payments begin.
+      // This demo ends well before the scenario's partition begins, since a busy page pauses late.
       id: 'byzantine',
       from: ms(200),
       steps: [
@@ -94,8 +99,8 @@ export const STORY: SystemStory = {
         step(100, pays('kabir', 400)),
         step(100, pays('divya', 300)),
         step(1000, null, 'try.byzantine.1'),
-        step(4000, set(MAJORITY)),
-        step(4200, speed(1), 'try.byzantine.2'),
+        step(3200, set(MAJORITY)),
+        step(3400, null, 'try.byzantine.2'),
       ],
       endings: [{ if: [['double-spends', '>=', 1]], say: 'end.byzantine' }],
     },

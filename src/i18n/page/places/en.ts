@@ -3,6 +3,7 @@ import { rupees, plural } from '../../format.ts';
 const LAMPS = {
   running: '',
   refusing: ', must refuse',
+  waiting: ', must wait',
   'read-only': ', must refuse writes',
   paused: ', paused',
   crashed: ', down',
@@ -169,6 +170,7 @@ export const en = {
       'only-checks': 'reads only',
       'answers-alone': 'answers alone',
     },
+    mustWait: { full: 'must wait', brief: 'waits' },
     statementsBrief: {
       'cannot-decide': 'refuses',
       'only-checks': 'reads',

@@ -5,6 +5,7 @@ import type { PlaceMessages } from './en.ts';
 const LAMPS = {
   running: '',
   refusing: ', mana karega',
+  waiting: ', wait karega',
   'read-only': ', write ke liye mana karega',
   paused: ', ruka hua',
   crashed: ', band',
@@ -112,6 +113,7 @@ export const hiLatn: PlaceMessages = {
       'only-checks': 'sirf read karega',
       'answers-alone': 'akele jawab dega',
     },
+    mustWait: { full: 'wait karega', brief: 'wait karega' },
     statementsBrief: {
       'cannot-decide': 'mana karega',
       'only-checks': 'sirf read',

@@ -4,6 +4,7 @@ import type { PlaceMessages } from './en.ts';
 const LAMPS = {
   running: '',
   refusing: ', मना करेगा',
+  waiting: ', इंतज़ार करेगा',
   'read-only': ', write के लिए मना करेगा',
   paused: ', रुका हुआ',
   crashed: ', बंद',
@@ -168,6 +169,7 @@ export const hi: PlaceMessages = {
       'only-checks': 'सिर्फ़ read करेगा',
       'answers-alone': 'अकेले जवाब देगा',
     },
+    mustWait: { full: 'इंतज़ार करेगा', brief: 'इंतज़ार' },
     statementsBrief: {
       'cannot-decide': 'मना करेगा',
       'only-checks': 'सिर्फ़ read',

@@ -19,8 +19,11 @@ export interface BlockLanes {
 }
 
 const LANES_MAX = 3;
-/** A discarded fork is shown until the longest chain is this many blocks ahead of it. */
-const DISCARDED_FOR = 20;
+/**
+ * How far the longest chain may be ahead of a discarded fork of `length` blocks before the fork is hidden. It grows with
+ * the length, because after a long partition the winning fork is already far ahead.
+ */
+const maxLeadOver = (length: number): number => Math.max(20, 2 * length);
 
 function pathTo({ blocks }: BlockTree, tip: number): TreeBlock[] {
   const path: TreeBlock[] = [];
@@ -58,11 +61,12 @@ function followedLanes(tree: BlockTree, { groups, faults }: Network): Lane[] {
 /** The longest recent fork that no replica follows any more. */
 function discardedLane(tree: BlockTree, followed: readonly Lane[]): Lane[] {
   const live = new Set(followed.flatMap(({ blocks }) => blocks));
-  const oldest = Math.max(...followed.map(({ height }) => height)) - DISCARDED_FOR;
+  const highest = Math.max(...followed.map(({ height }) => height));
   const [longest] = Object.values(tree.blocks)
-    .filter((block) => !live.has(block) && block.height > oldest)
+    .filter((block) => !live.has(block))
     .map(({ id }) => pathTo(tree, id))
     .map((blocks) => ({ blocks, own: blocks.filter((block) => !live.has(block)) }))
+    .filter(({ own }) => highest - own.at(-1)!.height < maxLeadOver(own.length))
     .toSorted((a, b) => b.own.length - a.own.length);
   if (!longest) return [];
   const { blocks, own } = longest;

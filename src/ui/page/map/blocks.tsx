@@ -30,12 +30,14 @@ export function blockTags(
     const { host, tally, tip, isByzantine } = replica;
     // On a small map, only Byzantine replicas get a badge; the blockchain diagram already shows votes and heights.
     if (isSmall && !isByzantine) return [];
-    const [tone, text] = isByzantine
+    const [tone, full] = isByzantine
       ? (['bad', says.byzantine] as const)
       : tally
         ? (['wait', says.votes(tally)] as const)
         : (['plain', says.height(blockTree.blocks[tip]!.height)] as const);
-    return [{ id: `blocks ${sign.host}`, host, tone, text, full: text }];
+    // A small map may have no room beside the replica's label, so the badge names its place.
+    const text = isSmall ? says.lies(sign.shortName) : full;
+    return [{ id: `blocks ${sign.host}`, host, tone, text, full }];
   });
 }
 

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../../engine/index.ts';
+import { agreesOnBlocks } from '../../../engine/internal.ts';
 import type { ReplicaFrame } from '../../../store/state/app.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { groupsOf, mainService, votesOf } from '../../../worker/shared/groups.ts';
@@ -108,6 +109,10 @@ function showsRefusals({ openingStep, facts, betting }: MapState): boolean {
   return !betting && !UNTIL_THE_BET.includes(openingStep);
 }
 
+/** Without a quorum, a blockchain replica keeps requests in its mempool instead of refusing them. */
+const waitsForQuorum = ({ scenario }: MapState): boolean =>
+  agreesOnBlocks(focusOf(scenario).settings.mode);
+
 const REFUSALS = { all: 'refusing', writes: 'read-only' } as const;
 
 const lampOf = (
@@ -185,7 +190,7 @@ function signs(
         value: said,
         leads,
         stale,
-        lamp,
+        lamp: lamp === 'refusing' && waitsForQuorum(state) ? 'waiting' : lamp,
       }),
       dimmed: false,
     };
@@ -258,11 +263,16 @@ const widest = (texts: Readonly<Record<string, string>>): string => {
 function chips(words: Messages, state: MapState): ChipModel[] {
   const { scenario, slice } = state;
   if (slice.groups.length < 2) return [];
-  const { statements, statementsBrief: briefs } = words.map;
+  const { statements, statementsBrief: briefs, mustWait } = words.map;
   const room = { full: widest(statements), brief: widest(briefs) };
   return slice.groups.map(({ statement, ...group }) => {
     const silent = statement === 'none' || statement === 'can-decide' || !showsRefusals(state);
-    const said = silent ? null : { full: statements[statement], brief: briefs[statement] };
+    const waits = statement === 'cannot-decide' && waitsForQuorum(state);
+    const said = silent
+      ? null
+      : waits
+        ? mustWait
+        : { full: statements[statement], brief: briefs[statement] };
     return {
       group: group.name,
       pattern: group.pattern,

@@ -8,7 +8,8 @@ export const text = {
   'try.chain': 'Longest chain: pay in both cities',
   'try.chain.see': 'Delhi is cut off. From ₹500, Kabir pays ₹400 and Divya ₹300.',
   'try.chain.1': 'A fork: each side mines blocks of its own, and each has one of the two payments.',
-  'try.chain.2': 'Six confirmations, its block and five on top: each is told Paid, ₹700 from ₹500.',
+  'try.chain.2':
+    'At six confirmations (its block and five on top), each was told Paid: ₹700 from ₹500.',
   'try.chain.3': 'Repaired. The longer fork wins, and the other is discarded with its payments.',
   'try.votes': 'BFT: 5 of 7 must vote',
   'try.votes.see': 'The same partition. To outvote 2 liars, a block needs 5 of the 7 replicas.',
@@ -22,7 +23,7 @@ export const text = {
   'try.deeper': 'Wait for 12 confirmations',
   'try.deeper.see': 'A payment now needs its block and 11 on top. The partition lasts two minutes.',
   'try.deeper.1': 'Both forks grow. Neither side can see that the other exists.',
-  'try.deeper.2': 'Both payments have 12 confirmations, and both are told Paid.',
+  'try.deeper.2': 'Both payments have reached 12 confirmations, and both phones say Paid.',
   'try.byzantine': 'A majority and one liar',
   'try.byzantine.see':
     'Delhi and Bengaluru hear only Mumbai, which is Byzantine: it votes with both.',
@@ -35,7 +36,7 @@ export const text = {
   'end.final':
     'So far every confirmed payment stands. Paid in Delhi: {delhi-paid}; in the south: {south-paid}; waiting: {waiting}.',
   'end.votes':
-    'BFT answered nobody in the partition: Kabir waited {kabir-waited}. No payment was undone.',
+    'BFT answered nobody until the repair: Kabir waited {kabir-waited}. No payment was undone.',
   'end.bank':
     'Raft confirmed {south-paid|payment|payments} in the south, and none in Delhi. All of them are final.',
   'end.deeper':

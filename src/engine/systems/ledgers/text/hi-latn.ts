@@ -10,7 +10,7 @@ export const text = {
   'try.chain.1':
     'Fork ban gaya: har side apne blocks mine karti hai, aur dono mein ek-ek payment hai.',
   'try.chain.2':
-    'Chhe confirmations, apna block aur upar paanch: dono ko Paid dikhta hai, ₹500 mein se ₹700.',
+    'Chhe confirmations (apna block aur upar paanch) par dono ko Paid dikha: ₹500 mein se ₹700.',
   'try.chain.3':
     'Network jud gaya. Lamba fork jeetta hai; doosra apne payments samet hat jaata hai.',
   'try.votes': 'BFT: 7 mein se 5 votes chahiye',
@@ -44,7 +44,7 @@ export const text = {
   'end.final':
     'Ab tak har confirmed payment kaayam hai. Delhi mein Paid: {delhi-paid}; south mein: {south-paid}; wait mein: {waiting}.',
   'end.votes':
-    'Partition mein BFT ne kisi ko jawab nahi diya: Kabir ne {kabir-waited} wait kiya. Koi payment nahi palta.',
+    'Network judne tak BFT ne jawab nahi diya: Kabir ne {kabir-waited} wait kiya. Koi payment nahi palta.',
   'end.bank':
     'Raft ne south mein {south-paid|payment|payments} confirm kiye, Delhi mein ek bhi nahi. Yeh sab final hain.',
   'end.deeper':
