@@ -71,6 +71,14 @@ const CITIES: readonly Place[] = [
   ['bengaluru', 77.59, 12.97],
 ];
 
+test('under BFT, the caption says that sides without a quorum wait', () => {
+  const five = ring(CITIES);
+  const services = { main: { ...five.services['main']!, mode: 'bft' as const } };
+  expect(pageOf({ ...five, services }, ['mumbai-delhi', 'kolkata-chennai']).says).toBe(
+    'Network partition. No side has a quorum, so every side must wait.',
+  );
+});
+
 describe('how the map’s caption names the sides of a partition', () => {
   test('when one or two cities are cut off, the caption names them', () => {
     const five = ring(CITIES);

@@ -11,5 +11,5 @@ export const hiLatn: BlockMessages = {
   discarded: (blocks) => `${plural(blocks, 'block')} ${blocks === 1 ? 'hataya' : 'hataye'}`,
   undone: (n) => `${plural(n, 'payment')} radd`,
   byzantine: 'Byzantine: jhootha',
-  lies: (place) => `${place} jhootha`,
+  lies: (place) => `${place} jhootha hai`,
 };

@@ -10,5 +10,5 @@ export const hi: BlockMessages = {
   discarded: (blocks) => `${blocks} block ${blocks === 1 ? 'हटाया' : 'हटाए'}`,
   undone: (n) => `${n} पेमेंट रद्द`,
   byzantine: 'Byzantine: झूठा',
-  lies: (place) => `${place} झूठा`,
+  lies: (place) => `${place} झूठा है`,
 };

@@ -12,7 +12,7 @@ export const en = {
     lag: 'Replication lag: the ring closes at 20 s',
     leader: 'Leader: it puts the writes in order',
     running: 'Running; one lamp for each replica',
-    refusing: 'Must refuse: it reaches no quorum',
+    refusing: 'Must refuse or wait: it reaches no quorum',
     'read-only': 'Reads only: no quorum for writes',
     paused: 'Paused',
     crashed: 'Crashed',

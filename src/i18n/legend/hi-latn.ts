@@ -14,7 +14,7 @@ export const hiLatn: LegendMessages = {
     lag: 'Replication lag: 20 s par ghera poora',
     leader: 'Leader: writes ka order yahi tay karta hai',
     running: 'Chal raha hai; har replica ki ek batti',
-    refusing: 'Mana karega: quorum tak pahunch nahi hai',
+    refusing: 'Mana ya wait karega: quorum tak pahunch nahi hai',
     'read-only': 'Sirf read: write ke liye quorum nahi hai',
     paused: 'Ruka hua',
     crashed: 'Crash ho gaya',

@@ -14,7 +14,7 @@ export const hi: LegendMessages = {
     lag: 'Replication lag: 20 s पर घेरा पूरा',
     leader: 'Leader: writes का क्रम यही तय करता है',
     running: 'चल रहा है; हर replica की एक बत्ती',
-    refusing: 'मना करेगा: quorum तक पहुँच नहीं है',
+    refusing: 'मना या इंतज़ार करेगा: quorum तक पहुँच नहीं है',
     'read-only': 'सिर्फ़ read: write के लिए quorum नहीं है',
     paused: 'रुका हुआ',
     crashed: 'क्रैश हो गया',

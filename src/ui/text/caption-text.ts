@@ -1,5 +1,5 @@
 /** Chooses the caption that describes the run's current state. */
-import { serialLevelIn } from '../../engine/internal.ts';
+import { agreesOnBlocks, serialLevelIn } from '../../engine/internal.ts';
 import type { FoundViolation, Mode, OperationRecord, Scenario } from '../../engine/index.ts';
 import { strandedSites } from '../../engine/index.ts';
 import {
@@ -300,10 +300,12 @@ function byLevelsText(words: Messages, state: CaptionState, cut: string): string
     const parts = slice.groups.length;
     return parts > 2 ? free.apParts({ parts }) : free.apAll({ cut });
   }
-  if (focusOf(state.scenario).settings.dynamo?.darkAfter !== undefined) return free.tooStale;
+  const { settings } = focusOf(state.scenario);
+  if (settings.dynamo?.darkAfter !== undefined) return free.tooStale;
   const all = (expected: Group['statement']) =>
     slice.groups.every(({ statement }) => statement === expected);
-  if (all('cannot-decide')) return free.tunableNobody;
+  if (all('cannot-decide'))
+    return agreesOnBlocks(settings.mode) ? free.everySideWaits : free.tunableNobody;
   if (all('only-checks')) return free.tunableChecks;
   return whyViolated(words, state) === free.race
     ? free.tunableRace({ cut })

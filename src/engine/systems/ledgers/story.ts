@@ -68,7 +68,7 @@ export const STORY: SystemStory = {
         step(4000, null, 'try.bank.1'),
         step(9000, speed(8), 'try.bank.2'),
         // Play on until the longest chain, which the dashboard compares with, has answered both sides.
-        step(44_000),
+        step(44_000, speed(1)),
       ]),
       endings: [{ if: [['delhi-paid', 'is', 0]], say: 'end.bank' }],
     },
@@ -79,7 +79,7 @@ export const STORY: SystemStory = {
         [
           step(3000, speed(8)),
           step(25_000, null, 'try.deeper.1'),
-          step(95_000, null, 'try.deeper.2'),
+          step(60_000, null, 'try.deeper.2'),
           step(118_000, speed(1)),
           step(121_000, null, 'try.chain.3'),
         ],

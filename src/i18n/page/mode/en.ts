@@ -48,6 +48,7 @@ export const en = {
       `${partition(p.cut)} Only a quorum answers, and a quorum is not a lock.`,
     tunableChecks: 'No side has a write quorum, so payments are refused. Reads are still answered.',
     tooStale: 'Network partition. A replica refuses once its data may be too stale.',
+    everySideWaits: 'Network partition. No side has a quorum, so every side must wait.',
     tunableNobody: 'Network partition. No side has a quorum, so every side must refuse.',
     replaying: 'Same requests and cuts, replayed.',
     replayingMoment: 'Replaying to this moment …',

@@ -39,6 +39,7 @@ export const hiLatn: ModeMessages = {
     tunableChecks:
       'Write quorum kisi taraf nahi, isliye payment mana. Balance phir bhi dikhta hai.',
     tooStale: 'Network partition. Data zyada stale ho sakta ho, toh replica mana karta hai.',
+    everySideWaits: 'Network partition. Quorum kisi taraf nahi, isliye sab wait karenge.',
     tunableNobody: 'Network partition. Quorum kisi taraf nahi, isliye har taraf mana.',
     replaying: 'Wahi requests, wahi cuts, phir se chale.',
     replayingMoment: 'Yahan tak dobara chala rahe hain …',

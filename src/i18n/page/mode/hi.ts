@@ -36,6 +36,7 @@ export const hi: ModeMessages = {
     tunableRace: (p) => `${partition(p.cut)} जवाब quorum देता है, पर quorum कोई lock नहीं।`,
     tunableChecks: 'Write quorum किसी तरफ़ नहीं, इसलिए पेमेंट मना। बैलेंस फिर भी दिखता है।',
     tooStale: 'Network partition: डेटा ज़्यादा stale हो सकता हो, तो replica मना करता है।',
+    everySideWaits: 'Network partition: quorum किसी तरफ़ नहीं, इसलिए सब इंतज़ार में हैं।',
     tunableNobody: 'Network partition: quorum किसी तरफ़ नहीं, इसलिए हर तरफ़ मना।',
     replaying: 'वही रिक्वेस्ट, वही कट, फिर से चले।',
     replayingMoment: 'यहाँ तक दोबारा चला रहे हैं …',

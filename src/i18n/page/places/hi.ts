@@ -169,7 +169,7 @@ export const hi: PlaceMessages = {
       'only-checks': 'सिर्फ़ read करेगा',
       'answers-alone': 'अकेले जवाब देगा',
     },
-    mustWait: { full: 'इंतज़ार करेगा', brief: 'इंतज़ार' },
+    mustWait: { full: 'इंतज़ार करेगा', brief: 'इंतज़ार में' },
     statementsBrief: {
       'cannot-decide': 'मना करेगा',
       'only-checks': 'सिर्फ़ read',

@@ -17,7 +17,7 @@ export const text = {
   'try.votes.see':
     'Wahi partition. 2 jhoothe replicas se bachne ke liye block ko 7 mein se 5 votes chahiye.',
   'try.votes.1':
-    'Delhi ke paas 3 votes hain, south ke paas 4. 5 kisi ke paas nahi, toh koi block nahi banta.',
+    'Delhi ke paas 3 votes hain, south ke paas 4. Kisi ke paas 5 nahi, toh koi block nahi banta.',
   'try.votes.2': 'Majority bhi ruki hai. Kisi ko jawab nahi milta, aur galat jawab bhi nahi.',
   'try.votes.3': 'Network jud gaya, votes mil gaye: ek payment hota hai, doosra decline.',
   'try.bank': 'Raft: majority kaafi hai',
@@ -44,7 +44,7 @@ export const text = {
   'end.final':
     'Ab tak har confirmed payment kaayam hai. Delhi mein Paid: {delhi-paid}; south mein: {south-paid}; wait mein: {waiting}.',
   'end.votes':
-    'Network judne tak BFT ne jawab nahi diya: Kabir ne {kabir-waited} wait kiya. Koi payment nahi palta.',
+    'Network judne tak BFT ne kisi ko jawab nahi diya: Kabir ne {kabir-waited} wait kiya. Koi payment nahi palta.',
   'end.bank':
     'Raft ne south mein {south-paid|payment|payments} confirm kiye, Delhi mein ek bhi nahi. Yeh sab final hain.',
   'end.deeper':
