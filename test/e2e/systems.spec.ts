@@ -75,8 +75,8 @@ const pattern = (template: string): string =>
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
-  // All case studies share one UI, so `npm test` checks just two: one with a register, one with multi-step payments.
-  const tag = ['trains', 'upi'].includes(scenario.name) ? '' : ' @prove';
+  // All case studies share one UI, so `npm test` checks just one.
+  const tag = scenario.name === 'trains' ? '' : ' @prove';
   test(`case study ${scenario.name}: each demo plays to its end without anything covering the dashboard${tag}`, async ({
     page,
   }) => {
