@@ -79,7 +79,7 @@ export const STORY: SystemStory = {
         [
           step(3000, speed(8)),
           step(25_000, null, 'try.deeper.1'),
-          step(60_000, null, 'try.deeper.2'),
+          step(95_000, null, 'try.deeper.2'),
           step(118_000, speed(1)),
           step(121_000, null, 'try.chain.3'),
         ],

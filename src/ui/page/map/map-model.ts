@@ -109,7 +109,7 @@ function showsRefusals({ openingStep, facts, betting }: MapState): boolean {
   return !betting && !UNTIL_THE_BET.includes(openingStep);
 }
 
-/** Without a quorum, a blockchain replica keeps requests in its mempool instead of refusing them. */
+/** Without a quorum, a BFT replica keeps requests in its mempool instead of refusing them. */
 const waitsForQuorum = ({ scenario }: MapState): boolean =>
   agreesOnBlocks(focusOf(scenario).settings.mode);
 
