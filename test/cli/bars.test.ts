@@ -13,16 +13,16 @@ const island = (...options: string[]): Promise<BatchReport> =>
 /** CLI arguments that cut the run count to a fifth, which is enough to compare two configurations for equality. */
 const few = ['--runs', String(Math.ceil(RUNS / 5))];
 
-test(`under a partition, CP mode refuses some requests and has no violation in ${RUNS} runs @prove`, async () => {
+test(`under a partition, CP mode refuses some requests and has no violation in ${RUNS} runs`, async () => {
   const many = await island('--mode', 'cp');
   expectCpBehaviour(many);
 });
 
-test(`under a partition, AP mode stays available but violates consistency (${RUNS} runs) @prove`, async () => {
+test(`under a partition, AP mode stays available but violates consistency (${RUNS} runs)`, async () => {
   expectApBehaviour(await island('--mode', 'ap'));
 });
 
-test(`with QUORUM reads and writes, only the minority side of a partition becomes unavailable (${RUNS} runs) @prove`, async () => {
+test(`with QUORUM reads and writes, only the minority side of a partition becomes unavailable (${RUNS} runs)`, async () => {
   const many = await island('--mode', 'tunable');
   // The southern sites are cut off for 20 s of the 60 s run, so their availability is at most about two thirds.
   for (const place of SOUTH)
@@ -33,7 +33,7 @@ test(`with QUORUM reads and writes, only the minority side of a partition become
   expect(many.metrics['consistency.converged']!.min).toBe(1);
 });
 
-test('tunable mode with reads and writes at level ONE gives the same metrics as AP mode @prove', async () => {
+test('tunable mode with reads and writes at level ONE gives the same metrics as AP mode', async () => {
   const one = ['--set', 'services.main.read=ONE', '--set', 'services.main.write=ONE'];
   const loose = await island('--mode', 'tunable', ...one, ...few);
   const always = await island('--mode', 'ap', ...few);

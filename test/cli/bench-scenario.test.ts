@@ -8,7 +8,7 @@ test('the benchmark scenario of a fully loaded cluster passes validation', () =>
   expect(parseScenario(structuredClone(saturated()))).toMatchObject({ ok: true });
 });
 
-test('turning off history and trace recording does not change a run’s messages and events @prove', () => {
+test('turning off history and trace recording does not change a run’s messages and events', () => {
   const run = freshRun(saturated(), 'cp');
   const [watched, unwatched] = [runToEnd(run), runUnwatched(run)];
   expect(unwatched.messages).toEqual(watched.messages);

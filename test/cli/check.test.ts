@@ -118,7 +118,7 @@ describe('the check command in a subprocess', () => {
     expect(stderr).toMatch(/^broken\.edn: Line 1: What begins here with \{ never ends\.[^\n]*\n$/);
   });
 
-  test('finds the violation in a simulated history exported as JSONL or EDN @prove', async () => {
+  test('finds the violation in a simulated history exported as JSONL or EDN', async () => {
     const run = ['simulate', 'mumbai-island-cut', '--mode', 'ap', '--until', '25s', '--history'];
     const files = [['run.jsonl'], ['run.edn'], ['ours.edn', '--updates']] as const;
     const checks = files.map(async ([name, ...options]) => {
@@ -138,7 +138,7 @@ describe('the check command in a subprocess', () => {
     expect(jepsens).toMatchObject([1, named]);
   });
 
-  test('prints readable verdicts in the language given by --lang @prove', async () => {
+  test('prints readable verdicts in the language given by --lang', async () => {
     const file = put('two.jsonl', `${GOOD}\n${STALE}\n`);
     const { code, stdout } = await command(['check', file]);
     expect(code).toBe(1);

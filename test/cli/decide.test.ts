@@ -23,7 +23,7 @@ const decide = (...options: string[]) =>
     ...options,
   ]);
 
-test('the HTML report of `decide` escapes markup in site names, and gives a command that reproduces the report @prove', async () => {
+test('the HTML report of `decide` escapes markup in site names, and gives a command that reproduces the report', async () => {
   const { stdout: html, code } = await decide('--levels', 'raft', '--html');
   expect([code, html.includes('<img'), html.includes('@page')]).toEqual([0, false, true]);
   expect(html).toContain('Choose Raft');
@@ -42,7 +42,7 @@ test('the HTML report of `decide` escapes markup in site names, and gives a comm
   });
 });
 
-test('`decide --csv` escapes spreadsheet formulas, and exits with 1 if no consistency level qualifies @prove', async () => {
+test('`decide --csv` escapes spreadsheet formulas, and exits with 1 if no consistency level qualifies', async () => {
   const { stdout, code } = await decide('--levels', 'LOCAL_QUORUM', '--csv');
   expect(code).toBe(1);
   expect(stdout).toContain("LOCAL_QUORUM,none,'=1+1,1,");
@@ -60,7 +60,7 @@ test('`decide` exits with 2 and names the two sites if their round-trip time is 
   expect(stderr).toContain('=1+1–C is missing');
 });
 
-test('`decide --json` includes warnings about its input, such as a skipped row of the latency table @prove', async () => {
+test('`decide --json` includes warnings about its input, such as a skipped row of the latency table', async () => {
   const uneven = join(folder, 'uneven.csv');
   writeFileSync(uneven, ',A,B\nA,,20\nB,30,\nAverage,30,20\n');
   const options = ['--sites', 'A,B', '--levels', 'raft', '--runs', '1', '--json'];

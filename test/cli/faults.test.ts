@@ -22,7 +22,7 @@ const scenario: Scenario = {
   ],
 };
 
-test('a scenario file’s faults appear as spans in the exported trace @prove', async () => {
+test('a scenario file’s faults appear as spans in the exported trace', async () => {
   const [file, trace] = [join(folder, 'hard-day.json'), join(folder, 'trace.json')];
   writeFileSync(file, JSON.stringify(scenario));
   const simulate = async (...options: string[]): Promise<Record<string, unknown>> => {

@@ -46,7 +46,7 @@ function ownFile(raft: object = {}): string {
   return join(folder, 'shop.json');
 }
 
-test('`simulate --incident` reports alerts, the causes of failed requests and suggested fixes @prove', async () => {
+test('`simulate --incident` reports alerts, the causes of failed requests and suggested fixes', async () => {
   expect(await commandJson('simulate', ownFile(), '--incident')).toMatchObject({
     operations: { invoked: 1, ok: 0 },
     incident: {
@@ -67,13 +67,13 @@ test('`simulate --incident` reports alerts, the causes of failed requests and su
   });
 });
 
-test('simulate --incident --html prints a page in the chosen language @prove', async () => {
+test('simulate --incident --html prints a page in the chosen language', async () => {
   const { stdout } = await command(['simulate', ownFile(), '--incident', '--html', '--lang', 'hi']);
   expect(stdout).toMatch(/^<!doctype html>\n<html lang="hi">/);
   expect(stdout).toContain('1 में से 1 रिक्वेस्ट में गड़बड़ हुई।');
 });
 
-test('the `battery` command’s fault tests pass for a correct scenario and fail for one with an injected bug @prove', async () => {
+test('the `battery` command’s fault tests pass for a correct scenario and fail for one with an injected bug', async () => {
   const sound = await commandJson<{ tests: { verdict: string }[] }>('battery', ownFile());
   expect(sound.tests.map(({ verdict }) => verdict)).toEqual(Array(6).fill('kept'));
   expect(JSON.stringify(sound)).not.toMatch(/"unexplained":[1-9]/);
@@ -90,7 +90,7 @@ test('the `battery` command’s fault tests pass for a correct scenario and fail
   });
 });
 
-test('`swarm --scenario` exits with 0 if it finds no violation, and with 1 if it finds one @prove', async () => {
+test('`swarm --scenario` exits with 0 if it finds no violation, and with 1 if it finds one', async () => {
   const options = ['swarm', '--scenario', ownFile(), '--runs', '10'];
   const safe = await command(options);
   expect(safe.stdout).toContain('A violation\n  None in 10 runs.');

@@ -93,7 +93,7 @@ describe.each(INSTALL_SOURCES)(
       ]);
     });
 
-    test('npx cap-local serves the page and the files that its service worker caches @prove', async () => {
+    test('npx cap-local serves the page and the files that its service worker caches', async () => {
       const { stderr } = await withServer(
         `${shown('npx cap-local')} --port 0`,
         folder,
@@ -118,7 +118,7 @@ describe.each(INSTALL_SOURCES)(
     const others = SHOWN.filter(({ command }) =>
       /^npx cap-local ([a-z]|--version|--help)/.test(command),
     );
-    test.each(others)('runs the documented command: $command @prove', async ({ command, code }) => {
+    test.each(others)('runs the documented command: $command', async ({ command, code }) => {
       // Starting npx takes a second, so without PROVE=1 only the first command goes through npx.
       const line =
         PROVE || command === others[0]?.command
@@ -137,7 +137,7 @@ describe.each(INSTALL_SOURCES)(
       expect(JSON.parse(printed).traceHash).toBe(report.traceHash);
     });
 
-    test('a batch of runs, which uses worker threads, completes @prove', async () => {
+    test('a batch of runs, which uses worker threads, completes', async () => {
       const printed = await shellOrThrow(
         `${direct} simulate mumbai --until 1s --runs 2 --json`,
         folder,
@@ -145,7 +145,7 @@ describe.each(INSTALL_SOURCES)(
       expect(JSON.parse(printed).runs).toBe(2);
     });
 
-    test('help and error messages name the command as it was invoked @prove', async () => {
+    test('help and error messages name the command as it was invoked', async () => {
       const help = await shellOrThrow(`${direct} --help`, folder);
       for (const name of [
         '[--port',
@@ -169,7 +169,7 @@ describe.each(INSTALL_SOURCES)(
 );
 
 test.each(INSTALL_SOURCES)(
-  '`cap-local` serves the page after a global install from %s @prove',
+  '`cap-local` serves the page after a global install from %s',
   async (way, prepare) => {
     const prefix = join(scratch, way, 'global');
     const install = (await installCommand(prepare)).replace('npm install', 'npm install -g');

@@ -29,7 +29,7 @@ const ARGUMENT_LISTS: string[][] = [
 ];
 
 test.each(ARGUMENT_LISTS.map((argv) => [argv.join(' '), argv] as const))(
-  'simulating the --print-scenario output for %s reproduces the original run @prove',
+  'simulating the --print-scenario output for %s reproduces the original run',
   async (_, argv) => {
     const { traceHash, mode, invariants } = await report(...argv);
     const file = saved((await output(...argv, '--print-scenario')).text);

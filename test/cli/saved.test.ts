@@ -140,7 +140,7 @@ test('an invalid setting is reported with a line number only if it comes from th
   expect(message).toMatch(/^clients\.0\.deadline should be a time/);
 });
 
-test('using units and comments in a scenario file does not change its trace hash @prove', async () => {
+test('using units and comments in a scenario file does not change its trace hash', async () => {
   const draft = { ...smallDraft(), duration: 1_000_000 };
   const plain = await simulateJson(put('plain.json', draft));
   const text = JSON.stringify(draft, null, 2).replace('1000000,', '"1 s", // short');

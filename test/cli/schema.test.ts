@@ -19,7 +19,7 @@ const validate = new Ajv2020({ strict: true, strictTypes: false }).compile(
   JSON.parse(published) as object,
 );
 
-test('the published schema equals the generated one and the output of the schema command @prove', async () => {
+test('the published schema equals the generated one and the output of the schema command', async () => {
   expect(published).toBe(scenarioJsonSchema());
   expect(await command(['schema'])).toEqual({ code: 0, stdout: published, stderr: '' });
 });
@@ -58,7 +58,7 @@ test('every time field in the schema also accepts a string with a unit', () => {
   expect(after.filter((text) => !text.startsWith('},{"$ref":"#/$defs/time"}'))).toEqual([]);
 });
 
-test('the JSON Schema agrees with the engine’s validator, except on errors that it cannot express @prove', () => {
+test('the JSON Schema agrees with the engine’s validator, except on errors that it cannot express', () => {
   const fields = (value: unknown, path: string[] = []): string[][] =>
     typeof value !== 'object' || value === null
       ? []

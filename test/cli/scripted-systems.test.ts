@@ -20,7 +20,7 @@ async function reportUntil(until: string, source: string): Promise<RunReport> {
 }
 
 test.each(BUILT_IN_SYSTEMS.filter(({ scenario, freePlay }) => !freePlay && scenario.timeline[0]))(
-  'the case study $scenario.name gives the same run from its name, an exported file or a share link @prove',
+  'the case study $scenario.name gives the same run from its name, an exported file or a share link',
   async ({ scenario, readings }) => {
     const reportOf = (source: string) => reportUntil(UNTIL[scenario.name] ?? '5s', source);
     const report = await reportOf(scenario.name.toUpperCase());

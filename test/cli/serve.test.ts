@@ -58,7 +58,7 @@ async function statusOf(address: string, path: string): Promise<number | undefin
   return response.resume().statusCode;
 }
 
-test('serves every file with the same content type, caching and CSP headers as `npm start` @prove', async () => {
+test('serves every file with the same content type, caching and CSP headers as `npm start`', async () => {
   const ours = await started();
   const options = { host: '127.0.0.1', port: 0 };
   const plugins = [workerPolicy(), networkFile()];

@@ -14,7 +14,7 @@ beforeAll(() => command(['simulate', '--list']));
 const CUT = ['simulate', 'mumbai-island-cut'];
 const timeless = (report: RunReport): RunReport => ({ ...report, wallMs: 0 });
 
-test('--list prints the built-in scenarios @prove', async () => {
+test('--list prints the built-in scenarios', async () => {
   const list = await commandJson<{ name: string; durationMs: number }[]>('simulate', '--list');
   expect(list.slice(0, 12).map(({ name, durationMs }) => [name, durationMs])).toEqual([
     ['mumbai', 60_000],
@@ -37,7 +37,7 @@ test('--list prints the built-in scenarios @prove', async () => {
 });
 
 describe('the `simulate` command with a single run', () => {
-  test('prints a report with the documented fields and consistent totals @prove', async () => {
+  test('prints a report with the documented fields and consistent totals', async () => {
     const report = await commandJson<RunReport>(...CUT, '--mode', 'cp', '--seed', '3');
     expect(Object.keys(report)).toEqual([
       'scenario',
@@ -91,7 +91,7 @@ describe('the `simulate` command with a single run', () => {
     expect(report.link).toMatch(/^1\.[A-Za-z0-9_-]+$/);
   });
 
-  test('gives the same report when rerun with the same seed or from the run’s share link @prove', async () => {
+  test('gives the same report when rerun with the same seed or from the run’s share link', async () => {
     const first = await commandJson<RunReport>(...CUT, '--mode', 'ap', '--seed', '11');
     const second = await commandJson<RunReport>(...CUT, '--mode', 'ap', '--seed', '11');
     expect(timeless(second)).toEqual(timeless(first));
@@ -101,7 +101,7 @@ describe('the `simulate` command with a single run', () => {
     expect(other.traceHash).not.toBe(first.traceHash);
   });
 
-  test('stops at --until and applies --set @prove', async () => {
+  test('stops at --until and applies --set', async () => {
     const short = await commandJson<RunReport>(...CUT, '--until', '2s');
     expect(short.simulatedMs).toBe(2000);
     const silent = await commandJson<RunReport>(
@@ -114,7 +114,7 @@ describe('the `simulate` command with a single run', () => {
     expect(silent.messages.lost).toBeGreaterThan(short.messages.lost);
   });
 
-  test('--as-shipped applies the default settings of real databases such as Cassandra @prove', async () => {
+  test('--as-shipped applies the default settings of real databases such as Cassandra', async () => {
     const ours = await commandJson<RunReport>(...CUT, '--mode', 'tunable');
     expect(ours).not.toHaveProperty('asShipped');
     const shipped = await commandJson<RunReport>(...CUT, '--mode', 'tunable', '--as-shipped');
@@ -129,7 +129,7 @@ describe('the `simulate` command with a single run', () => {
     expect(stdout).toMatch(/^defaults +as etcd.* but its own services\.main\.dynamo\.stamp$/m);
   });
 
-  test('--strategy applies a named preset of settings and includes it in the share link @prove', async () => {
+  test('--strategy applies a named preset of settings and includes it in the share link', async () => {
     const trains = ['simulate', 'trains', '--until', '30s'];
     const waiting = await commandJson<RunReport>(...trains, '--strategy', 'wait');
     const guessing = await commandJson<RunReport>(...trains, '--strategy', 'guess');
@@ -155,7 +155,7 @@ describe('the `simulate` command with a single run', () => {
     ]);
   });
 
-  test('prints a human-readable report without --json @prove', async () => {
+  test('prints a human-readable report without --json', async () => {
     const { code, stdout, stderr } = await command(CUT);
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toContain('linearizable (as if there were one copy)');
@@ -163,7 +163,7 @@ describe('the `simulate` command with a single run', () => {
     expect(stdout).toMatch(/^link +1\.[A-Za-z0-9_-]+$/m);
   });
 
-  test('reports "no operations to check" for a run without operations, rather than linearizable @prove', async () => {
+  test('reports "no operations to check" for a run without operations, rather than linearizable', async () => {
     const { stdout } = await command(['simulate', 'mumbai', '--until', '12s']);
     expect(stdout).toMatch(/^consistency +no operations to check$/m);
     expect(stdout).toMatch(
@@ -173,7 +173,7 @@ describe('the `simulate` command with a single run', () => {
 });
 
 describe('simulate --runs', () => {
-  test('aggregates the same results as single runs with consecutive seeds @prove', async () => {
+  test('aggregates the same results as single runs with consecutive seeds', async () => {
     const many = await runs(
       'mumbai-island-cut',
       3,
@@ -211,7 +211,7 @@ describe('simulate --runs', () => {
     expect(many.pooled['latencyMs.read']!.max).toBeGreaterThanOrEqual(Math.max(...reads));
   });
 
-  test('excludes null values from the statistics @prove', async () => {
+  test('excludes null values from the statistics', async () => {
     const many = await runs('mumbai', 2, '--until', '1s');
     expect(many.metrics['availability.overall']).toBeUndefined();
     expect(many.pooled['latencyMs.read']).toBeNull();
@@ -240,7 +240,7 @@ describe('simulate: exported files', () => {
     return seen.length - new Set(seen).size;
   }
 
-  test('--history writes a well-formed history @prove', async () => {
+  test('--history writes a well-formed history', async () => {
     const { model, init, events } = await historyOf('cp');
     expect([model, init]).toEqual(['update-register', 0]);
     const open = new Map<number, FileEvent>();
@@ -263,11 +263,11 @@ describe('simulate: exported files', () => {
     expect(forks(events)).toBe(0);
   });
 
-  test('a history exported in AP mode shows a fork: two successful updates that replaced the same version @prove', async () => {
+  test('a history exported in AP mode shows a fork: two successful updates that replaced the same version', async () => {
     expect(forks((await historyOf('ap')).events)).toBeGreaterThan(0);
   });
 
-  test('--trace writes Chrome trace events and does not change the run @prove', async () => {
+  test('--trace writes Chrome trace events and does not change the run', async () => {
     const file = join(folder, 'trace.json');
     const plain = await commandJson<RunReport>(...CUT, '--until', '12s');
     const traced = await commandJson<RunReport>(...CUT, '--until', '12s', '--trace', file);
@@ -293,7 +293,7 @@ describe('simulate: exported files', () => {
   });
 });
 
-test('two CLI commands started concurrently in a fresh clone both succeed and share one cached bundle @prove', async () => {
+test('two CLI commands started concurrently in a fresh clone both succeed and share one cached bundle', async () => {
   const clone = join(folder, 'clone');
   mkdirSync(join(clone, 'node_modules'), { recursive: true });
   for (const name of readdirSync(join(root, 'node_modules'))) {
@@ -313,7 +313,7 @@ test('two CLI commands started concurrently in a fresh clone both succeed and sh
 });
 
 describe('the named metrics (`readings`) in the output of `simulate`', () => {
-  test('a report includes the common metrics and those of its case study, keyed by name @prove', async () => {
+  test('a report includes the common metrics and those of its case study, keyed by name', async () => {
     const { readings, availability, latencyMs, consistency } = await commandJson<RunReport>(
       'simulate',
       'trains',
@@ -328,7 +328,7 @@ describe('the named metrics (`readings`) in the output of `simulate`', () => {
     });
   });
 
-  test('--readings limits a batch to the named metrics without changing their values @prove', async () => {
+  test('--readings limits a batch to the named metrics without changing their values', async () => {
     const batch = [...CUT, '--runs', '2', '--until', '15s'];
     const full = await commandJson<BatchReport>(...batch);
     const few = await commandJson<BatchReport>(...batch, '--readings', 'Availability, p99');
@@ -341,7 +341,7 @@ describe('the named metrics (`readings`) in the output of `simulate`', () => {
     });
   });
 
-  test('rejects an unknown metric name and lists the valid ones @prove', async () => {
+  test('rejects an unknown metric name and lists the valid ones', async () => {
     const { code, stderr } = await command([...CUT, '--readings', 'speed']);
     expect([code, stderr]).toEqual([
       2,

@@ -7,7 +7,7 @@ import { command } from './command.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
-test('the `swarm` fuzzer finds no violation and exits with 0 when no bug is injected @prove', async () => {
+test('the `swarm` fuzzer finds no violation and exits with 0 when no bug is injected', async () => {
   const { code, stdout } = await command(['swarm', '--runs', '4', '--from', '7', '--json']);
   expect(JSON.parse(stdout)).toEqual({
     runs: 4,
@@ -49,7 +49,7 @@ test('swarm --table reports the seed that exposes an injected bug', async () => 
   expect(JSON.parse(sound.stdout)).toMatchObject({ runs: 3, firstFailure: null });
 });
 
-test('`swarm` rejects an unknown --bug, or one that does not match --protocol, with exit code 2 @prove', async () => {
+test('`swarm` rejects an unknown --bug, or one that does not match --protocol, with exit code 2', async () => {
   const { code, stderr } = await command(['swarm', '--bug', 'gremlin']);
   expect(stderr).toMatch(/^--bug is one of commit-old-term-by-counting, .*, not "gremlin"\.\n$/);
   expect(code).toBe(2);

@@ -35,7 +35,7 @@ function edited(changes: Record<string, unknown>): string {
 }
 
 test.each(BUILT_IN_SYSTEMS)(
-  'the case study $scenario.name survives a round trip through a file, and through a share link, unchanged @prove',
+  'the case study $scenario.name survives a round trip through a file, and through a share link, unchanged',
   async (system) => {
     const { name } = system.scenario;
     const [en, hinglish, hi] = await Promise.all(
@@ -55,13 +55,13 @@ test.each(BUILT_IN_SYSTEMS)(
   },
 );
 
-test('the published case study schema equals the output of `schema --system` @prove', async () => {
+test('the published case study schema equals the output of `schema --system`', async () => {
   expect((await command(['schema', '--system'])).stdout).toBe(published('system'));
   for (const path of ['tries.0.steps.0.action.kind', 'readings.reads.measure', 'scenario.duration'])
     expect(validate(JSON.parse(edited({ [path]: 'wrong' }))), path).toBe(false);
 });
 
-test('--print includes a case study’s text in the selected language, or in all three languages @prove', async () => {
+test('--print includes a case study’s text in the selected language, or in all three languages', async () => {
   const languages = async (...more: string[]) =>
     Object.keys(JSON.parse((await command(['systems', 'trains', '--print', ...more])).stdout).text);
   expect(await languages('--lang', 'hi')).toEqual(['hi']);
@@ -190,7 +190,7 @@ test.each<[string, string, Record<string, unknown>]>([
   },
 );
 
-test('when a built-in case study is printed to a file, that file yields the same measurements @prove', async () => {
+test('when a built-in case study is printed to a file, that file yields the same measurements', async () => {
   const path = saved((await command(['systems', 'upi', '--print'])).stdout);
   const rows = async (what: string) =>
     (await commandJson<object[]>('systems', what, '--runs', '1')).map((row) => ({
@@ -200,7 +200,7 @@ test('when a built-in case study is printed to a file, that file yields the same
   expect(await rows(path)).toEqual(await rows('upi'));
 });
 
-test('the `systems` command exits with 1 if a custom metric in a case study file is outside its expected range @prove', async () => {
+test('the `systems` command exits with 1 if a custom metric in a case study file is outside its expected range', async () => {
   const claims = [{ id: 'none', reading: 'x', range: [0, 0] }];
   const path = saved(edited({ ...named({ measure: 'unanswered' }), claims, freePlay: undefined }));
   const { readings, link } = await commandJson<RunReport>('simulate', path);
@@ -212,7 +212,7 @@ test('the `systems` command exits with 1 if a custom metric in a case study file
 });
 
 test.each(['systems', 'simulate'])(
-  'the `%s` command reports the line of an error in a case study file and exits with 2 @prove',
+  'the `%s` command reports the line of an error in a case study file and exits with 2',
   async (name) => {
     const text = edited(named({ ...OK, site: 'pune' }));
     const line = text.split('\n').findIndex((one) => one.includes('pune')) + 1;

@@ -112,7 +112,7 @@ test.each([
   [['dance'], 'dance'],
   [['simulate', 'pune'], 'pune'],
 ])(
-  'given the invalid arguments %j, the CLI prints one line on stderr and nothing on stdout, and exits with 2 @prove',
+  'given the invalid arguments %j, the CLI prints one line on stderr and nothing on stdout, and exits with 2',
   async (options, names) => {
     const { code, stdout, stderr } = await command(options);
     expect(stderr).toContain(names);

@@ -66,7 +66,7 @@ describe.each(MODES)(
       );
     });
 
-    it('changes every built-in scenario’s configuration when true, and has no effect when false @prove', () => {
+    it('changes every built-in scenario’s configuration when true, and has no effect when false', () => {
       for (const { name: scenario } of BUILT_IN) {
         expect(shipped({ scenario, mode })).not.toEqual(configOf({ scenario, mode }));
         expect(

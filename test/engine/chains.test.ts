@@ -20,7 +20,7 @@ function messagesOf(mode: Mode) {
 }
 
 test.each<Mode>(['cp', 'ap'])(
-  'under %s, every message traces back through delivered messages to a client request or a timer @prove',
+  'under %s, every message traces back through delivered messages to a client request or a timer',
   (mode) => {
     const { flights, simulation } = messagesOf(mode);
     const arrivals = new Map(

@@ -131,7 +131,7 @@ test('CRDT operations round-trip through a share link', () => {
   );
 });
 
-test('a CRDT counter converges but goes below zero when both sides of a partition sell the same stock @prove', () => {
+test('a CRDT counter converges but goes below zero when both sides of a partition sell the same stock', () => {
   const scenario: Scenario = {
     ...merging,
     services: { seats: merging.services['seats']! },

@@ -55,7 +55,7 @@ describe(
     ] as const;
 
     test.each(CALCULATED)(
-      'simulated latencies in the failure case %s are within 1.5 ms of the theoretical values @prove',
+      'simulated latencies in the failure case %s are within 1.5 ms of the theoretical values',
       (failure, round, led) => {
         const times = (rounds: number) => round.map((ms) => rounds * ms);
         const isFromDelhi = cell('RAFT', failure).sites[1]!.writeMs.p50! < 60;
@@ -144,7 +144,7 @@ describe(
       ['QUORUM', 'storm'],
       ['LOCAL_QUORUM', 'off:Delhi'],
     ] as const)(
-      'the comparison counts the same anomalies as a standalone run (consistency level %s, failure %s) @prove',
+      'the comparison counts the same anomalies as a standalone run (consistency level %s, failure %s)',
       (level, failure) => {
         const { run, failures } = plan.rows.find((row) => row.level === level)!;
         const interventions = [...failures[plan.columns.findIndex(({ id }) => id === failure)]!];
@@ -168,7 +168,7 @@ describe(
   },
 );
 
-test('a run forked from another run midway has the same trace hash as one simulated from the start @prove', () => {
+test('a run forked from another run midway has the same trace hash as one simulated from the start', () => {
   const { run, failures } = plan.rows[0]!;
   const until = FAILURE_SPAN.from + 2_000_000;
   const alone = failures.map((interventions) => {
@@ -192,7 +192,7 @@ test('the simulation that compares consistency levels uses direct network links,
   expect(calm!.sites.map(({ readMs }) => Math.round(readMs.p50!))).toEqual([100, 100, 20]);
 });
 
-test('under LOCAL_QUORUM with a city cut off, writes to stock counts are lost, but writes to mergeable data are not @prove', () => {
+test('under LOCAL_QUORUM with a city cut off, writes to stock counts are lost, but writes to mergeable data are not', () => {
   const lost = (data: DecisionInput['data']) =>
     cellsOf(planGrid(decisionWith({ data, levels: ['LOCAL_QUORUM'] })), 0, ['off:Delhi'])[0]!
       .lostWrites;
@@ -271,7 +271,7 @@ const CEILINGS = [
 ] as const;
 
 test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
-  'measured peak throughput is within 10 % of what the busiest host’s message load predicts: consistency level %s @prove',
+  'measured peak throughput is within 10 % of what the busiest host’s message load predicts: consistency level %s',
   { timeout: LONG },
   (level, counted) => {
     const decision = decisionWith({ machine: { rate: 500, busyPercent: 50 } });

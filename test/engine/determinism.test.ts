@@ -32,7 +32,7 @@ describe.each(MODES)('determinism of the simulation in mode %s', (mode) => {
     );
   });
 
-  test('a clone taken at any time ends with the same trace hash, history and metrics as the original @prove', () => {
+  test('a clone taken at any time ends with the same trace hash, history and metrics as the original', () => {
     const straight = createSimulation(crowd(mode, 5), { notes: true });
     const forks: Simulation[] = [];
     assert(
@@ -55,7 +55,7 @@ describe.each(MODES)('determinism of the simulation in mode %s', (mode) => {
     }
   });
 
-  test('the hash does not depend on the step sizes passed to runUntil @prove', () => {
+  test('the hash does not depend on the step sizes passed to runUntil', () => {
     const hash = ended(createSimulation(crowd(mode, 6)), 15 * SECOND);
     assert(
       property(array(integer({ min: 1, max: 400_000 }), { minLength: 40 }), (steps) => {
@@ -68,7 +68,7 @@ describe.each(MODES)('determinism of the simulation in mode %s', (mode) => {
   });
 });
 
-test('every mode gets the same random draws and the same client requests @prove', () => {
+test('every mode gets the same random draws and the same client requests', () => {
   const byMode = MODES.map((mode) => drawsAndRequests(crowd(mode, 9), END));
   const [cp, ap, tunable] = byMode;
   for (const other of [ap!, tunable!]) {

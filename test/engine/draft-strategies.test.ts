@@ -75,7 +75,7 @@ function renamings(scenario: Scenario): [string, Edit][] {
 }
 
 test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))(
-  'renaming an id commutes with applying a settings preset (scenario: %s) @prove',
+  'renaming an id commutes with applying a settings preset (scenario: %s)',
   (_, scenario) => {
     for (const [what, edit] of renamings(scenario)) {
       for (const name of Object.keys(scenario.strategies!))

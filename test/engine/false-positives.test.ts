@@ -48,7 +48,7 @@ test('when a client cannot reach its replica, its request does not count against
     expect(counts).toEqual({ answered: 3, closed: 3 });
 });
 
-test('in random bug-free runs, a violation is attributed only to faults that really occurred @prove', () => {
+test('in random bug-free runs, a violation is attributed only to faults that really occurred', () => {
   for (let seed = 1; seed <= 40; seed++) {
     const run = drawRun(seed, { ...DEFAULT_PROFILE, switches: 0 });
     const { scenario } = run;

@@ -56,7 +56,7 @@ describe.each(MODES)('interventions, such as faults, in mode %s', (mode) => {
     expect(live.faults).toEqual(scripted.faults);
   });
 
-  test('cloning the run at any point during the faults gives the same final hash and metrics @prove', () => {
+  test('cloning the run at any point during the faults gives the same final hash and metrics', () => {
     const straight = createSimulation(run(mode));
     const forks: Simulation[] = [];
     for (let at = 1.7 * SECOND; at < 9 * SECOND; at += FORK_EVERY) {
@@ -70,7 +70,7 @@ describe.each(MODES)('interventions, such as faults, in mode %s', (mode) => {
     }
   });
 
-  test('each kind of fault changes the trace hash @prove', () => {
+  test('each kind of fault changes the trace hash', () => {
     const calm = ended(createSimulation(run(mode, [])), 9 * SECOND);
     const once = MIXED_FAULTS.filter(
       ({ kind }) => !['release', 'unblock', 'resume', 'restart'].includes(kind),
@@ -158,7 +158,7 @@ test('the simulation rejects any intervention that would change nothing', () => 
   });
 });
 
-test('every mode gets the same random draws and client requests, with many kinds of fault active @prove', () => {
+test('every mode gets the same random draws and client requests, with many kinds of fault active', () => {
   const byMode = MODES.map((mode) => drawsAndRequests(run(mode), 15 * SECOND));
   const [cp, ap, tunable] = byMode;
   for (const other of [ap!, tunable!]) {
@@ -208,7 +208,7 @@ const anything: fc.Arbitrary<Intervention> = fc.oneof(
 );
 const schedules = fc.array(anything, { minLength: 4, maxLength: 14 });
 
-test('a run with random faults ends with the same hash when it is cloned, and when it is replayed from its share link @prove', () => {
+test('a run with random faults ends with the same hash when it is cloned, and when it is replayed from its share link', () => {
   forAll(RUNS, fc.constantFrom(...MODES), schedules, fc.nat(1000), at, (mode, acts, seed, when) => {
     const ordered = acts.toSorted((a, b) => a.at - b.at);
     const faultyRun = run(mode, ordered, seed);
@@ -227,7 +227,7 @@ test('a run with random faults ends with the same hash when it is cloned, and wh
   });
 });
 
-test('Raft stays linearizable under random faults @prove', () => {
+test('Raft stays linearizable under random faults', () => {
   forAll(RUNS * 3, schedules, fc.nat(1000), (acts, seed) => {
     const ordered = acts.toSorted((a, b) => a.at - b.at);
     const simulation = simulated(run('cp', ordered, seed), 18 * SECOND);

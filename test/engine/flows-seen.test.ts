@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { simulated } from './runs.ts';
 
-test('in a retry storm, the displayed payment counts match the engine’s own tally @prove', () => {
+test('in a retry storm, the displayed payment counts match the engine’s own tally', () => {
   const simulation = simulated(
     { scenario: 'upi-evening', settings: [{ path: 'strategy', value: 'storm' }], seed: 1 },
     68_000_000,

@@ -15,12 +15,12 @@ function brokenBy(mode: Mode, until: number, quiet: boolean) {
   };
 }
 
-test('Raft violates no invariant during a partition or after it heals @prove', () => {
+test('Raft violates no invariant during a partition or after it heals', () => {
   expect(brokenBy('cp', CUT_OFF, false)).toEqual({ linearizable: 0, spentTwice: 0, apart: 0 });
   expect(brokenBy('cp', HEALED, true)).toEqual({ linearizable: 0, spentTwice: 0, apart: 0 });
 });
 
-test('a partitioned Dynamo allows double spending, and its replicas converge after the partition heals @prove', () => {
+test('a partitioned Dynamo allows double spending, and its replicas converge after the partition heals', () => {
   const cut = brokenBy('ap', CUT_OFF, false);
   expect(cut.spentTwice).toBeGreaterThan(0);
   expect(cut.linearizable).toBeGreaterThan(cut.spentTwice);

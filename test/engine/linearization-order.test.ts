@@ -48,13 +48,13 @@ function holds(run: Run, until?: number): number {
 
 describe('the linearization order that is shown to the user', () => {
   it.each(process.env['PROVE'] ? [1, 2, 3, 4, 5, 6] : [1, 2])(
-    'is valid for a run with background traffic and a partition, seed %i @prove',
+    'is valid for a run with background traffic and a partition, seed %i',
     (seed) => {
       expect(holds(runOf({ scenario: 'mumbai-island-cut', mode: 'cp', seed }))).toBeGreaterThan(50);
     },
   );
 
-  it('includes a payment that took effect but was never acknowledged @prove', () => {
+  it('includes a payment that took effect but was never acknowledged', () => {
     // Look for a timing where the write is replicated before the partition but its reply is lost.
     const unheard: OperationRecord[] = [];
     for (let at = 1560; at <= 1600; at += 2) {

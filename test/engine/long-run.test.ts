@@ -44,7 +44,7 @@ function most(simulation: Simulation): { entries: number; records: number; appli
   return seen;
 }
 
-test('snapshots bound the Raft log and journal over a one-hour run without changing its history @prove', () => {
+test('snapshots bound the Raft log and journal over a one-hour run without changing its history', () => {
   const short = createSimulation(hour(AFTER));
   const bounded = most(short);
   expect(bounded.applied).toBeGreaterThan(10 * AFTER);

@@ -217,7 +217,7 @@ describe('an intervention that drops one message, when replayed in the other con
 const ACTIONS: readonly MessageAction[] = ['drop', 'double', 'hold', 'release'];
 const RUNS = process.env['PROVE'] ? 200 : 12;
 
-test('a run with random message interventions has the same hash when cloned or replayed from its share link @prove', () => {
+test('a run with random message interventions has the same hash when cloned or replayed from its share link', () => {
   const moment = fc.record({
     after: fc.integer({ min: 1, max: 3 * SECOND }),
     which: fc.nat(),

@@ -5,7 +5,7 @@ import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import { MIGRATION } from '../../src/engine/systems/migration/index.ts';
 import { runOf } from '../../src/engine/systems/runs.ts';
 
-test('in a dual-write migration, the total of the lost payments equals the difference between the two databases @prove', () => {
+test('in a dual-write migration, the total of the lost payments equals the difference between the two databases', () => {
   const run = runOf(MIGRATION, { variant: 'cut-before', strategy: 'dual-writes' }, 1);
   const stop = { path: 'clients.customer-*.workload.end', value: 15_000_000 };
   const simulation = createSimulation({ ...run, settings: [...run.settings, stop] });

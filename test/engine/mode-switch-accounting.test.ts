@@ -36,7 +36,7 @@ function wrongAccounts(simulation: Simulation): string[] {
   });
 }
 
-test('under random mode switches and faults, every acknowledged payment is either kept or reported as lost @prove', () => {
+test('under random mode switches and faults, every acknowledged payment is either kept or reported as lost', () => {
   const switches = fc.array(fc.tuple(mode, time), { minLength: 1, maxLength: 3 });
   const payments = fc.array(time, { minLength: PAYMENTS, maxLength: PAYMENTS });
   const seeds = fc.integer({ min: 1, max: 1_000_000 });

@@ -280,7 +280,7 @@ const someRun = fc.record({
 });
 
 describe('switching the consistency mode mid-run', () => {
-  test('the trace hash is the same whether the switch is scripted in advance or applied live to a clone @prove', () => {
+  test('the trace hash is the same whether the switch is scripted in advance or applied live to a clone', () => {
     const moment = fc.integer({ min: ms(500), max: ms(6500) });
     forAll(25, someRun, moment, ({ seed, mode, switches, faults }, at) => {
       const payments = [1100, 2100, 3100, 4100, 5100].flatMap((time) => [
@@ -337,7 +337,7 @@ describe('switching the consistency mode mid-run', () => {
     return losing;
   }
 
-  test('when there is no partition, the switch carries over every acknowledged payment @prove', () => {
+  test('when there is no partition, the switch carries over every acknowledged payment', () => {
     expect(runsThatLose(fullEngineParts, 40)).toBe(0);
   });
 

@@ -76,7 +76,7 @@ const randomBlocks = (seed: number): Intervention[] =>
     return blockage(pairs, at, at + ms(50) - 1);
   }).flat();
 
-test('read repair keeps quorum reads monotonic under random message loss @prove', () => {
+test('read repair keeps quorum reads monotonic under random message loss', () => {
   for (const seed of SEEDS) {
     const { back, all } = backwards(scenarioWith({}, CROWD, randomBlocks(seed)), seed);
     expect([seed, back]).toEqual([seed, 0]);

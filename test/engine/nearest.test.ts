@@ -142,7 +142,7 @@ function agree(found: readonly (number | null)[], model: readonly (number | null
   });
 }
 
-test('for a consistency level that needs k replicas, latency is the round trip to the k-th nearest replica @prove', () => {
+test('for a consistency level that needs k replicas, latency is the round trip to the k-th nearest replica', () => {
   fc.assert(
     fc.property(country, level, fc.subarray([...PAIRS]), (drawn, level, apart) => {
       const cut = pairsOf(drawn)

@@ -93,7 +93,7 @@ describe('the `big-billion-days` case study of an overloaded online sale', () =>
   });
 
   test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
-    'an operator’s action has less effect if it is postponed, and less still if it is cancelled (action: %s) @prove',
+    'an operator’s action has less effect if it is postponed, and less still if it is cancelled (action: %s)',
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],

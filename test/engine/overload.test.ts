@@ -144,7 +144,7 @@ describe('the time that a host takes to process a message', () => {
   );
 });
 
-test('a simulation cloned while its queues are long ends with the same trace hash as the original @prove', () => {
+test('a simulation cloned while its queues are long ends with the same trace hash as the original', () => {
   const simulation = simulated(run('ap', 4000), 12 * SECOND + 345_678);
   expect(Math.max(...simulation.queues)).toBeGreaterThan(BOUND / 2);
   const clone = simulation.clone();

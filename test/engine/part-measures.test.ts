@@ -15,7 +15,7 @@ test('when a metric is filtered to all keys of the run’s only service, it equa
   expect(simulation.measures().staleReads).toBeGreaterThan(30);
 });
 
-test('per-key metrics show divergence only for the keys that are being written @prove', () => {
+test('per-key metrics show divergence only for the keys that are being written', () => {
   const { scenario } = MERGING;
   const timeline = scenario.timeline.filter(({ kind }) => kind !== 'invoke');
   const simulation = simulated({ scenario: { ...scenario, timeline } }, 12 * SECOND);

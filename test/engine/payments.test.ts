@@ -54,7 +54,7 @@ test('idle clients do not change a payment’s timing', () => {
   expect(among.history[0]!.finishedAt).toBe(alone.finishedAt);
 });
 
-test('a payment stays atomic if any replica of its coordinator crashes partway through @prove', () => {
+test('a payment stays atomic if any replica of its coordinator crashes partway through', () => {
   for (const after of [60_000, 90_000, 120_000, 150_000]) {
     for (const host of ['switch-mumbai', 'switch-hyderabad', 'switch-chennai']) {
       const crash: Intervention = { kind: 'crash', at: PAID_AT + after, host };

@@ -58,7 +58,7 @@ const { checks: _, ...unasked } = upi.services['switch']!;
 const withoutChecks: Scenario = { ...upi, services: { ...upi.services, switch: unasked } };
 
 describe('a client with a pending payment', () => {
-  test('learns the outcome only after the payment coordinator knows it @prove', () => {
+  test('learns the outcome only after the payment coordinator knows it', () => {
     const run = begun([cut(2), pay(3), heal(30)]);
     expect(at(run, 18.5).phones['meera']).toMatchObject({
       outcome: 'unknown',
@@ -82,7 +82,7 @@ describe('a client with a pending payment', () => {
     expect(run.history).toHaveLength(1);
   });
 
-  test('polls the payment’s status 90, 180 and 360 s after paying, then stops, under the UPI network’s schedule @prove', () => {
+  test('polls the payment’s status 90, 180 and 360 s after paying, then stops, under the UPI network’s schedule', () => {
     const run = begun([cut(2), pay(3)], within('switch.checks', CHECKS.rule));
     const next = [20, 94, 184, 364].map((time) => at(run, time).phones['meera']!.learned!.nextAt);
     expect(next).toEqual([s(93), s(183), s(363), null]);
@@ -148,7 +148,7 @@ test('a half-open circuit breaker rejects a second trial request while the first
   expect(run.history[1]!.outcome).toBeNull();
 });
 
-test('when retries flood one bank, a circuit breaker raises the availability of payments between other banks @prove', () => {
+test('when retries flood one bank, a circuit breaker raises the availability of payments between other banks', () => {
   const [without, guarded] = ['storm', 'storm-breaker'].map((value) => {
     const { bank, asked, answered } = at(begun([], [{ path: 'strategy', value }], upiEvening), 110)
       .tally.bystanders!;
@@ -198,7 +198,7 @@ const trouble = fc
     ][kind] as Intervention[];
   });
 
-test('under random faults, balances plus money in transit are conserved at all times @prove', () => {
+test('under random faults, balances plus money in transit are conserved at all times', () => {
   const flow = fc.constantFrom('payments', 'saga', 'two-phase');
   const friends = Object.keys(ADDRESS) as Friend[];
   const pays = [3, 5, 7, 9, 11, 13].map((time, i) =>
@@ -278,7 +278,7 @@ test('a workload can select its payees by account name prefix, and validation re
   expect(parseScenario(wrong)).toMatchObject({ problem: { path: 'clients.3.workload.payees.0' } });
 });
 
-test('without payment status polling, the `upi-evening` scenario reproduces its pinned trace hash @prove', () => {
+test('without payment status polling, the `upi-evening` scenario reproduces its pinned trace hash', () => {
   const { checks: __, ...before } = upiEvening.services['switch']!;
   const scenario = { ...upiEvening, services: { ...upiEvening.services, switch: before } };
   const run = createSimulation({ ...runWith([], [], scenario), seed: 1 }, { measured: false });

@@ -343,7 +343,7 @@ describe('metrics that rate the decisions of an adaptive consistency policy', ()
     expect(verdicts({ rules: [SILENT] }, [muteC(1500)], 6)).toEqual({ a: [], c: [] });
   });
 
-  test('a policy that checks its rules only every 5 s is rated as reacting late, but one that checks every second is not @prove', () => {
+  test('a policy that checks its rules only every 5 s is rated as reacting late, but one that checks every second is not', () => {
     const rules = [{ ...LATE, hosts: ['c'] }];
     expect(verdicts({ rules }, [muteC(1500)])).toEqual({ a: [], c: [] });
     expect(verdicts({ rules, every: ms(5000) }, [muteC(1500)])).toEqual({ a: [], c: ['late'] });

@@ -35,7 +35,7 @@ describe.each(QUORUM_TOPOLOGIES)(
   'predictions of which hosts can read and write, for the topology: %s',
   (_, topology, n) => {
     test.each(topology.cuts.map((cut, at) => [cut.id, cut, at] as const))(
-      'the predictions match the simulated outcomes under the partition %s @prove',
+      'the predictions match the simulated outcomes under the partition %s',
       (_name, cut, at) => {
         const wrong: unknown[] = [];
         let kinds = new Set<string>();

@@ -184,7 +184,7 @@ describe('consistency metrics', () => {
     expect(valueIn(inCut)({ measure: 'convergenceTime', since: 'heal' })).toBeNull();
   });
 
-  test('replicas differ just before the convergence time and agree just after @prove', () => {
+  test('replicas differ just before the convergence time and agree just after', () => {
     const moment = 40 * SECOND + value({ measure: 'convergenceTime', since: 'heal' })! * 1000;
     const versions = (time: number) => {
       const then = at(time / SECOND, bounded);
@@ -285,7 +285,7 @@ describe('metrics of a double spend: two payments from one balance of 600, made 
 });
 
 describe('metrics that are computed from the replicas’ stored state', () => {
-  test('a CRDT update counts as lost when the only replica that has it crashes @prove', () => {
+  test('a CRDT update counts as lost when the only replica that has it crashes', () => {
     const run = runOf(MERGING, { variant: 'likes' }, 1);
     const crash = { kind: 'crash', at: 12 * SECOND, host: 'delhi-1' } as const;
     const [whole, crashed] = [at(13, run), at(13, { ...run, interventions: [crash] })];
@@ -328,7 +328,7 @@ describe('metrics of multi-step payments', () => {
     return { ...run, interventions: [heal] };
   }
 
-  test('a payment blocked by a partition counts as pending until the partition heals, and then as paid @prove', () => {
+  test('a payment blocked by a partition counts as pending until the partition heals, and then as paid', () => {
     const [during, after] = [at(24, payment()), at(60, payment())];
     const readings: Reading[] = [
       { measure: 'inProgress' },
@@ -348,7 +348,7 @@ describe('metrics of multi-step payments', () => {
     expect([balance(end - 0.2), balance(end)]).toEqual([5000, 5300]);
   });
 
-  test('money counts as in transit until the payee is credited @prove', () => {
+  test('money counts as in transit until the payee is credited', () => {
     const [during, after] = [at(24, payment()), at(60, payment())];
     expect([during, after].map((run) => valueIn(run)({ measure: 'moneyInTransit' }))).toEqual([
       300, 0,
@@ -377,7 +377,7 @@ describe('metrics of multi-step payments', () => {
 describe('metrics that reconcile payments with balances', () => {
   const of = (run: Simulation, key: string) => run.history.filter(({ op }) => op.key === key);
 
-  test('reconciliation metrics identify wallet overdrafts and offline card payments that were later declined @prove', () => {
+  test('reconciliation metrics identify wallet overdrafts and offline card payments that were later declined', () => {
     const run = at(70, runOf(PAYTM, {}, 1));
     const value = valueIn(run);
     const overdraft = { measure: 'discrepancyAmount', kind: 'overdraft', key: 'wallet' } as const;
@@ -390,7 +390,7 @@ describe('metrics that reconcile payments with balances', () => {
     expectCount(run, { measure: 'posted', key: 'cards:family' }, [online!]);
   });
 
-  test('`postingDelay` is the time from submitting a bank transfer until the account is debited @prove', () => {
+  test('`postingDelay` is the time from submitting a bank transfer until the account is debited', () => {
     const variants = { neft: { only: { service: ['neft', 'orders-*'] } } };
     const run = runOf({ ...PAYTM, variants }, { variant: 'neft' }, 1);
     const end = at(70, run);
@@ -407,7 +407,7 @@ describe('metrics that reconcile payments with balances', () => {
     expect(Math.abs(Math.max(...waits) / 1000 - value!)).toBeLessThan(600);
   });
 
-  test('under last-write-wins, the reported loss equals the acknowledged payments minus the actual debits @prove', () => {
+  test('under last-write-wins, the reported loss equals the acknowledged payments minus the actual debits', () => {
     const run = at(70, runOf(PAYTM, { variant: 'wallet', strategy: 'later-wins' }, 1));
     const debited = Object.entries(run.scenario.services['wallet']!.initial).reduce(
       (sum, [key, first]) => sum + first - run.held(0, key)!.data!,

@@ -130,7 +130,7 @@ test.each([
     },
   ],
 ])(
-  'case study %s gives the same summary figures as an earlier release (run %s, at %i s) @prove',
+  'case study %s gives the same summary figures as an earlier release (run %s, at %i s)',
   (name, run, seconds, numbers) => {
     const { runs, told } = SYSTEMS.find(({ scenario }) => scenario.name === name)!;
     const simulation = createSimulation(

@@ -149,7 +149,7 @@ describe.each([
     return run;
   }
 
-  test(`stock, money and orders are consistent after each of ${SCHEDULES} random fault schedules @prove`, () => {
+  test(`stock, money and orders are consistent after each of ${SCHEDULES} random fault schedules`, () => {
     let [disturbed, fruitful] = [0, 0];
     for (let seed = 1; seed <= SCHEDULES; seed++) {
       const run = settled(seed);

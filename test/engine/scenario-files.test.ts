@@ -223,7 +223,7 @@ describe('scenario times written with a unit, such as “15 ms”', () => {
     expect(within(text)).toBe(kind);
   });
 
-  test('writing a time as a string with the unit `us` gives the same scenario as the bare number @prove', () => {
+  test('writing a time as a string with the unit `us` gives the same scenario as the bare number', () => {
     let times = 0;
     // Skip scenarios with many clients: they cover no new fields, and the file is reparsed for every number.
     for (const scenario of [...BUILT_IN.filter(({ clients }) => clients.length < 50), RICH]) {

@@ -56,7 +56,7 @@ describe.each([...BUILT_IN, RICH])(
   'equivalent ways of writing the scenario $name in a file',
   (scenario) => {
     test.each(Object.entries(VARIANTS))(
-      'parses to the same scenario as the original file: %s @prove',
+      'parses to the same scenario as the original file: %s',
       (_, retype) => {
         expect(opened(retyped(scenario, retype))).toEqual(opened(scenario));
       },

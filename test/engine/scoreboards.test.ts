@@ -38,7 +38,7 @@ const isUnanswered = ({ outcome }: OperationRecord) =>
 const paid = ({ op, outcome }: OperationRecord): number =>
   outcome === 'ok' && op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
 
-it('the `money-created` metric equals the increase in the sum of all bank balances @prove', () => {
+it('the `money-created` metric equals the increase in the sum of all bank balances', () => {
   const setup = { variant: 'answers-lost', strategy: 'hasty' };
   const { run, value, cases, casesAmount, count } = play('upi-evening', setup, 170);
   const atFirst = 3 * 5000 + 240 * 10_000;
@@ -52,7 +52,7 @@ it('the `money-created` metric equals the increase in the sum of all bank balanc
   expect(group!.listed).toHaveLength(CASES_MAX);
 });
 
-it('a case study’s metrics count money in transit and pending payments during a partition @prove', () => {
+it('a case study’s metrics count money in transit and pending payments during a partition', () => {
   const { run, value, cases, casesAmount, count } = play('upi-evening', { strategy: 'storm' }, 98);
   const missing = 3 * 5000 + 240 * 10_000 - sum(balances(run, 'bank-'));
   // Allow a difference of one payment (up to ₹1,000), because a follower may not have applied the latest one yet.
@@ -69,7 +69,7 @@ it('a case study’s metrics count money in transit and pending payments during 
   expect(cases('other-banks-answered')).toMatchObject([{ kind: 'unanswered', count: unanswered }]);
 });
 
-it('the Paytm case study’s metrics for overdrafts and lost debits match the wallets’ balances @prove', () => {
+it('the Paytm case study’s metrics for overdrafts and lost debits match the wallets’ balances', () => {
   const merged = play('paytm', { variant: 'wallet' }, 60);
   const overdrawn = -sum(balances(merged.run, 'wallet').filter((balance) => balance < 0));
   expect(overdrawn).toBeGreaterThan(100);
@@ -94,7 +94,7 @@ it('the Paytm case study’s metrics for overdrafts and lost debits match the wa
   ]);
 });
 
-it('the metrics for declined card sales and unposted bank transfers equal the amounts approved but not debited @prove', () => {
+it('the metrics for declined card sales and unposted bank transfers equal the amounts approved but not debited', () => {
   const { run, value } = play('paytm', {}, 45);
   const owed = (asked: string, service: string): number =>
     sum(run.history.filter((one) => one.service.startsWith(asked)).map(paid)) -

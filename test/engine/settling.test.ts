@@ -114,7 +114,7 @@ describe('violations of eventual consistency', () => {
   });
 });
 
-test('a correct system is never reported as violating eventual consistency, no matter when the run ends @prove', () => {
+test('a correct system is never reported as violating eventual consistency, no matter when the run ends', () => {
   const duration = fc.integer({ min: ms(100), max: ms(30_000) });
   const intervals = fc.record({
     hintInterval: fc.integer({ min: ms(100), max: ms(8000) }),

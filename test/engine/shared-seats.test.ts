@@ -119,7 +119,7 @@ const oversold = (shares: Kind) =>
     { numRuns: process.env['PROVE'] ? 5000 : 60, endOnFailure: true },
   ).counterexample;
 
-test('seats are never oversold under random partitions, crashes and mode switches @prove', () => {
+test('seats are never oversold under random partitions, crashes and mode switches', () => {
   expect(oversold(KINDS.shares)).toBeNull();
 });
 

@@ -165,7 +165,7 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
     expect(value(simulation, 'lostWrites', { cause: 'rollback' })).toBe(lost);
   });
 
-  test('gives the same trace hash when the simulation is repeatedly cloned @prove', () => {
+  test('gives the same trace hash when the simulation is repeatedly cloned', () => {
     const timeline = [
       cut(3 * S),
       takeover(4 * S, 'b', { delay: S }),

@@ -60,17 +60,14 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
     .map((setup) => [runName(system, setup), setup] as const)
     .filter(([name]) => few?.includes(name) ?? true);
 
-  test.each(setups)(
-    'in the run %s, every metric is within its expected range @prove',
-    (_, setup) => {
-      const values = measureClaims(system, setup, 7);
-      expect(values.size).toBeGreaterThan(0);
-      for (const [id, value] of values) {
-        const claim = claims.find((one) => one.id === id)!;
-        expect.soft(borneOut(claim, [value]), `${id}: ${value}`).toMatchObject({ holds: true });
-      }
-    },
-  );
+  test.each(setups)('in the run %s, every metric is within its expected range', (_, setup) => {
+    const values = measureClaims(system, setup, 7);
+    expect(values.size).toBeGreaterThan(0);
+    for (const [id, value] of values) {
+      const claim = claims.find((one) => one.id === id)!;
+      expect.soft(borneOut(claim, [value]), `${id}: ${value}`).toMatchObject({ holds: true });
+    }
+  });
 });
 
 test('a case study’s expected result fails its check if the fault that it depends on never occurs', () => {

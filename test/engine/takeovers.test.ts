@@ -123,7 +123,7 @@ describe('a multi-step payment during the failover of a service that it calls', 
   }
 
   test.each([100_000, 4])(
-    'is reported as lost if the new primary has no record of its debit (snapshot every %i log entries) @prove',
+    'is reported as lost if the new primary has no record of its debit (snapshot every %i log entries)',
     (snapshotAfter) => {
       const simulation = played(shop(snapshotAfter), 2900 * MS);
       expect(simulation.measures().lostWrites).toEqual([]);

@@ -38,7 +38,7 @@ function twoServices(): Scenario {
 
 const run = runOf({ scenario: twoServices(), seed: 2 });
 
-test('Raft and Dynamo services on the same hosts keep their own guarantees through a partition and a crash @prove', () => {
+test('Raft and Dynamo services on the same hosts keep their own guarantees through a partition and a crash', () => {
   const simulation = simulated(run, 15 * SECOND);
   const during = (service: string) =>
     simulation.history.filter(

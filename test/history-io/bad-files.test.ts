@@ -198,7 +198,7 @@ describe('the streaming history reader, given oversized input', () => {
     },
   );
 
-  test('rejects a history that has more events than the limit allows @prove', () => {
+  test('rejects a history that has more events than the limit allows', () => {
     const event = '[0 :invoke :read nil]\n[0 :ok :read 1]\n';
     const records = readLong('', event, (RECORD_LIMITS.events / 2 + 1) * event.length);
     expect(problemOf(records[0])).toMatchObject({

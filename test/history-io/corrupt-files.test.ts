@@ -86,7 +86,7 @@ function expectAnswer(record: ReadRecord): void {
   }
 }
 
-test('reading a corrupt history file gives the same well-formed result for any chunk size @prove', () => {
+test('reading a corrupt history file gives the same well-formed result for any chunk size', () => {
   let refused = 0;
   forAll(FILES, damaged, fc.integer({ min: 1, max: 200 }), (text, piece) => {
     const records = read(text, {}, piece);

@@ -63,7 +63,7 @@ const inAllForms = (verdict: string, unchecked: number) =>
 const live = new Set<string>();
 
 test.each(CASES)(
-  'checking a run’s exported history gives the same verdict as checking the run live: %s @prove',
+  'checking a run’s exported history gives the same verdict as checking the run live: %s',
   (_, run, { fibres }) => {
     const faults = fc.record({
       seed: fc.nat(1_000_000),
@@ -89,7 +89,7 @@ test.each(CASES)(
   },
 );
 
-test('the export tests cover every built-in scenario and every verdict @prove', () => {
+test('the export tests cover every built-in scenario and every verdict', () => {
   expect(new Set(CASES.map(([, run]) => run.scenario)).size).toBe(BUILT_IN.length);
   expect([...live].sort()).toEqual(['ok', 'unchecked', 'violated']);
 });
@@ -110,7 +110,7 @@ test('when UPI payments are made one after another, checking their exported hist
   expect(checked(simulation)).toEqual(inAllForms('ok', 3));
 });
 
-test('reading a value that a service wrote internally, with no client write, is not reported as a violation @prove', () => {
+test('reading a value that a service wrote internally, with no client write, is not reported as a violation', () => {
   const simulation = createSimulation({ ...PLAIN, scenario: 'paytm' });
   simulation.runUntil(40 * SECOND);
   const { history, scenario } = simulation;

@@ -116,7 +116,7 @@ const FORMATS: readonly (readonly [string, readonly Change[], Write])[] = [
 ];
 
 test.each(FORMATS)(
-  'in a history written as %s, an unusual reply status never causes a wrong verdict without a warning @prove',
+  'in a history written as %s, an unusual reply status never causes a wrong verdict without a warning',
   (name, changes, write) => {
     const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 120, size: 'max' });
     const found = new Set<string>();

@@ -158,7 +158,7 @@ test.each([
   expect(record?.kind === 'broken' && recordProblemText(en, record.problem)).toContain(message);
 });
 
-test('the checker agrees with a brute-force search on histories of MIT course 6.5840’s versioned key-value store @prove', () => {
+test('the checker agrees with a brute-force search on histories of MIT course 6.5840’s versioned key-value store', () => {
   const step = fc.record({
     isPut: fc.boolean(),
     value: fc.constantFrom('a', 'b'),

@@ -6,7 +6,7 @@ import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 5_000 : 500;
 
-test.each(['jsonl', 'edn'] as const)('histories round-trip through %s @prove', (format) => {
+test.each(['jsonl', 'edn'] as const)('histories round-trip through %s', (format) => {
   const someHistories = fc.array(historyArbitrary, { minLength: 1, maxLength: 3 });
   forAll(RUNS, someHistories, fc.integer({ min: 1, max: 5_000 }), (histories, piece) => {
     const text = writeHistories(histories, format);

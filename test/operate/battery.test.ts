@@ -34,7 +34,7 @@ const strategy = (value: string) => [{ path: 'strategy', value }];
 const SLOW = { timeout: 600_000 };
 
 describe('the app’s standard suite of fault-injection tests', SLOW, () => {
-  test('finds that CP mode keeps its consistency guarantees but misses the SLA @prove', () => {
+  test('finds that CP mode keeps its consistency guarantees but misses the SLA', () => {
     const { all, verdicts, answers } = batteryOf(runOf({ scenario: 'mumbai-island-cut' }));
     expect(verdicts).toEqual(everyTest('kept'));
     expect(answers).toMatchObject({
@@ -53,7 +53,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     }
   });
 
-  test('in AP mode with a periodically synced commit log, the system fails the checks on conflicts and crash recovery @prove', () => {
+  test('in AP mode with a periodically synced commit log, the system fails the checks on conflicts and crash recovery', () => {
     const settings = [{ path: 'services.main.dynamo.commitLog', value: 'periodic' }];
     const { verdicts, answers } = batteryOf(runOf({ mode: 'ap', settings }));
     expect(verdicts).toEqual(everyTest('not-promised'));
@@ -65,7 +65,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     });
   });
 
-  test('detects a payment coordinator that creates money, and the failing run can be replayed from its share link @prove', () => {
+  test('detects a payment coordinator that creates money, and the failing run can be replayed from its share link', () => {
     const { all, verdicts } = batteryOf(
       runOf({ scenario: 'upi', seed: 1, settings: strategy('hasty') }),
     );
@@ -94,7 +94,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     expect(checklistOf(plan, all, TARGETS.fintech)[0]).toMatchObject({ answer: 'no', value: 0 });
   });
 
-  test('the readiness checklist reports a missed SLA if the admission queue lets almost no requests in @prove', () => {
+  test('the readiness checklist reports a missed SLA if the admission queue lets almost no requests in', () => {
     const plan = planBattery(runOf({ mode: 'ap' }));
     const isolation = plan.cases.find((one) => one.test === 'isolation')!;
     const closed = { kind: 'set', at: 0, path: 'waitingRoom.rate', value: 1 } as const;
@@ -111,7 +111,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     expect(batteryRunText(w, all[0]!).text).toContain(w.says.battery.waiting({ n: waiting }));
   });
 
-  test('the readiness checklist judges capacity by a run at twice the normal load @prove', () => {
+  test('the readiness checklist judges capacity by a run at twice the normal load', () => {
     const capacityAt = (serviceMicros: number) => {
       const plan = planBattery(
         runOf({ settings: [{ path: 'services.main.serviceMicros', value: serviceMicros }] }),
@@ -130,7 +130,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
 
   const names = process.env['PROVE'] ? BUILT_IN.map(({ name }) => name) : ['trains', 'whatsapp'];
   test.each(names)(
-    'in scenario %s, every failed or inconsistent request has a known cause, and no guarantee is violated @prove',
+    'in scenario %s, every failed or inconsistent request has a known cause, and no guarantee is violated',
     (scenario) => {
       const { plan, all, verdicts } = batteryOf(runOf({ scenario, seed: 1 }));
       expect(all).toHaveLength(plan.cases.length);

@@ -40,7 +40,7 @@ describe(
   { timeout: 600_000 },
   () => {
     test.each(['mumbai', 'india'])(
-      'finds that two concurrent QUORUM payments violate linearizability even without a fault (scenario: %s) @prove',
+      'finds that two concurrent QUORUM payments violate linearizability even without a fault (scenario: %s)',
       (scenario) => {
         const { found } = search(
           { scenario, mode: 'tunable', settings: [{ path: 'crowd.size', value: 12 }] },
@@ -57,7 +57,7 @@ describe(
     );
 
     test.each(['mumbai', 'india'])(
-      'finds the fewest link cuts that leave a client without service, in scenario %s @prove',
+      'finds the fewest link cuts that leave a client without service, in scenario %s',
       (scenario) => {
         const { found } = search({ scenario }, 'outage');
         const simulation = replayed(found);
@@ -86,7 +86,7 @@ describe(
       },
     );
 
-    test('finds no violation under CP, and reports how many runs it tried @prove', () => {
+    test('finds no violation under CP, and reports how many runs it tried', () => {
       expect(search({}, 'violation')).toEqual({ tried: RUNS, found: null, isOver: true });
     });
 
@@ -109,7 +109,7 @@ describe(
       expect(replayed(found).measures().verdict).toBe('violated');
     });
 
-    test('the search adds no faults or requests if the scenario already loses a write by itself @prove', () => {
+    test('the search adds no faults or requests if the scenario already loses a write by itself', () => {
       const { found } = search({ scenario: 'mumbai-island-cut', mode: 'ap' }, 'lost-write');
       expect(found).toMatchObject({ faults: [], requests: 0 });
       expect(replayed(found).measures().lostWrites.length).toBeGreaterThan(0);

@@ -171,7 +171,7 @@ describe('the root-cause analysis in the incident report', () => {
     },
   );
 
-  test('payments that fail because their bank is cut off are attributed to choosing consistency over availability @prove', () => {
+  test('payments that fail because their bank is cut off are attributed to choosing consistency over availability', () => {
     const run = runOf({ scenario: 'upi-evening' });
     const { causes } = incidentOf(run, 110 * SECOND);
     expect(causes).toMatchObject([{ class: 'chosen-consistency', reason: 'service-unreachable' }]);
@@ -244,7 +244,7 @@ test('the incident report of a fault-free run has no alerts, no suspected replic
   });
 });
 
-test('the worker’s incident report is the same whether computed incrementally or from scratch @prove', () => {
+test('the worker’s incident report is the same whether computed incrementally or from scratch', () => {
   const ask = watcher();
   const [calm, faulty] = [planted('cp', []), planted('cp', [cut(ISLAND)])];
   const steps = [
@@ -271,7 +271,7 @@ describe('advice on which settings would have lessened an incident', () => {
     return { others, advice: adviceOf(incidentOf(run), others, results) };
   }
 
-  test('recommends the mode that stays available in a partition, with figures from a rerun in that mode @prove', () => {
+  test('recommends the mode that stays available in a partition, with figures from a rerun in that mode', () => {
     const { advice } = advised(planted('cp', [cut(ISLAND)]));
     expect(advice).toMatchObject([{ id: 'ap', helps: 'unanswered', unanswered: 0 }]);
     const rerun = createSimulation(advice[0]!.run);

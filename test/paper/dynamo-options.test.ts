@@ -19,7 +19,7 @@ const askedIn = (nodes: Cluster, phase: 'read' | 'write'): string[] =>
     .filter((note) => note.phase === phase)
     .map(({ asked }) => asked.toSorted((a, b) => a - b).join(''));
 
-test('randomly chosen quorums are uniformly distributed and reproducible from their seed (`salt`) @prove', () => {
+test('randomly chosen quorums are uniformly distributed and reproducible from their seed (`salt`)', () => {
   const drawn = (salt: number): string[] => {
     const random = { readFanout: 'random-quorum', writeFanout: 'random-quorum', salt } as const;
     const nodes = new Cluster(3, { ...NO_REPAIR, ...random });

@@ -76,7 +76,7 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
   }
 
   test(
-    `the weaker miner catches up as often as probability theory predicts (${RUNS} races) @prove`,
+    `the weaker miner catches up as often as probability theory predicts (${RUNS} races)`,
     { timeout: 600_000 },
     () => {
       const lasts = Array.from({ length: RUNS }, (_, index) => lastLevel(index + 1));
@@ -193,7 +193,7 @@ describe('Nakamoto consensus after a partition', () => {
   });
 });
 
-test('a blockchain payment counts as rolled back exactly when it was confirmed but is missing from the final balances @prove', () => {
+test('a blockchain payment counts as rolled back exactly when it was confirmed but is missing from the final balances', () => {
   let total = 0;
   for (let seed = 1; seed <= (PROVE ? 100 : 5); seed++) {
     const run = simulated(ledgersRun(LEDGERS, { strategy: 'chain' }, seed));
@@ -252,7 +252,7 @@ test('a blockchain scenario is rejected if it gives hash power to an unknown hos
   expect(scenarioProblems(counters)).toMatchObject([{ parameters: { how: 'wallets-only' } }]);
 });
 
-test('a miner whose mempool is full refuses further payments @prove', () => {
+test('a miner whose mempool is full refuses further payments', () => {
   const scenario = twoMiners({ blockInterval: 3600 * SECOND }, [], 1_000_000);
   const gap = ms(20);
   const workload = {
@@ -279,7 +279,7 @@ test('a miner whose mempool is full refuses further payments @prove', () => {
   ).toEqual([MEMPOOL_MAX, MEMPOOL_MAX]);
 });
 
-test('when a scenario would produce too many blocks or votes, validation rejects it and names the responsible field @prove', () => {
+test('when a scenario would produce too many blocks or votes, validation rejects it and names the responsible field', () => {
   const problems = (scenario: Scenario) =>
     scenarioProblems(scenario).map(({ kind, path }) => `${kind} ${path}`);
   expect(problems(twoMiners({ blockInterval: ms(1) }))).toEqual([

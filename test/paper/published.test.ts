@@ -100,14 +100,14 @@ describe.each(SELECTED.map((experiment) => [experiment.id, experiment] as const)
   (id, experiment) => {
     const few = SMOKE_CHECKS[id]!;
 
-    test('a small sample of simulated runs contradicts none of the published results @prove', () => {
+    test('a small sample of simulated runs contradicts none of the published results', () => {
       const rows = experiment.published.map(({ row }) => row);
       expect(rows).toEqual(expect.arrayContaining([...few.settles]));
       const names = Object.keys(experiment.scenarios);
       expect(names.flatMap((name) => contradicted(part(experiment, name), few))).toEqual([]);
     });
 
-    test('the comparison with the published results fails within a few runs if the scenario has a deliberate mistake @prove', () => {
+    test('the comparison with the published results fails within a few runs if the scenario has a deliberate mistake', () => {
       const [name, change] = few.mistake;
       const right = part(experiment, name);
       const wrong = { ...right, scenarios: { [name]: change(right.scenarios[name]!) } };

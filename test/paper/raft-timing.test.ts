@@ -66,7 +66,7 @@ function elections(
   return elected;
 }
 
-test('WAN election time matches the published figures (5 servers, 300-600 ms timeouts, 30-40 ms one-way) @prove', () => {
+test('WAN election time matches the published figures (5 servers, 300-600 ms timeouts, 30-40 ms one-way)', () => {
   const runs = 2000 * SCALE;
   const settings = { electionTimeoutMin: 300 * MS, electionTimeoutMax: 600 * MS };
   const latency: Delay = { kind: 'uniform', min: 30 * MS, max: 40 * MS };
@@ -90,7 +90,7 @@ test.each([
   [0.1, 0.0523],
   [0.2, 0.1808],
 ])(
-  'split vote rate matches the published figure (latency %f s, timeouts of 1 to 2 s, 4 of 5 servers up) @prove',
+  'split vote rate matches the published figure (latency %f s, timeouts of 1 to 2 s, 4 of 5 servers up)',
   (latency, published) => {
     const runs = 2000 * SCALE;
     const settings = { electionTimeoutMin: 1000 * MS, electionTimeoutMax: 2000 * MS };

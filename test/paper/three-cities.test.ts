@@ -164,7 +164,7 @@ test.each<[string, Partial<ServiceSettings>, Times, Times]>([
   },
 );
 
-test('a SERIAL (Paxos) write takes four quorum round trips and a read takes three; LOCAL_SERIAL stays in one city @prove', () => {
+test('a SERIAL (Paxos) write takes four quorum round trips and a read takes three; LOCAL_SERIAL stays in one city', () => {
   const serial = measured(levels('SERIAL'));
   expectTimes(serial.payment, [100, 120, 100], 0.5);
   expectTimes(serial.check, [75, 90, 75], 0.5);
@@ -212,7 +212,7 @@ const RAFT: Record<Exclude<Failure, 'Mumbai alone'>, Times> = {
 const failures = Object.keys(FAILURES) as Failure[];
 
 test.each(failures)(
-  'each consistency level’s measured latencies match the calculated ones under the network partition “%s” @prove',
+  'each consistency level’s measured latencies match the calculated ones under the network partition “%s”',
   (failure) => {
     const faults = FAILURES[failure];
     for (const level of ['ONE', 'TWO', 'THREE', 'LOCAL_ONE', 'LOCAL_QUORUM'] as const) {

@@ -141,14 +141,14 @@ test.each([
   [3, 2, 1],
   [5, 2, 3],
 ])(
-  'with N=%i R=%i W=%i and four different message delays, the simulator matches the WARS model of quorum staleness @prove',
+  'with N=%i R=%i W=%i and four different message delays, the simulator matches the WARS model of quorum staleness',
   (copies, read, write) => {
     const predicted = wars({ read, write, legs: LEGS, copies, after: AFTER });
     expect(differing(systemOf(copies, read, write), rowsOf(predicted, AFTER))).toEqual([]);
   },
 );
 
-test('the comparison with the WARS staleness model fails if two of the model’s delays are swapped @prove', () => {
+test('the comparison with the WARS staleness model fails if two of the model’s delays are swapped', () => {
   const legs = { ...LEGS, a: LEGS.s, s: LEGS.a };
   const predicted = wars({ read: 2, write: 1, legs, copies: 3, after: AFTER });
   expect(differing(systemOf(3, 2, 1), rowsOf(predicted, AFTER))).not.toEqual([]);
@@ -156,7 +156,7 @@ test('the comparison with the WARS staleness model fails if two of the model’s
 
 const file = new URL('scenarios/pbs-wan-r1-w1.json', import.meta.url);
 
-test('the simulator matches the WARS model of quorum staleness across three datacentres 75 ms apart @prove', () => {
+test('the simulator matches the WARS model of quorum staleness across three datacentres 75 ms apart', () => {
   const scenario = loadScenario(readFileSync(file, 'utf8'));
   if (!scenario.ok) throw new Error(`${scenario.problem.kind} at ${scenario.problem.path}`);
   const { latency, classes } = scenario.value.fibres[0]!;

@@ -38,7 +38,7 @@ test('a chart covers all elapsed time with at most 60 columns, each a power of t
 });
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  'in %s mode, the chart data matches values recomputed from the run @prove',
+  'in %s mode, the chart data matches values recomputed from the run',
   (mode) => {
     const simulation = createSimulation(crowd(mode));
     for (const now of [0.4, 7.3, 19.9, 34, 61.7, 75].map((seconds) => seconds * SECOND)) {
@@ -98,7 +98,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
 const hosts = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
 const fibres = ['mahim-causeway', 'dadar-sion-rail', 'harbour', 'airoli'];
 
-test('a chart shows a kind of fault as ongoing exactly while a fault of that kind is active @prove', () => {
+test('a chart shows a kind of fault as ongoing exactly while a fault of that kind is active', () => {
   const moment = fc.integer({ min: 1, max: 9 * SECOND });
   const host = fc.constantFrom(...hosts);
   const act: fc.Arbitrary<Intervention> = fc.oneof(

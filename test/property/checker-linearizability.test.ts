@@ -18,7 +18,7 @@ test.each([
   { processes: 2, operations: 28, lies: 2 },
   { processes: 6, operations: 24, lies: 1 },
 ])(
-  'the checker and the oracle agree on the first violating event in random histories (%o) @prove',
+  'the checker and the oracle agree on the first violating event in random histories (%o)',
   (shape) => {
     forAll(600, fc.array(fc.nat(1_000_000), { minLength: 100, maxLength: 280 }), (ns) => {
       const events = historyFrom(ns, shape);
@@ -55,7 +55,7 @@ test.each([
   },
 );
 
-test('a cloned checker and its original evolve independently @prove', () => {
+test('a cloned checker and its original evolve independently', () => {
   const verdicts = (checker: RegisterChecker, events: readonly HistoryEvent[]) =>
     events.map((event) => checker.push(event));
   forAll(1000, numbers, numbers, fc.nat(100), (ns, other, share) => {
@@ -77,7 +77,7 @@ test('a cloned checker and its original evolve independently @prove', () => {
   });
 });
 
-test('checker memory is bounded by concurrency, not history length @prove', () => {
+test('checker memory is bounded by concurrency, not history length', () => {
   const checker = new RegisterChecker();
   let largest = 0;
   for (let id = 1; id <= 5_000; id++) {
@@ -210,7 +210,7 @@ test.each([
   },
 );
 
-test('the online checker flags exactly the first non-linearizable prefix @prove', () => {
+test('the online checker flags exactly the first non-linearizable prefix', () => {
   let bad = 0;
   let count = 0;
   forAll(4000, numbers, (ns) => {

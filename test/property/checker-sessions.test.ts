@@ -316,7 +316,7 @@ test.each([
   ['client replies alone', false],
   ['server timestamps', true],
 ] as const)(
-  'when versions are ordered by %s, the session checker finds the same violations as the reference implementation @prove',
+  'when versions are ordered by %s, the session checker finds the same violations as the reference implementation',
   (_, ordered) => {
     const seen = new Set<string>();
     forAll(RUNS, fc.array(draw, { maxLength: 60, size: 'max' }), (draws) => {

@@ -39,7 +39,7 @@ test('a read whose reply has no version is not measured for staleness', () => {
   expect(new StalenessMeter().push(silent, record!, () => undefined)).toBeNull();
 });
 
-test('each read’s k- and t-staleness match the definition @prove', () => {
+test('each read’s k- and t-staleness match the definition', () => {
   let stale = 0;
   forAll(200, fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 400, size: 'max' }), (ns) => {
     const records = recordsFrom(ns);

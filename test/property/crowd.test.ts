@@ -32,7 +32,7 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
     ['mumbai-island-cut', 'cp', '761613a39bf2d516'],
     ['mumbai-island-cut', 'ap', '309bfe3b9e9bb047'],
   ] as const)(
-    'with no background clients, the scenario %s in mode %s still gives its recorded trace hash @prove',
+    'with no background clients, the scenario %s in mode %s still gives its recorded trace hash',
     (name, mode, hash) => {
       const simulation = simulated(crowded(0, { scenario: name, mode }), 60_000_000);
       expect(simulation.traceHash()).toBe(hash);
@@ -86,7 +86,7 @@ describe('generated background clients (a `crowd`)', () => {
     expect([...sides.values()].every(({ size }) => size === 2)).toBe(true);
   });
 
-  test('wallet choice follows a Zipf distribution with integer weights @prove', () => {
+  test('wallet choice follows a Zipf distribution with integer weights', () => {
     expect(zipfWeights(4, 0)).toEqual([1_000_000, 1_000_000, 1_000_000, 1_000_000]);
     expect(zipfWeights(4, 1)).toEqual([1_000_000, 500_000, 333_333, 250_000]);
     expect(zipfWeights(2, 4)).toEqual([1_000_000, 62_500]);

@@ -41,7 +41,7 @@ const SOUND: readonly Scenario[] = [...SCENARIOS, RICH, smallDraft(), citiesDraf
 const hashOf = (run: Run, until: number): string => simulated(run, until).traceHash();
 
 test.each(BUILT_IN.map(({ name }) => name))(
-  'the built-in scenario %s loads into the editor without errors and still produces the same trace @prove',
+  'the built-in scenario %s loads into the editor without errors and still produces the same trace',
   (name) => {
     const draft = draftFromRun(runOf({ scenario: name }))!;
     expect(problemsOf(draft)).toEqual([]);
@@ -70,7 +70,7 @@ test('a run keeps its mode, settings and interventions when it is turned into a 
 });
 
 test.each(SOUND.map((scenario) => [scenario.name, scenario] as const))(
-  'the scenario %s round-trips through a draft file and a share link @prove',
+  'the scenario %s round-trips through a draft file and a share link',
   async (_, scenario) => {
     const file = new Blob([draftText(scenario)]);
     expect(await readDraft(file)).toEqual({ ok: true, draft: { ...scenario } });
@@ -116,7 +116,7 @@ const edit = fc.record({ what: named, at: fc.nat({ max: 30 }), to: fc.constantFr
 /** Problems that an edit may leave for the user to fix, such as too few or disconnected sites. */
 const TOLERATED = /^(unreachable|too-many-copies|contradicts|out-of-range|missing)$/;
 
-test('removing or renaming an entity in a scenario draft leaves no dangling reference @prove', () => {
+test('removing or renaming an entity in a scenario draft leaves no dangling reference', () => {
   const runs = process.env['PROVE'] ? 500 : 150;
   const someEdits = fc.array(edit, { minLength: 1, maxLength: 5 });
   forAll(runs, fc.constantFrom(...SOUND), someEdits, (scenario, edits) => {
@@ -138,14 +138,14 @@ test('removing or renaming an entity in a scenario draft leaves no dangling refe
   });
 });
 
-test('renaming a bank service also updates the references to its accounts @prove', () => {
+test('renaming a bank service also updates the references to its accounts', () => {
   const next = withServiceName(builtInDraft('upi-evening')!, 'bank-delhi', 'bank-noida');
   expect(problemsOf(next)).toEqual([]);
   expect(JSON.stringify(next)).not.toContain('bank-delhi:');
 });
 
 test.each(SOUND)(
-  'renaming an entity in a draft of the $name scenario keeps the draft valid, and can be reversed @prove',
+  'renaming an entity in a draft of the $name scenario keeps the draft valid, and can be reversed',
   (scenario) => {
     // In these large scenarios, rename only the first 12 items of each kind; the rest are alike.
     const most = ['paytm', 'flipkart', 'microservices'].includes(scenario.name) ? 12 : Infinity;
@@ -176,7 +176,7 @@ test.each(SOUND)(
   },
 );
 
-test('when a host or wallet is removed from a draft scenario, its clients move to another host or wallet @prove', () => {
+test('when a host or wallet is removed from a draft scenario, its clients move to another host or wallet', () => {
   for (const scenario of SOUND) {
     const service = Object.keys(scenario.services)[0]!;
     const { hosts } = scenario.services[service]!;
@@ -250,7 +250,7 @@ test('the three-city template has the India scenario’s latencies and a predefi
   expect(again).toEqual({ ...cities.fibres[0], id: 'cable-1' });
 });
 
-test('a partition added in the scenario editor is valid, and its sides can be named @prove', () => {
+test('a partition added in the scenario editor is valid, and its sides can be named', () => {
   for (const scenario of SOUND) {
     const cut = newCut({ ...scenario, cuts: [] })!;
     const [least] = cutSides(scenario, cut);

@@ -33,7 +33,7 @@ const anyPlaces = fc.array(fc.constantFrom('delhi', 'mumbai', 'bengaluru'), {
 });
 const anyLevel = fc.oneof(fc.constantFrom(...LEVELS), fc.integer({ min: 1, max: 6 }));
 
-test('the computed minimum overlap of read and write quorums matches brute force @prove', () => {
+test('the computed minimum overlap of read and write quorums matches brute force', () => {
   forAll(1000, anyPlaces, anyLevel, anyLevel, fc.nat(), fc.nat(), (regions, w, r, at, at2) => {
     const owners = regions.map((_, replica) => replica);
     const regionOf = (replica: number): string => regions[replica]!;
@@ -70,7 +70,7 @@ describe.each([
   ['N = 5 on 5 replicas', 5, 5],
   ['N = 3 on 5 replicas', 5, 3],
 ])('Dynamo with %s, during a partition', (_, replicas, n) => {
-  test('reads and writes succeed on exactly those sides that the quorum arithmetic predicts @prove', () => {
+  test('reads and writes succeed on exactly those sides that the quorum arithmetic predicts', () => {
     const members = Array.from({ length: replicas }, (_replica, replica) => replica);
     const sides = [members.slice(0, 2), members.slice(2)];
     const joined = groups(...sides);

@@ -252,7 +252,7 @@ test('a `storm` fault makes a link slow and intermittently down until it expires
   expect(shares.every((share) => share === 1 || share < 0.3)).toBe(true);
 });
 
-test('under random faults, every sent message is delivered, dropped or waiting @prove', () => {
+test('under random faults, every sent message is delivered, dropped or waiting', () => {
   const instants = Array.from({ length: 30 }, (_, i) => 10 + i * 37);
   const at = fc.integer({ min: 1, max: 1500 });
   const act: fc.Arbitrary<ResolvedIntervention> = fc.oneof(

@@ -88,7 +88,7 @@ test('a keyed random draw depends on the seed and on every argument, but not on 
   expect(new Set([fresh, ...others]).size).toBe(others.length + 1);
 });
 
-test('draws for adjacent keys are uniform and independent @prove', () => {
+test('draws for adjacent keys are uniform and independent', () => {
   const draws = new KeyedRandom(1);
   const count = 40_000;
   const cells = new Array<number>(256).fill(0);

@@ -94,7 +94,7 @@ function finish(kernel: Kernel): unknown {
   return [kernel.traceHash(), kernel.prefixHash(), events, messages, cuts, journals, flights];
 }
 
-test('a simulation cloned at any time ends in the same state as an uninterrupted run @prove', () => {
+test('a simulation cloned at any time ends in the same state as an uninterrupted run', () => {
   forAll(80, cases, fc.array(when, { maxLength: 4 }), ({ seed, interventions }, stops) => {
     const straight = startKernel(setupOf(seed, interventions));
     const expected = [finish(straight.kernel), straight.watcher.lines, straight.clients.lines];
@@ -117,7 +117,7 @@ function logsOf(kernel: Kernel): unknown[] {
   ];
 }
 
-test('the trace hash is the same whether a run is simulated at once or in several increments @prove', () => {
+test('the trace hash is the same whether a run is simulated at once or in several increments', () => {
   forAll(60, cases, fc.array(when, { maxLength: 30 }), ({ seed, interventions }, stops) => {
     const sliced = startKernel(setupOf(seed, interventions)).kernel;
     const hashes = stops
@@ -135,7 +135,7 @@ test('the trace hash is the same whether a run is simulated at once or in severa
   });
 });
 
-test('an intervention added mid-run has the same effect as one scheduled at the start @prove', () => {
+test('an intervention added mid-run has the same effect as one scheduled at the start', () => {
   forAll(60, cases, intervention, fc.nat(END), ({ seed, interventions }, added, lead) => {
     const known = startKernel(setupOf(seed, [...interventions, added])).kernel;
     const { kernel } = startKernel(setupOf(seed, interventions));

@@ -171,7 +171,7 @@ test('when a receiver crashes, it drops the messages that it had buffered while 
   expect(seen.filter((line) => line.includes('gets'))).toEqual(['8000 1 gets m1000 from 0']);
 });
 
-test('under random loss, each message is delivered exactly once and in order @prove', () => {
+test('under random loss, each message is delivered exactly once and in order', () => {
   let lost = 0;
   for (let seed = 1; seed <= 200; seed++) {
     const drawn = (index: number, below: number): number => hashIntegers([seed, index]) % below;

@@ -113,7 +113,7 @@ function hasOrder(
   );
 }
 
-test('the list-append checker finds the same strongest serializability level as a brute-force search @prove', () => {
+test('the list-append checker finds the same strongest serializability level as a brute-force search', () => {
   const counts = new Map<string, number>();
   const someChanges = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat()), { maxLength: 3 });
   forAll(

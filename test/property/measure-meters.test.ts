@@ -97,7 +97,7 @@ function summary(times: readonly number[]): LatencySummary {
 }
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  'in %s mode, the incrementally updated metrics equal those recomputed from the history @prove',
+  'in %s mode, the incrementally updated metrics equal those recomputed from the history',
   (mode) => {
     const { simulation, witness } = watched(mode);
     const bkcDown = ({ invokedAt }: OperationRecord): boolean =>
@@ -185,7 +185,7 @@ test('in AP mode, a partition causes divergence and a hinted handoff backlog, wh
 });
 
 test.each(['cp', 'ap'] as const)(
-  'in %s mode, each periodic metrics sample matches the metrics of a run stopped at that time @prove',
+  'in %s mode, each periodic metrics sample matches the metrics of a run stopped at that time',
   (mode) => {
     const straight = watched(mode).simulation;
     straight.runUntil(41 * SECOND);
@@ -218,7 +218,7 @@ test.each(['cp', 'ap'] as const)(
   },
 );
 
-test('the metrics sampler keeps a bounded number of evenly spaced samples, and so does its clone @prove', () => {
+test('the metrics sampler keeps a bounded number of evenly spaced samples, and so does its clone', () => {
   const counters = { sent: 0, serving: 0, lost: 0, behind: 0, keys: 0 };
   forAll(60, fc.nat(3000), fc.nat(300), (first, more) => {
     const sampler = new Sampler();
@@ -277,7 +277,7 @@ test('advancing a cloned simulation does not change the measurements recorded fo
   expect(before).toEqual(snapshot);
 });
 
-test('sticky clients get read-your-writes and monotonic reads in every mode @prove', () => {
+test('sticky clients get read-your-writes and monotonic reads in every mode', () => {
   for (const mode of ['cp', 'ap', 'tunable'] as const) {
     const { simulation } = watched(mode);
     simulation.runUntil(60 * SECOND);

@@ -100,7 +100,7 @@ function expected(harness: MeasureHarness) {
   return { violations, verdict: checker.verdict(), stale: stale.length };
 }
 
-test('the linearizability verdict, violations and stale read count match values recomputed from the history @prove', () => {
+test('the linearizability verdict, violations and stale read count match values recomputed from the history', () => {
   let violated = 0;
   forAll(200, fc.array(fc.nat(100_000), { maxLength: 80, size: 'max' }), (ns) => {
     const harness = new MeasureHarness();
@@ -151,7 +151,7 @@ test('availability metrics leave out the requests that no system could have answ
   });
 });
 
-test('a cloned metrics collector and its original evolve independently @prove', () => {
+test('a cloned metrics collector and its original evolve independently', () => {
   const actions = fc.array(fc.nat(100_000), { maxLength: 40, size: 'max' });
   forAll(100, actions, actions, actions, (before, after, elsewhere) => {
     const straight = new MeasureHarness();

@@ -73,7 +73,7 @@ function recount(simulation: Simulation) {
   };
 }
 
-test('under random faults, the metrics match values recomputed from the history @prove', () => {
+test('under random faults, the metrics match values recomputed from the history', () => {
   forAll(30, runs, (shape) => {
     const simulation = begin(shape);
     simulation.runUntil(9 * SECOND);
@@ -102,7 +102,7 @@ test('under random faults, the metrics match values recomputed from the history 
   });
 });
 
-test('reading the metrics mid-run or continuing from a clone does not change the results @prove', () => {
+test('reading the metrics mid-run or continuing from a clone does not change the results', () => {
   forAll(10, runs, fc.integer({ min: 1, max: 8 * SECOND }), (shape, at) => {
     const straight = begin(shape);
     straight.runUntil(9 * SECOND);

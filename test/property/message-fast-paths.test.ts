@@ -14,7 +14,7 @@ const RUNS: readonly Run[] = [
 ];
 const UNTIL = 15_000_000;
 
-test('message routes are the same whether they are computed on demand or when the message is sent @prove', () => {
+test('message routes are the same whether they are computed on demand or when the message is sent', () => {
   const flown = (run: Run, watching: Parameters<typeof createSimulation>[1]): string[] => {
     const simulation = createSimulation(run, { measured: false, ...watching });
     const seen: string[] = [];
@@ -74,6 +74,6 @@ test.each([
   },
 );
 
-test('in random runs, `protocol.numbers` returns the same numeric fields as a generic scan of each message @prove', () => {
+test('in random runs, `protocol.numbers` returns the same numeric fields as a generic scan of each message', () => {
   expect(new Set(RUNS.flatMap((run) => checkNumbers(run, UNTIL))).size).toBe(7);
 });

@@ -54,7 +54,7 @@ describe('the hierarchy of consistency models', () => {
   });
 });
 
-test('on random histories, satisfying a consistency model implies satisfying all weaker ones @prove', () => {
+test('on random histories, satisfying a consistency model implies satisfying all weaker ones', () => {
   const apart = new Set<string>();
   forAll(RUNS, numbers, fc.nat(2), (drawn, lies) => {
     const records = storeHistory(drawn, { lies: lies * 5 });

@@ -331,7 +331,7 @@ test('under random cuts and heals, each message’s outcome matches the referenc
   });
 });
 
-test('under random networks and cuts, each message follows a connected path of links until it is delivered or dropped @prove', () => {
+test('under random networks and cuts, each message follows a connected path of links until it is delivered or dropped', () => {
   const cases = fc.record({
     extra: fc.array(fc.tuple(fc.nat(4), fc.nat(4), fc.integer({ min: 1, max: 9000 })), {
       maxLength: 6,

@@ -131,7 +131,7 @@ test.each([
 );
 
 test.each(BUILT_IN_SYSTEMS)(
-  'every text entry of the case study $scenario.name is used @prove',
+  'every text entry of the case study $scenario.name is used',
   async (record) => {
     const text = { en: await loadText(record.scenario.name, 'en') };
     const opened = openText(systemText({ ...record, text }));

@@ -68,7 +68,7 @@ test('a cloned event queue is independent of the original and yields the same ev
   });
 });
 
-test('events with equal times stay in insertion order over millions of events, as in a reference heap @prove', () => {
+test('events with equal times stay in insertion order over millions of events, as in a reference heap', () => {
   const queue = new EventQueue();
   const slow = new TinyQueue<{ time: number; value: number }>(
     [],

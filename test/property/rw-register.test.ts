@@ -65,7 +65,7 @@ const LEVELS = [
   [() => false, true],
 ] as const;
 
-test('the checker reports the strongest isolation level for which a brute-force search finds a valid order @prove', () => {
+test('the checker reports the strongest isolation level for which a brute-force search finds a valid order', () => {
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 130, size: 'max' });
   const found = new Set<number>();
   forAll(process.env['PROVE'] ? 30_000 : 3000, numbers, fc.boolean(), (ns, isUntimed) => {
@@ -90,7 +90,7 @@ test('the checker reports the strongest isolation level for which a brute-force 
   expect(found.size).toBe(LEVELS.length + 1);
 });
 
-test('the fast read/write-register check gives the same verdict as the general search on highly concurrent histories @prove', () => {
+test('the fast read/write-register check gives the same verdict as the general search on highly concurrent histories', () => {
   const verdicts = new Set<string>();
   const runs = process.env['PROVE'] ? 5000 : 300;
   forAll(runs, fc.integer({ min: 1, max: 40_000 }), fc.nat(), (seed, which) => {
@@ -129,7 +129,7 @@ test('a serializable history stays serializable when shuffled and checked withou
 });
 
 test.each(JUDGED_MODELS)(
-  'for the %s model, the checker’s search steps grow linearly with history length when keys are short-lived @prove',
+  'for the %s model, the checker’s search steps grow linearly with history length when keys are short-lived',
   (model) => {
     const [few, many] = [2000, 20_000].map((events) => {
       const history = historyOf(model, {

@@ -26,7 +26,7 @@ const CASES: readonly Case[] = [
 ];
 
 test.each(CASES)(
-  'for %s, the linearizability verdict and first violating event match a brute-force search @prove',
+  'for %s, the linearizability verdict and first violating event match a brute-force search',
   (_, model, asks) => {
     const seen = { ok: 0, violated: 0 };
     const shapes = fc.record({ lies: fc.constantFrom(0, 20), losses: fc.nat(3) });

@@ -47,7 +47,7 @@ const judge = (history: RecordedHistory) =>
     : judgeLinearizable(history, { explained: false });
 
 test.each(MODELS)(
-  'for the %s model, the checker agrees with the brute-force oracle on every prefix of a history @prove',
+  'for the %s model, the checker agrees with the brute-force oracle on every prefix of a history',
   (model) => {
     fc.assert(
       fc.property(numbers, shapes, (ns, shape) => {
@@ -75,7 +75,7 @@ test.each(MODELS)(
   },
 );
 
-test('the random histories that were compared with the brute-force oracle include both valid and violating ones @prove', () => {
+test('the random histories that were compared with the brute-force oracle include both valid and violating ones', () => {
   expect(violated).toBeGreaterThan(histories / 20);
   expect(violated).toBeLessThan(histories / 2);
 });

@@ -196,7 +196,7 @@ test('base64url round-trips any bytes using only URL-safe characters', () => {
 });
 
 describe('encoding and decoding a share link', () => {
-  test('any content is decoded exactly as it was encoded @prove', () => {
+  test('any content is decoded exactly as it was encoded', () => {
     forAll(200, link, (value) => {
       expect(decodeLink(encoded(value))).toEqual({ ok: true, value });
     });
@@ -365,7 +365,7 @@ describe('decoding a corrupt share link', () => {
   });
 
   const DAMAGED = process.env['PROVE'] ? 10_000 : 1_000;
-  test(`each of ${DAMAGED.toLocaleString('en')} damaged links decodes to an error or a valid run @prove`, () => {
+  test(`each of ${DAMAGED.toLocaleString('en')} damaged links decodes to an error or a valid run`, () => {
     const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.#% é';
     const damage = fc.array(
       fc.record({

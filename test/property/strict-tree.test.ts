@@ -12,7 +12,7 @@ const essence = ({ type, offset, value, children }: Node): unknown => [
   children?.map(essence),
 ];
 
-test('the fast JSON parser gives the same tree as `parseTree` of jsonc-parser for any value and indentation @prove', () => {
+test('the fast JSON parser gives the same tree as `parseTree` of jsonc-parser for any value and indentation', () => {
   const anyJson = fc.jsonValue({ stringUnit: 'binary' });
   forAll(anyJson, fc.constantFrom('', ' ', '\t'), (value, indent) => {
     const text = JSON.stringify({ value, 'a "quoted" \\ [name]': [value] }, null, indent);

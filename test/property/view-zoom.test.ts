@@ -119,7 +119,7 @@ describe('the map layout after zooming', () => {
     for (const whole of LAYOUTS) expect(zoomedLayout(whole, WHOLE)).toBe(whole);
   });
 
-  test('node and link positions are scaled, while replica labels and client markers keep their size and offset @prove', () => {
+  test('node and link positions are scaled, while replica labels and client markers keep their size and offset', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -158,7 +158,7 @@ describe('the map layout after zooming', () => {
     });
   });
 
-  test('land is shown in the same places as on the unzoomed map @prove', () => {
+  test('land is shown in the same places as on the unzoomed map', () => {
     forAll(anyLayoutIndex, anyView, spot, (index, view, at) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -178,7 +178,7 @@ describe('the map layout after zooming', () => {
 describe('dragging across a zoomed map to cut links', () => {
   const line = fc.array(spot, { minLength: 2, maxLength: 12 });
 
-  test('crosses the same links at the same positions at any zoom @prove', () => {
+  test('crosses the same links at the same positions at any zoom', () => {
     forAll(300, anyLayoutIndex, anyView, line, (index, view, shares) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -209,7 +209,7 @@ describe('dragging across a zoomed map to cut links', () => {
       })),
     );
 
-  test('the same path cuts the same links at any zoom, if it starts and ends away from all links @prove', () => {
+  test('the same path cuts the same links at any zoom, if it starts and ends away from all links', () => {
     forAll(anyLayoutIndex, anyView, crooked, (index, view, shares) => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
@@ -234,7 +234,7 @@ describe('dragging across a zoomed map to cut links', () => {
 
 describe('the map’s shading of each side of a partition', () => {
   test.each([ISLAND, WEST])(
-    'covers the same area of the map at every zoom level (cut links include %s) @prove',
+    'covers the same area of the map at every zoom level (cut links include %s)',
     (...fibres) => {
       const cut = new Set(fibres);
       const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
@@ -292,7 +292,7 @@ describe('the labels of a partition’s sides on the zoomable map', () => {
     return one;
   };
 
-  test('keep their size and stay near their sites when the map is zoomed or panned @prove', () => {
+  test('keep their size and stay near their sites when the map is zoomed or panned', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const { whole, plates } = platesAt(index);
       const closer = zoomedLayout(whole, view);
@@ -318,7 +318,7 @@ describe('the labels of a partition’s sides on the zoomable map', () => {
     });
   });
 
-  test('once the view stops moving, the labels lie inside the viewport and do not overlap @prove', () => {
+  test('once the view stops moving, the labels lie inside the viewport and do not overlap', () => {
     const button = { x: 280, y: 500, width: 100, height: 44 };
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const { whole, plates } = platesAt(index);
@@ -357,7 +357,7 @@ describe('the labels of a partition’s sides on the zoomable map', () => {
 });
 
 describe('keyboard focus on a zoomed map', () => {
-  test('pans the map until the focused replica’s label is visible, from any zoom and position @prove', () => {
+  test('pans the map until the focused replica’s label is visible, from any zoom and position', () => {
     forAll(anyLayoutIndex, anyView, fc.constantFrom(...HOSTS), (index, view, host) => {
       const whole = layoutAt(index);
       const layout = zoomedLayout(whole, view);
@@ -371,7 +371,7 @@ describe('keyboard focus on a zoomed map', () => {
     });
   });
 
-  test('a focused network link’s action button is placed on the part of the link that is in view @prove', () => {
+  test('a focused network link’s action button is placed on the part of the link that is in view', () => {
     forAll(anyLayoutIndex, anyView, (index, view) => {
       const whole = layoutAt(index);
       const layout = zoomedLayout(whole, view);

@@ -108,7 +108,7 @@ function expectTrue({ after, before }: OrderCycle, all: readonly OperationRecord
   expect(way.at(-1)).toBe(1);
 }
 
-test('for random histories, every statement in the explanation of a violation is true @prove', () => {
+test('for random histories, every statement in the explanation of a violation is true', () => {
   const told = { fork: 0, stale: 0, backwards: 0, order: 0 };
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 200, size: 'max' });
   forAll(500, numbers, (ns) => {
@@ -220,7 +220,7 @@ test.each<[string, Mode]>([
   ['mumbai-island-cut', 'tunable'],
   ['india-dc-cut', 'ap'],
 ])(
-  'the explanation of every violation agrees with the recorded operations (scenario %s, mode %s) @prove',
+  'the explanation of every violation agrees with the recorded operations (scenario %s, mode %s)',
   (scenario, mode) => {
     const simulation: Simulation = simulated({ scenario, mode, seed: 3 }, 20_000_000);
     const { violations } = simulation.measures();

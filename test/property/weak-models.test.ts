@@ -136,7 +136,7 @@ describe('a history that is not sequentially consistent, although no single depe
     expect(proof!.blame).toBe(transactions.length - 1);
   });
 
-  test('the violation is reported with a non-minimal proof if minimizing it would take too long @prove', () => {
+  test('the violation is reported with a non-minimal proof if minimizing it would take too long', () => {
     const noise = Array.from({ length: 21 }, (_, i): WeakModelTransaction => {
       const access = { f: 'write', key: i < 3 ? 'x-go' : 'noise', value: 100 + i } as const;
       return { session: 100 + (i % 3), certain: true, accesses: [access] };

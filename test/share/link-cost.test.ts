@@ -75,7 +75,7 @@ function decoded(text: string): LinkContent {
   return link.value;
 }
 
-test('decoding a share link does not revalidate a scenario for each run that uses it @prove', () => {
+test('decoding a share link does not revalidate a scenario for each run that uses it', () => {
   const [alone, many] = [longLink('alone', false), longLink('many', true)];
   const one = countValidations(() => decoded(alone));
   const all = countValidations(() => decoded(many));

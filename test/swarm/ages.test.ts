@@ -31,12 +31,12 @@ const broken = (): (string | undefined)[] =>
     .filter((caught) => caught !== null)
     .map(({ promise }) => promise);
 
-test(`no correctness property is violated in ${SEEDS} random Dynamo runs in which reads report their staleness @prove`, () => {
+test(`no correctness property is violated in ${SEEDS} random Dynamo runs in which reads report their staleness`, () => {
   bug.on = false;
   expect(broken()).toEqual([]);
 });
 
-test('random runs detect the injected bug in which a restarted replica forgets its undelivered writes @prove', () => {
+test('random runs detect the injected bug in which a restarted replica forgets its undelivered writes', () => {
   bug.on = true;
   expect(broken()).toContain('no-older-than-told');
 });

@@ -24,7 +24,7 @@ test.each([
   ['bft', PROVE ? 10_000 : 25],
   ['longest-chain', PROVE ? 2000 : 15],
 ] as const)(
-  'in mode %s, %i random runs violate no correctness property @prove',
+  'in mode %s, %i random runs violate no correctness property',
   { timeout: 900_000 },
   (mode, count) => {
     const failures = seeds(count).flatMap((seed) => {
@@ -35,7 +35,7 @@ test.each([
   },
 );
 
-test('random BFT runs are valid and have at most f Byzantine replicas @prove', () => {
+test('random BFT runs are valid and have at most f Byzantine replicas', () => {
   const [kinds, sizes] = [new Set<string>(), new Set<string>()];
   for (const seed of seeds(15)) {
     const run = drawRun(seed, profileOf('bft'));

@@ -112,7 +112,7 @@ class Votes implements Observer {
   }
 }
 
-test('Raft: crashes lose no acknowledged write, and no replica votes twice in a term @prove', () => {
+test('Raft: crashes lose no acknowledged write, and no replica votes twice in a term', () => {
   let writes = 0;
   let votes = 0;
   for (let seed = 1; seed <= RUNS; seed++) {
@@ -156,7 +156,7 @@ function missing(simulation: Simulation): number[] {
   });
 }
 
-test('Dynamo with a batch commit log: crashes lose no acknowledged write @prove', () => {
+test('Dynamo with a batch commit log: crashes lose no acknowledged write', () => {
   let writes = 0;
   for (let seed = 1; seed <= RUNS; seed++) {
     const simulation = crashed(scenario('ap'), seed);
@@ -167,7 +167,7 @@ test('Dynamo with a batch commit log: crashes lose no acknowledged write @prove'
   expect(writes).toBeGreaterThan(RUNS * 50);
 });
 
-test('with Dynamo’s periodic commit log, crashes lose writes, and each loss is reported with the cause `crash` @prove', () => {
+test('with Dynamo’s periodic commit log, crashes lose writes, and each loss is reported with the cause `crash`', () => {
   let losses = 0;
   for (let seed = 1; seed <= RUNS; seed++) {
     const simulation = crashed(scenario('ap', 'periodic'), seed);

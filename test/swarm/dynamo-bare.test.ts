@@ -94,7 +94,7 @@ test.each([
   // No crashes here: a crashed coordinator forgets which writes need hints, so replicas would not converge.
   { means: 'hinted handoff alone', given: { antiEntropyInterval: 0 }, crashes: false },
 ])(
-  'after random faults heal, Dynamo replicas converge on the newest write by means of $means @prove',
+  'after random faults heal, Dynamo replicas converge on the newest write by means of $means',
   ({ given, crashes }) => {
     for (const seed of SEEDS) {
       const { nodes, owed } = runAndHeal(seed, given, crashes);
@@ -110,7 +110,7 @@ test.each([
   },
 );
 
-test('the convergence check detects an injected bug that drops a Dynamo hint before its target acknowledges it @prove', () => {
+test('the convergence check detects an injected bug that drops a Dynamo hint before its target acknowledges it', () => {
   const owing = SEEDS.filter((seed) => {
     const given = { antiEntropyInterval: 0, bug: 'hint-dropped-before-ack' } as const;
     return runAndHeal(seed, given, false).owed.differing.length > 0;

@@ -24,7 +24,7 @@ test.each<{ means: string; knobs: Knobs }>([
   },
   // No crashes here: a crashed coordinator forgets which writes need hints, so replicas would not converge.
   { means: 'hinted handoff only', knobs: { dynamo: { antiEntropyInterval: 0 }, crashes: false } },
-])(`Dynamo converges using $means in ${SEEDS} random runs with faults @prove`, ({ knobs }) => {
+])(`Dynamo converges using $means in ${SEEDS} random runs with faults`, ({ knobs }) => {
   const seen = { ok: 0, failed: 0, unknown: 0, lost: 0 };
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const simulation = runRandomDynamo(seed, knobs);
@@ -57,7 +57,7 @@ function metBy(record: OperationRecord): number | undefined {
   return record.op.f === 'read' ? record.seen?.id : record.id;
 }
 
-test('if no replica crashes, clients that stay with one replica get read-your-writes and monotonic reads at R = W = 1 @prove', () => {
+test('if no replica crashes, clients that stay with one replica get read-your-writes and monotonic reads at R = W = 1', () => {
   let reads = 0;
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const simulation = runRandomDynamo(seed, { dynamo: { n: 5 }, crashes: false, level: 'ONE' });

@@ -23,13 +23,13 @@ const broken = (weather: Profile['weather']): number[] =>
     trySeed(seed, { ...PROFILE, weather }, 'members-change'),
   );
 
-test('in random Raft runs, the last requested membership change eventually completes @prove', () => {
+test('in random Raft runs, the last requested membership change eventually completes', () => {
   operator.ignored = false;
   expect(broken({})).toEqual([]);
   expect(broken({ crash: 0, pause: 0 })).toEqual([]);
 });
 
-test('the membership check detects a faulty Raft that ignores membership changes @prove', () => {
+test('the membership check detects a faulty Raft that ignores membership changes', () => {
   operator.ignored = true;
   expect(broken({ crash: 0, pause: 0 }).length).toBeGreaterThan(0);
 });

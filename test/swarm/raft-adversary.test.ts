@@ -10,7 +10,7 @@ const MUTANT_SEEDS = 500;
 
 vi.setConfig({ testTimeout: 300_000 });
 
-test(`Raft’s five safety invariants and linearizability hold under ${SEEDS} adversarial schedules @prove`, () => {
+test(`Raft’s five safety invariants and linearizability hold under ${SEEDS} adversarial schedules`, () => {
   const seen = { steps: 0, leaders: 0, answered: 0, truncated: 0 };
   for (let seed = 1; seed <= SEEDS; seed++) {
     const { cluster, history, violations } = runAdversary(seed, ACTIONS);

@@ -63,7 +63,7 @@ function inputsFor(state: RaftState, now: number): Input<RaftTypes>[] {
   ];
 }
 
-test('a cloned Raft replica is independent of the original and reacts identically to the same inputs @prove', () => {
+test('a cloned Raft replica is independent of the original and reacts identically to the same inputs', () => {
   let compared = 0;
   for (let seed = 1; seed <= 40; seed++) {
     const { cluster } = runAdversary(seed, 300);

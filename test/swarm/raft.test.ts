@@ -9,7 +9,7 @@ const RECOVERED_AT = REPAIRED_AT + 2_000_000;
 
 vi.setConfig({ testTimeout: 600_000 });
 
-test(`Raft is safe and recovers in ${SEEDS} random runs with cuts, loss and crashes @prove`, () => {
+test(`Raft is safe and recovers in ${SEEDS} random runs with cuts, loss and crashes`, () => {
   const seen = { steps: 0, ok: 0, failed: 0, unknown: 0 };
   for (let seed = 1; seed <= SEEDS; seed++) {
     const { kernel, clients, invariants, violations } = runRandomRaft(seed);

@@ -97,7 +97,7 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
       .size === 1;
 
   test(
-    'the reported lost writes are exactly the acknowledged payments missing from the final ledgers @prove',
+    'the reported lost writes are exactly the acknowledged payments missing from the final ledgers',
     () => {
       const totals = { lost: 0, runsWithLoss: 0, ofThoseBehindSnapshot: 0, splitBrains: 0 };
       for (const seed of SEEDS) {
@@ -186,7 +186,7 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
   }
 
   test(
-    'every Raft invariant holds in random runs with leadership transfers @prove',
+    'every Raft invariant holds in random runs with leadership transfers',
     () => {
       let handovers = 0;
       for (const seed of SEEDS) {
@@ -270,7 +270,7 @@ describe('Raft reads served from a replica’s local state, in random runs', () 
   });
 
   test(
-    'a read is never staler than the configured bound or its reported age, and a session’s reads are monotonic @prove',
+    'a read is never staler than the configured bound or its reported age, and a session’s reads are monotonic',
     () => {
       const totals = { reads: 0, staleReads: 0, withoutSessionWentBack: 0 };
       for (const seed of SEEDS) {

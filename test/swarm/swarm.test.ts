@@ -71,25 +71,25 @@ test.runIf(PROVE)(`no correctness property is violated in ${SEEDS} random runs`,
   }
 });
 
-test(`${MERGED} random runs with CRDT lists, texts and counters violate no correctness property @prove`, () => {
+test(`${MERGED} random runs with CRDT lists, texts and counters violate no correctness property`, () => {
   for (let seed = 1; seed <= MERGED; seed++) {
     expect([seed, trySeed(seed, MERGING)?.promise]).toEqual([seed, undefined]);
   }
 });
 
-test(`money is conserved and no payment stays pending in ${PAID} random runs with interbank payments @prove`, () => {
+test(`money is conserved and no payment stays pending in ${PAID} random runs with interbank payments`, () => {
   for (let seed = 1; seed <= PAID; seed++) {
     expect([seed, trySeed(seed, PAYMENT_PROFILE)?.promise]).toEqual([seed, undefined]);
   }
 });
 
-test(`${SERIAL} random runs at consistency level SERIAL are linearizable and answer every client once faults heal @prove`, () => {
+test(`${SERIAL} random runs at consistency level SERIAL are linearizable and answer every client once faults heal`, () => {
   for (let seed = 1; seed <= SERIAL; seed++) {
     expect([seed, trySeed(seed, SERIAL_PROFILE)?.promise]).toEqual([seed, undefined]);
   }
 });
 
-test('randomly generated runs at consistency level SERIAL are valid and exercise Paxos contention and recovery from faults @prove', () => {
+test('randomly generated runs at consistency level SERIAL are valid and exercise Paxos contention and recovery from faults', () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= 10; seed++) {
     const run = drawRun(seed, SERIAL_PROFILE);
@@ -105,7 +105,7 @@ test('randomly generated runs at consistency level SERIAL are valid and exercise
   );
 });
 
-test('the random run generator makes valid runs that together exercise every correctness property @prove', () => {
+test('the random run generator makes valid runs that together exercise every correctness property', () => {
   const given = new Set<string>();
   for (let seed = 1; seed <= 1000; seed++) {
     const profile = seed % 10 === 0 ? MERGING : seed % 10 === 5 ? PAYMENT_PROFILE : DEFAULT_PROFILE;

@@ -32,12 +32,12 @@ const ALL = Array.from({ length: SEEDS }, (_, i) => i);
 const violatedProperty = (i: number): string | undefined =>
   trySeed(i + 1, { ...DEFAULT_PROFILE, switches: 1 + (i % 3) })?.promise;
 
-test(`${SEEDS} random runs that switch consistency mode mid-run violate no correctness property @prove`, () => {
+test(`${SEEDS} random runs that switch consistency mode mid-run violate no correctness property`, () => {
   injectedBug.on = false;
   expect(ALL.flatMap((i) => violatedProperty(i) ?? [])).toEqual([]);
 });
 
-test('random runs with mode switches catch an injected bug in which a rejoining replica restores an old balance @prove', () => {
+test('random runs with mode switches catch an injected bug in which a rejoining replica restores an old balance', () => {
   injectedBug.on = true;
   expect(ALL.some((i) => violatedProperty(i) === 'linearizable')).toBe(true);
 });

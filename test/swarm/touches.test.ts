@@ -12,7 +12,7 @@ vi.setConfig({ testTimeout: 3_000_000 });
 const SEEDS = process.env['PROVE'] ? 2000 : 6;
 const MESSAGE_FAULTS: Profile = { ...DEFAULT_PROFILE, touches: 200 };
 
-test(`no correctness property is violated in ${SEEDS} random runs, each with 200 faults that target a single message @prove`, () => {
+test(`no correctness property is violated in ${SEEDS} random runs, each with 200 faults that target a single message`, () => {
   const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, MESSAGE_FAULTS));
   expect(caught.flatMap((one) => (one ? [[one.seed, one.promise]] : []))).toEqual([]);
   const simulation = simulated(drawRun(1, MESSAGE_FAULTS), 45_000_000);
@@ -28,7 +28,7 @@ test.each([
     { modes: ['ap', 'tunable'], dynamo: { bug: 'retry-without-dedupe' } },
   ],
 ] as const)(
-  'with client retries off, random runs expose the deduplication bug %s only when message faults are injected @prove',
+  'with client retries off, random runs expose the deduplication bug %s only when message faults are injected',
   (_, promise, knobs) => {
     const profile: Profile = {
       ...DEFAULT_PROFILE,

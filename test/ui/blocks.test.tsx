@@ -45,7 +45,7 @@ it('the blockchain view shows each side of a partition as a separate fork from t
   }
 });
 
-it('after a partition heals, the blockchain view shows the losing fork as discarded for a while @prove', () => {
+it('after a partition heals, the blockchain view shows the losing fork as discarded for a while', () => {
   const payments = [pay(11 * SECOND, 'kabir', 400), pay(11 * SECOND, 'divya', 300)];
   const [before, after] = [lanesAt(70, [], payments), lanesAt(73, [], payments)];
   expect(after.lanes.map(({ isDiscarded }) => isDiscarded)).toEqual([true, false]);
@@ -60,7 +60,7 @@ it('after a partition heals, the blockchain view shows the losing fork as discar
   );
 });
 
-it('the blockchain view shows a long discarded fork even if the winning fork is far ahead @prove', () => {
+it('the blockchain view shows a long discarded fork even if the winning fork is far ahead', () => {
   const [lost, won] = lanesAt(135, [LONGER_PARTITION], [], OPENING_SEED).lanes;
   expect(lost).toMatchObject({ isDiscarded: true });
   expect(won!.height - lost!.height).toBeGreaterThan(20);
@@ -89,7 +89,7 @@ it('the blockchain view has a separate row for each isolated group of replicas, 
   expect([trunk.length, ...lanes.map(({ blocks }) => blocks[0]?.height)]).toEqual([1, 1, 1]);
 });
 
-it('the blockchain view and the replica inspector show a run’s blocks and votes @prove', async () => {
+it('the blockchain view and the replica inspector show a run’s blocks and votes', async () => {
   const device = { hardwareConcurrency: 2 };
   const house = await renderApp({ free: true, map: <LiveMap />, device });
   const { actions } = house;
@@ -138,7 +138,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   });
 });
 
-it('a payment on a discarded blockchain fork is shown as undone, but not when the run is replayed under BFT consensus @prove', async () => {
+it('a payment on a discarded blockchain fork is shown as undone, but not when the run is replayed under BFT consensus', async () => {
   const house = await renderApp({ free: true, map: <LiveMap /> });
   const { actions } = house.theatre.app;
   const isAt = (seconds: number): void =>

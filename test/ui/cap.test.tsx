@@ -37,7 +37,7 @@ describe('the UI’s explanation of CAP and the modes', () => {
     expect(verdictFor(card, 'Partition tolerance')).toBe('This run: no partition now.');
   });
 
-  it('during a partition, the “What is CAP?” dialog reports lost availability under CP and lost consistency under AP @prove', async () => {
+  it('during a partition, the “What is CAP?” dialog reports lost availability under CP and lost consistency under AP', async () => {
     const house = await played('cp');
     const { answered, closed } = house.state().slice.formal.total;
     expect([answered, closed]).toEqual([1, 2]);
@@ -63,7 +63,7 @@ describe('switching the consistency mode', () => {
   const replayNoticeCount = (house: RenderedApp): number =>
     screen.queryAllByText(house.words.free.replaying, { ignore: '.caption *' }).length;
 
-  it('a notice that the run was replayed stays visible until the user’s next action @prove', async () => {
+  it('a notice that the run was replayed stays visible until the user’s next action', async () => {
     const house = await played('cp');
     expect(replayNoticeCount(house)).toBe(0);
     fireEvent.click(get.radio(/^AP/));
@@ -74,7 +74,7 @@ describe('switching the consistency mode', () => {
     expect(replayNoticeCount(house)).toBe(0);
   });
 
-  it('does not announce that the run was replayed if the user has not yet injected a fault or sent a request @prove', async () => {
+  it('does not announce that the run was replayed if the user has not yet injected a fault or sent a request', async () => {
     const fresh = await played('cp', []);
     fireEvent.click(get.radio(/^AP/));
     fresh.settleAfter(({ mode, replaying }) => mode === 'ap' && replaying === null);
@@ -94,7 +94,7 @@ describe('the “See why” button that explains a client’s result', () => {
     );
   });
 
-  it('explains a failed payment by saying how many replicas were reachable @prove', async () => {
+  it('explains a failed payment by saying how many replicas were reachable', async () => {
     await played('cp');
     const phone = get.region(/^Asha’s phone/);
     click('Failed: See why', phone);

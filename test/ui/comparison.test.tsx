@@ -42,7 +42,7 @@ const barWidth = (n: number, label: string): number =>
       .width,
   );
 
-test('a comparison during a partition shows which mode is available, which is linearizable and which is fastest @prove', async () => {
+test('a comparison during a partition shows which mode is available, which is linearizable and which is fastest', async () => {
   const house = await renderApp({ free: true, traffic: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   press('1');
@@ -77,7 +77,7 @@ test('a comparison during a partition shows which mode is available, which is li
   }
 });
 
-test('the comparison view explains why a run that lost writes can still be linearizable @prove', async () => {
+test('the comparison view explains why a run that lost writes can still be linearizable', async () => {
   const house = await renderApp({ free: true });
   act(() => house.actions.showRun(runOf({ scenario: 'adaptive' }), 8_000_000));
   house.until(({ scenario, slice }) => scenario.name === 'adaptive' && slice.time >= 8_000_000);
@@ -88,7 +88,7 @@ test('the comparison view explains why a run that lost writes can still be linea
   expect(verdict!.closest('.lane-group')).toHaveTextContent('No answer reveals the lost writes');
 });
 
-test('a partition or payment that the user triggers applies to all compared runs @prove', async () => {
+test('a partition or payment that the user triggers applies to all compared runs', async () => {
   const house = await compared();
   press('1');
   house.until(({ playhead }) => playhead > 4_000_000);
@@ -112,7 +112,7 @@ test('a partition or payment that the user triggers applies to all compared runs
   system(2).getByRole('button', { name: /^Not linearizable/ });
 });
 
-test('each compared run shows a progress bar while it catches up with the main run @prove', async () => {
+test('each compared run shows a progress bar while it catches up with the main run', async () => {
   // Only the main run gets its worker's messages; those for the other runs are delayed past the test's end.
   const house = await compared({ besideFrames: 100_000 });
   const modes = [1, 2, 3].map((n) => system(n).getByRole<HTMLSelectElement>('combobox').value);
@@ -127,7 +127,7 @@ test('each compared run shows a progress bar while it catches up with the main r
   }
 });
 
-test('with background traffic, a comparison of three runs re-renders at most five times a second @prove', async () => {
+test('with background traffic, a comparison of three runs re-renders at most five times a second', async () => {
   let commits = 0;
   const house = await compared({ onCommit: () => void commits++ });
   act(() => house.actions.refit('crowd.size', 12));
@@ -140,7 +140,7 @@ test('with background traffic, a comparison of three runs re-renders at most fiv
   screen.getByText(/^Available: CP, AP, Tunable \(100 %\) · .* Fastest: AP \(3 ms\)$/);
 });
 
-test('each run in a side-by-side comparison has its own mode selector and dialogs @prove', async () => {
+test('each run in a side-by-side comparison has its own mode selector and dialogs', async () => {
   const house = await compared();
   const [first, second] = house.theatre.app.comparedApps();
   const { buttons, verdict } = house.words;
@@ -177,7 +177,7 @@ async function tunedComparison() {
   return house;
 }
 
-test('in a side-by-side comparison, custom R and W apply to the run in Tunable mode, but not to the run in AP mode @prove', async () => {
+test('in a side-by-side comparison, custom R and W apply to the run in Tunable mode, but not to the run in AP mode', async () => {
   const house = await tunedComparison();
   system(1).getByRole('button', { name: /^Settings, system 1: N.5, R.2, W.1/ });
   expect(system(3).getByRole('combobox')).toHaveValue('ap');
@@ -188,7 +188,7 @@ test('in a side-by-side comparison, custom R and W apply to the run in Tunable m
   });
 });
 
-test('in the side-by-side comparison, a run that is switched to Tunable mode uses the R and W that the user chose @prove', async () => {
+test('in the side-by-side comparison, a run that is switched to Tunable mode uses the R and W that the user chose', async () => {
   const house = await tunedComparison();
   const expectNumbersBack = (n: number, of: number): void => {
     const modeSelect = system(n, of).getByRole('combobox', { name: says.rule({ n }) });
@@ -218,7 +218,7 @@ test('the side-by-side comparison warns when a scenario’s explicit R and W ove
   expect(system(1).queryByText(house.words.tunable.overrides)).toBeNull();
 });
 
-test('in a side-by-side comparison, “Repair all” also heals a fault that only the second run has @prove', async () => {
+test('in a side-by-side comparison, “Repair all” also heals a fault that only the second run has', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   const { run } = house.state();
@@ -236,7 +236,7 @@ test('in a side-by-side comparison, “Repair all” also heals a fault that onl
   expect(repair).toBeDisabled();
 });
 
-test('when a run is compared with a copy that lacks its partition, the page says “Only the interventions differ” @prove', async () => {
+test('when a run is compared with a copy that lacks its partition, the page says “Only the interventions differ”', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   press('1');
@@ -250,7 +250,7 @@ test('when a run is compared with a copy that lacks its partition, the page says
   await system(2, 2).findByText(/^Without the cut/);
 });
 
-test('in presenter view, each caption names the compared run that it describes @prove', async () => {
+test('in presenter view, each caption names the compared run that it describes', async () => {
   const house = await compared();
   const step = (key: string): void => {
     press(key);

@@ -30,7 +30,7 @@ function send(sheet: HTMLElement, label: string, text: string): void {
   fireEvent.submit(field);
 }
 
-test('a list item removed during a partition is removed on all replicas after the partition heals @prove', async () => {
+test('a list item removed during a partition is removed on all replicas after the partition heals', async () => {
   const house = await lookAt('list');
   const steady = stableMapSummary();
   const empty = steady(house.state().slice);
@@ -67,7 +67,7 @@ test('a list item removed during a partition is removed on all replicas after th
   expect(house.state().run.interventions.some(({ kind }) => kind === 'heal')).toBe(false);
 });
 
-test('in a shared document, successive insertions by one client appear in the order in which they were typed @prove', async () => {
+test('in a shared document, successive insertions by one client appear in the order in which they were typed', async () => {
   const house = await lookAt('page');
   const meera = await sheetOf('Meera');
   for (const text of ['दीये', 'and sweets']) {
@@ -81,7 +81,7 @@ test('in a shared document, successive insertions by one client appear in the or
   await waitFor(() => expect(meera).toHaveTextContent('Failed · size limit reached'));
 });
 
-test('removing an item from conflicting versions of a list merges them into one list without that item @prove', async () => {
+test('removing an item from conflicting versions of a list merges them into one list without that item', async () => {
   const house = await lookAt('list');
   const { actions } = house;
   act(() => actions.tune([{ path: 'strategy', value: 'decided-by-hand' }]));

@@ -41,7 +41,7 @@ function payOnBothSides(house: RenderedApp): void {
   advance(house, 1);
 }
 
-it('in the wallet case study, clicking the overdrawn amount opens a list of the payments that caused it @prove', async () => {
+it('in the wallet case study, clicking the overdrawn amount opens a list of the payments that caused it', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -71,7 +71,7 @@ it('in the wallet case study, clicking the overdrawn amount opens a list of the 
   await house.eventually(() => expect(house.state().playhead).toBe(first!.invokedAt));
 });
 
-it('after payments on both sides of a partition, the dashboard reports an overdraft in AP mode but not in CP mode @prove', async () => {
+it('after payments on both sides of a partition, the dashboard reports an overdraft in AP mode but not in CP mode', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -88,7 +88,7 @@ it('after payments on both sides of a partition, the dashboard reports an overdr
   await house.eventually(() => expect(row()).not.toHaveTextContent('Overdrawn'));
 });
 
-it('in the wallet case study, the M key selects the next way of handling conflicts @prove', async () => {
+it('in the wallet case study, the M key selects the next way of handling conflicts', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -107,7 +107,7 @@ it('in the wallet case study, the M key selects the next way of handling conflic
   expect(get.region('Consistency')).toHaveTextContent('Not checked');
 });
 
-it('the amounts in the Reconciliation panel add up to the total in its last row @prove', async () => {
+it('the amounts in the Reconciliation panel add up to the total in its last row', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   await user.click(get.radio(/^LWW/));
@@ -136,7 +136,7 @@ it('the amounts in the Reconciliation panel add up to the total in its last row 
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
 });
 
-it('in the UPI payments case study, the injected bug “Refund on timeout” creates ₹300 out of nothing @prove', async () => {
+it('in the UPI payments case study, the injected bug “Refund on timeout” creates ₹300 out of nothing', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   advance(house, 2);
@@ -166,7 +166,7 @@ it('in the UPI payments case study, the injected bug “Refund on timeout” cre
   });
 });
 
-it('the user can change a case study’s setting and compare its options side by side @prove', async () => {
+it('the user can change a case study’s setting and compare its options side by side', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   await user.click(get.button('Settings'));
@@ -183,7 +183,7 @@ it('the user can change a case study’s setting and compare its options side by
   expect([checks?.pause, raft?.breaker?.after]).toEqual([SECOND / 2, 5]);
 });
 
-it('the trains case study shows the N, R and W controls only in Tunable mode @prove', async () => {
+it('the trains case study shows the N, R and W controls only in Tunable mode', async () => {
   const user = userEvent.setup();
   const house = await openSystem('trains');
   for (const name of [/^Tunable/, /^Bounded/, /^AP/, /^CP/]) {
@@ -197,7 +197,7 @@ it('the trains case study shows the N, R and W controls only in Tunable mode @pr
   }
 });
 
-it('the page for a custom wallet scenario shows a mode selector and the amount of money to reconcile @prove', async () => {
+it('the page for a custom wallet scenario shows a mode selector and the amount of money to reconcile', async () => {
   const {
     services,
     clients,
@@ -220,7 +220,7 @@ it('the page for a custom wallet scenario shows a mode selector and the amount o
   expect(get.radio(/^AP/)).toBeChecked();
 });
 
-it('a renamed copy of a case study’s scenario keeps the case study’s controls @prove', async () => {
+it('a renamed copy of a case study’s scenario keeps the case study’s controls', async () => {
   const house = await openSystem({ ...builtInSystem('upi')!.scenario, name: 'mine' });
   await userEvent.click(await screen.findByRole('radio', { name: /^2PC/ }));
   await house.eventually(() => expect(get.radio(/^2PC/)).toBeChecked());
@@ -230,7 +230,7 @@ it('a renamed copy of a case study’s scenario keeps the case study’s control
   expect(screen.queryByText('Show me')).toBeNull();
 });
 
-it('the network delay slider can be set to “No delay” @prove', async () => {
+it('the network delay slider can be set to “No delay”', async () => {
   const house = await openSystem('whatif');
   const delay = screen.getByRole('slider', { name: /^Delay/ });
   expect(delay).toHaveAttribute('aria-valuetext', '4G');
@@ -239,7 +239,7 @@ it('the network delay slider can be set to “No delay” @prove', async () => {
   expect(delay).toHaveAttribute('aria-valuetext', 'No delay');
 });
 
-it('a case study’s total cost is the number of refused requests times a unit cost that the user enters @prove', async () => {
+it('a case study’s total cost is the number of refused requests times a unit cost that the user enters', async () => {
   const house = await openSystem('monsoon-2023');
   const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / });
   expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe(

@@ -5,7 +5,7 @@ import { renderApp } from './render-app.tsx';
 import { runOf } from './runs.ts';
 import { click, find } from './user.ts';
 
-it('the overload panel counts the requests refused for overload and lists them on click @prove', async () => {
+it('the overload panel counts the requests refused for overload and lists them on click', async () => {
   const house = await renderApp({ free: true });
   const settings = [
     { path: 'crowd.size', value: 200 },
@@ -29,7 +29,7 @@ it('the overload panel counts the requests refused for overload and lists them o
   await find.dialog('Service time and overload');
 });
 
-it('the background traffic control shows the chosen level at once, before the run has been replayed with it @prove', async () => {
+it('the background traffic control shows the chosen level at once, before the run has been replayed with it', async () => {
   const house = await renderApp({ free: true, traffic: true });
   const levels = within(screen.getByRole('radiogroup', { name: 'Traffic' }));
   expect(levels.getByRole('radio', { name: 'Light' })).toBeChecked();

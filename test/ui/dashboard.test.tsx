@@ -88,7 +88,7 @@ describe.each([
     ['ap', 'cp'],
     ['tunable', 'cp'],
   ] as [Mode, Mode][])(
-    'its figures in mode %s match the CLI’s, and its dashed lines show mode %s for comparison @prove',
+    'its figures in mode %s match the CLI’s, and its dashed lines show mode %s for comparison',
     async (mode, other) => {
       const house = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
       const report = await simulated(house);
@@ -135,7 +135,7 @@ describe.each([
   );
 });
 
-test('after a partition heals, the dashboard restarts its availability count @prove', async () => {
+test('after a partition heals, the dashboard restarts its availability count', async () => {
   const interventions: Intervention[] = [
     cut(ISLAND),
     { kind: 'heal', at: ms(4000), fibres: ISLAND },
@@ -153,13 +153,13 @@ test('after a partition heals, the dashboard restarts its availability count @pr
   ]);
 });
 
-test('the dashboard labels a crashed site unavailable even though some of its requests were answered @prove', async () => {
+test('the dashboard labels a crashed site unavailable even though some of its requests were answered', async () => {
   const interventions: Intervention[] = [{ kind: 'crash', at: ms(2000), host: 'vashi' }];
   await pausedAt(20_000, { mode: 'ap', interventions });
   expect(figures('Availability')[1]).toMatch(/^[1-9]\d?\s% Vashi answered, so unavailable$/);
 });
 
-test('after a crash, the dashboard says “unavailable now” even though availability over the whole run is still high @prove', async () => {
+test('after a crash, the dashboard says “unavailable now” even though availability over the whole run is still high', async () => {
   const interventions = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
     kind: 'crash',
     at: ms(20_000),
@@ -174,7 +174,7 @@ test('after a crash, the dashboard says “unavailable now” even though availa
   expect(figure!.querySelector('small')).toHaveAttribute('data-grade', 'bad');
 });
 
-test('when Raft serves reads locally, the dashboard’s mode comparison says “Local reads may be stale” @prove', async () => {
+test('when Raft serves reads locally, the dashboard’s mode comparison says “Local reads may be stale”', async () => {
   const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   const run = runOf({ scenario: 'whatsapp' });
   expect(new Alternatives({ run, parked: [], shown: null, switchedTo: null }).at(0)).toBeNull();
@@ -184,7 +184,7 @@ test('when Raft serves reads locally, the dashboard’s mode comparison says “
   expect(otherFigure('Consistency')).toBe('Local reads may be stale');
 });
 
-test('when writes no longer succeed, the dashboard says that its latency figures are those of earlier writes @prove', async () => {
+test('when writes no longer succeed, the dashboard says that its latency figures are those of earlier writes', async () => {
   const settings = [
     ...TRAFFIC,
     { path: 'services.main.read', value: 1 },
@@ -205,7 +205,7 @@ test('while a newly opened run is still being simulated, the dashboard already s
   expect(document.querySelector('.live-shares')).toHaveTextContent(/Delhi.*Mumbai and Bengaluru/);
 });
 
-test('after a switch to CP, the caption stops explaining earlier AP violations @prove', async () => {
+test('after a switch to CP, the caption stops explaining earlier AP violations', async () => {
   const interventions: Intervention[] = [
     { kind: 'switch', at: ms(6000), service: 'main', mode: 'cp' },
   ];
@@ -227,7 +227,7 @@ test.each([
   expect(availabilityText({ answered, closed }).replace('\u00a0', ' ')).toBe(text);
 });
 
-test('clicking a number on the dashboard lists exactly the operations that it counts @prove', async () => {
+test('clicking a number on the dashboard lists exactly the operations that it counts', async () => {
   const house = await pausedAt(6000, { mode: 'ap', interventions: [cut(ISLAND)] });
   const { availability, consistency } = await simulated(house);
   const opened = (name: RegExp): number => {
@@ -244,7 +244,7 @@ test('clicking a number on the dashboard lists exactly the operations that it co
   expect(opened(/p50$/)).toBe(count - Math.ceil(count / 2) + 1);
 });
 
-test('the dashboard explains the violation that the user caused, even if background traffic caused an earlier one @prove', async () => {
+test('the dashboard explains the violation that the user caused, even if background traffic caused an earlier one', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
   const house = await pausedAt(6000, { mode: 'ap', interventions });
   expect(house.state().slice.violations[0]!.time).toBeLessThan(ms(4000));
@@ -259,14 +259,14 @@ test.each([
   ['ap', /^No partition, yet new violations: replication lags/],
   ['tunable', /^No partition, yet new violations: a quorum is not a lock/],
 ] as const)(
-  'without a partition, the dashboard’s caption reports a healthy network or explains the violations: %s mode, %s @prove',
+  'without a partition, the dashboard’s caption reports a healthy network or explains the violations: %s mode, %s',
   async (mode, caption) => {
     await pausedAt(8000, { mode });
     expect(document.querySelector('.caption')).toHaveTextContent(caption);
   },
 );
 
-test('clicking a chart seeks to that time without rescaling the time axis @prove', async () => {
+test('clicking a chart seeks to that time without rescaling the time axis', async () => {
   const house = await pausedAt(12_000, { interventions: [cut(ISLAND)] });
   const chart = within(row('Latency')).getByRole('img');
   vi.spyOn(chart, 'getBoundingClientRect').mockReturnValue(new DOMRect(100, 0, 200, 50));
@@ -280,7 +280,7 @@ test('clicking a chart seeks to that time without rescaling the time axis @prove
   }
 });
 
-test('in CP mode, unticking “AP, dashed” hides the dashboard’s comparison with AP mode @prove', async () => {
+test('in CP mode, unticking “AP, dashed” hides the dashboard’s comparison with AP mode', async () => {
   const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
   click('Table');
   const panel = await find.dialog('The charts as a table');
@@ -296,7 +296,7 @@ test('in CP mode, unticking “AP, dashed” hides the dashboard’s comparison 
   expect(document.querySelector(DASHED)).toBeNull();
 });
 
-test('in Tunable mode, the user can set N, R and W on the dashboard, which shows whether the quorums overlap @prove', async () => {
+test('in Tunable mode, the user can set N, R and W on the dashboard, which shows whether the quorums overlap', async () => {
   const house = await pausedAt(5000, { mode: 'tunable', interventions: [cut(ISLAND)] });
   const choose = (letter: string, value: number): void => {
     const select = screen.getByRole('combobox', { name: new RegExp(`^${letter} ?:`) });
@@ -326,7 +326,7 @@ test('the dashboard does not compare a run with another mode if the run switches
   expect(['story', 'stay', 'hands-off'].map(otherModeUnder)).toEqual([undefined, undefined, 'ap']);
 });
 
-test('the lagging-replicas chart counts only the replicas of the service being viewed @prove', () => {
+test('the lagging-replicas chart counts only the replicas of the service being viewed', () => {
   const simulation = createSimulation(runOf({ scenario: 'merging' }));
   simulation.runUntil(ms(14_000));
   const metrics = measureMetrics(simulation);

@@ -37,7 +37,7 @@ async function open(system: string, panel: string) {
   return { house, actions, panel: await find.dialog(panel) };
 }
 
-it('disabling a scripted operator decision reruns the case study and updates the outcome @prove', async () => {
+it('disabling a scripted operator decision reruns the case study and updates the outcome', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   expect(within(panel).getAllByRole('listitem')).toHaveLength(6);
@@ -60,7 +60,7 @@ it('disabling a scripted operator decision reruns the case study and updates the
   await find.button('Take back: Switch orders to AP');
 });
 
-it('rescheduling an operator decision in a scenario’s timeline replays the run with the new time @prove', async () => {
+it('rescheduling an operator decision in a scenario’s timeline replays the run with the new time', async () => {
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   const chosen = { path: 'strategy', value: 'stay' };
   actions.tune([chosen]);
@@ -92,7 +92,7 @@ it('rescheduling an operator decision in a scenario’s timeline replays the run
   expect(house.state().run.settings).toEqual(moved);
 });
 
-it('the Decisions panel lists the operator decisions of a scenario file that is not a case study @prove', async () => {
+it('the Decisions panel lists the operator decisions of a scenario file that is not a case study', async () => {
   const house = await renderApp({ free: true });
   const cut = { kind: 'cut', at: 5 * SECOND, fibres: ['harbour'] };
   const timeline = [
@@ -111,7 +111,7 @@ it('the Decisions panel lists the operator decisions of a scenario file that is 
   await find.button(/^Restore: /);
 });
 
-it('the simulations that fill the “Compare all” table can be stopped and resumed @prove', async () => {
+it('the simulations that fill the “Compare all” table can be stopped and resumed', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('whatif', 'Compare all');
   const table = within(within(panel).getByRole('table'));
@@ -152,7 +152,7 @@ it('the simulations that fill the “Compare all” table can be stopped and res
   await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
-it('in a case study’s “Compare all” table, a result’s target can come from a metric that is not displayed @prove', async () => {
+it('in a case study’s “Compare all” table, a result’s target can come from a metric that is not displayed', async () => {
   const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
   const [shown] = grid!.cell;
   const file = {

@@ -11,7 +11,7 @@ import { draftIn, openEditorPanel, renderEditor, unfold } from './editor-harness
 import { renderApp } from './render-app.tsx';
 import { change, click, get } from './user.ts';
 
-it('reopening the scenario editor shows the settings and faults that the user added while the scenario ran @prove', async () => {
+it('reopening the scenario editor shows the settings and faults that the user added while the scenario ran', async () => {
   const { house, panel, field, draft } = await renderEditor();
   change(field(en.begin.label), 'cities');
   click(en.begin.open, panel);
@@ -97,7 +97,7 @@ const withInvalidFields = (scenario: Scenario, what: 'number' | 'string'): strin
   });
 
 it.each(['number', 'string'] as const)(
-  'the scenario editor still renders, and marks the invalid fields, when every %s in the draft is invalid @prove',
+  'the scenario editor still renders, and marks the invalid fields, when every %s in the draft is invalid',
   async (what) => {
     const house = await renderApp({ free: true });
     const plain: Scenario = { ...RICH, invariants: [] };

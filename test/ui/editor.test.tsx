@@ -15,7 +15,7 @@ import { RICH } from '../links/rich.ts';
 import { renderEditor, unfold } from './editor-harness.tsx';
 import { change, click, get } from './user.ts';
 
-it('for each kind of timeline event, the editor creates a valid default event in every scenario that supports it @prove', () => {
+it('for each kind of timeline event, the editor creates a valid default event in every scenario that supports it', () => {
   // upi-evening is skipped: it is just `upi` plus background traffic.
   for (const scenario of [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH]) {
     for (const kind of EDITOR_INTERVENTION_KINDS) {
@@ -47,7 +47,7 @@ it('the scenario editor suggests a partition as the next timeline event, or a re
   }
 });
 
-it('an event in the scenario editor’s timeline can be changed to any kind @prove', async () => {
+it('an event in the scenario editor’s timeline can be changed to any kind', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   click(en.add.act, panel);
@@ -70,7 +70,7 @@ it('an event in the scenario editor’s timeline can be changed to any kind @pro
   expect(draft().timeline).toHaveLength(1);
 });
 
-it('in the scenario editor, changing a timeline event’s kind keeps the event’s id and any references to it @prove', async () => {
+it('in the scenario editor, changing a timeline event’s kind keeps the event’s id and any references to it', async () => {
   const { panel, editor, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   click(en.add.act, panel);
@@ -81,7 +81,7 @@ it('in the scenario editor, changing a timeline event’s kind keeps the event�
   expect(draft()).toMatchObject({ timeline: [{ kind: 'crash', id: 'outage' }], strategies });
 });
 
-it('the scenario editor offers an optional delay for a forced failover, but not for a leadership transfer @prove', async () => {
+it('the scenario editor offers an optional delay for a forced failover, but not for a leadership transfer', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
   fireEvent.click(within(panel).getByRole('button', { name: en.add.act }));
@@ -94,7 +94,7 @@ it('the scenario editor offers an optional delay for a forced failover, but not 
   expect(within(panel).queryByLabelText(en.fields.opensAfter)).toBeNull();
 });
 
-it('typing in one field of the scenario editor is a single undo step @prove', async () => {
+it('typing in one field of the scenario editor is a single undo step', async () => {
   const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.whole);
   const delay = field(en.fields.detectionDelay);
@@ -110,7 +110,7 @@ it('typing in one field of the scenario editor is a single undo step @prove', as
   expect(run).toHaveProperty('disabled', false);
 });
 
-it('in the scenario editor, a client can be switched between manual control and an automatic workload @prove', async () => {
+it('in the scenario editor, a client can be switched between manual control and an automatic workload', async () => {
   const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.clients);
   unfold(panel, 'Asha');
@@ -131,7 +131,7 @@ it('in the scenario editor, a client can be switched between manual control and 
   expect(draft().clients).toEqual(before.clients);
 });
 
-it('in the scenario editor, a host’s clock offset and disk latency can be set and cleared @prove', async () => {
+it('in the scenario editor, a host’s clock offset and disk latency can be set and cleared', async () => {
   const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.hosts);
   unfold(panel, 'BKC');
@@ -148,7 +148,7 @@ it('in the scenario editor, a host’s clock offset and disk latency can be set 
   expect(draft().hosts[2]).toEqual({ id: 'bkc', site: 'bkc' });
 });
 
-it('the editor lets a network link use each latency distribution, and shows its p50 and p99 @prove', async () => {
+it('the editor lets a network link use each latency distribution, and shows its p50 and p99', async () => {
   const { panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
@@ -180,7 +180,7 @@ it('the editor lets a network link use each latency distribution, and shows its 
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('the editor can add a predefined partition (a named cut), rename it, change its links and name its sides @prove', async () => {
+it('the editor can add a predefined partition (a named cut), rename it, change its links and name its sides', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.cuts);
   click(en.add.cut, panel);
@@ -204,7 +204,7 @@ it('the editor can add a predefined partition (a named cut), rename it, change i
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('in the scenario editor, renaming a link to a name already in use takes effect only once that name is free @prove', async () => {
+it('in the scenario editor, renaming a link to a name already in use takes effect only once that name is free', async () => {
   const { panel, editor, field, draft } = await renderEditor();
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
@@ -252,7 +252,7 @@ it('clicking a validation error in the scenario editor expands its section and f
   expect(duration).toHaveValue(-1);
 });
 
-it('removing a site in the scenario editor reports the dependent items that were removed with it @prove', async () => {
+it('removing a site in the scenario editor reports the dependent items that were removed with it', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, 'Vashi');
   const remove = en.remove({ what: en.things.sites({ name: 'Vashi' }) });
@@ -304,7 +304,7 @@ it('when a file cannot be opened, the scenario editor shows the error until the 
   expect(within(panel).queryByRole('alert')).toBeNull();
 });
 
-it('the editor for a scripted request offers only the operations and fields that its key’s datatype supports @prove', async () => {
+it('the editor for a scripted request offers only the operations and fields that its key’s datatype supports', async () => {
   const { panel, editor, field, draft } = await renderEditor();
   const { timeline, ...merging } = MERGING;
   const item = timeline.find((each) => each.kind === 'invoke')!;
@@ -341,7 +341,7 @@ it('the editor for a scripted request offers only the operations and fields that
   expect(problemsOf(draft())).toEqual([]);
 });
 
-it('the editor does not mention wallets or rupees when a counter holds likes or seats @prove', async () => {
+it('the editor does not mention wallets or rupees when a counter holds likes or seats', async () => {
   const { panel, editor, field } = await renderEditor();
   const fan = MERGING.clients.findIndex(({ id }) => id.startsWith('fan'));
   act(() => editor.edit(null, () => ({ ...MERGING, timeline: [] })));

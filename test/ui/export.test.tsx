@@ -39,7 +39,7 @@ async function saved(name: string): Promise<string> {
   return file.text();
 }
 
-it('the totals exported as CSV match the numbers on the page @prove', async () => {
+it('the totals exported as CSV match the numbers on the page', async () => {
   const house = await playConflictingRun();
   const rows = new Map(readCsv(await saved('Save the totals')).map((row) => [row[0], row]));
   const value = (name: string): number => Number(rows.get(name)?.[1]);
@@ -79,7 +79,7 @@ it('the totals exported as CSV match the numbers on the page @prove', async () =
   expect(value('convergedAfterMs')).toBeGreaterThan(0);
 });
 
-it('the per-second CSV export matches the charts’ data @prove', async () => {
+it('the per-second CSV export matches the charts’ data', async () => {
   const house = await playConflictingRun();
   const [heads, ...rows] = readCsv(await saved('Save second by second'));
   const sum = (row: readonly (string | undefined)[], ending: string): number =>
@@ -93,7 +93,7 @@ it('the per-second CSV export matches the charts’ data @prove', async () => {
   );
 });
 
-it('in a side-by-side comparison, the CSV export includes every compared run @prove', async () => {
+it('in a side-by-side comparison, the CSV export includes every compared run', async () => {
   const house = await playConflictingRun();
   const { run } = house.state();
   house.actions.compare([{ run: { ...run, mode: 'cp' }, parked: [] }]);

@@ -111,7 +111,7 @@ const CASES: readonly Case[] = [
 
 describe('injecting a fault', () => {
   it.each(CASES)(
-    'the fault is announced, and can be undone and redone: $done @prove',
+    'the fault is announced, and can be undone and redone: $done',
     async ({ part, deed: inject, done, nothing, undone }) => {
       const { house, panel } = await opened();
       expect(faults(house)).toEqual(NO_FAULTS);
@@ -132,7 +132,7 @@ describe('injecting a fault', () => {
     },
   );
 
-  it('a crashed leader stays selected in the panel so that it can be restarted @prove', async () => {
+  it('a crashed leader stays selected in the panel so that it can be restarted', async () => {
     const { house, panel } = await opened();
     click('Restart', panel);
     await house.expectAnnounced('BKC has not crashed: nothing to restart.');
@@ -160,7 +160,7 @@ describe('injecting a fault', () => {
 });
 
 describe('the faults panel’s table of which host can reach which', () => {
-  it('the user can block or unblock traffic by cell, row or column, and can navigate with the arrow keys @prove', async () => {
+  it('the user can block or unblock traffic by cell, row or column, and can navigate with the arrow keys', async () => {
     const { house, panel } = await opened();
     click('Reachability', panel);
     const grid = get.table('Who can reach whom', panel);
@@ -183,7 +183,7 @@ describe('the faults panel’s table of which host can reach which', () => {
     await house.expectAnnounced('Messages to Vashi are blocked now.');
   });
 
-  it('labels the host pairs that have no route or that include a paused replica @prove', async () => {
+  it('labels the host pairs that have no route or that include a paused replica', async () => {
     const { house, panel } = await opened();
     click('Reachability', panel);
     house.actions.cut(['mahim-causeway', 'dadar-sion-rail', 'harbour']);
@@ -196,7 +196,7 @@ describe('the faults panel’s table of which host can reach which', () => {
   });
 });
 
-it('the table of network links shows a link’s own loss rate combined with temporary packet loss from a storm fault @prove', async () => {
+it('the table of network links shows a link’s own loss rate combined with temporary packet loss from a storm fault', async () => {
   const { house, panel } = await opened();
   click('A cable', panel);
   const cells = (): (string | null)[] => {
@@ -217,7 +217,7 @@ it('the table of network links shows a link’s own loss rate combined with temp
   expect(now).toHaveTextContent(/Coast road is in a storm · \d/);
 });
 
-it('a share link encodes a run with many kinds of injected fault and replays to the same trace hash @prove', async () => {
+it('a share link encodes a run with many kinds of injected fault and replays to the same trace hash', async () => {
   const { house } = await opened();
   const { actions } = house;
   const interventions = [
@@ -252,7 +252,7 @@ it('a share link encodes a run with many kinds of injected fault and replays to 
   expect(again.traceHash()).toBe(slice.traceHash);
 });
 
-it('the faults panel can transfer leadership and force a failover, and the map’s labels show the result @prove', async () => {
+it('the faults panel can transfer leadership and force a failover, and the map’s labels show the result', async () => {
   const { house, panel } = await opened();
   const leader = () => house.state().slice.leader;
   house.until(() => leader() !== null);

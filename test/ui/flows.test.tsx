@@ -41,7 +41,7 @@ const tag = (name: string | RegExp) => screen.findByRole('img', { name });
 const trailOf = ({ slice }: ReturnType<RenderedApp['state']>, client = 'meera') =>
   slice.flows?.trails[client];
 
-it('a payment made during a partition shows as Pending and ends as paid @prove', async () => {
+it('a payment made during a partition shows as Pending and ends as paid', async () => {
   const house = await openUpi();
   press('1');
   house.until(({ slice }) => slice.groups.length > 1);
@@ -74,7 +74,7 @@ it('a payment made during a partition shows as Pending and ends as paid @prove',
   expect(phone()).toHaveTextContent(/Paid after 46\.\d\ss/);
 });
 
-it('the payment view shows that money was created if the payer is refunded although the payee was credited @prove', async () => {
+it('the payment view shows that money was created if the payer is refunded although the payee was credited', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
   house.actions.tune([{ path: 'strategy', value: 'hasty' }]);
@@ -98,7 +98,7 @@ it('the payment view shows that money was created if the payer is refunded altho
   expect(panel).toHaveTextContent('may pay the same rupees twice');
 });
 
-it('a client’s Pay button sends the chosen amount to the chosen payee @prove', async () => {
+it('a client’s Pay button sends the chosen amount to the chosen payee', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
   await user.selectOptions(
@@ -115,7 +115,7 @@ it('a client’s Pay button sends the chosen amount to the chosen payee @prove',
   expect(calls()).toEqual(['debit ₹9,000 Mumbai bank declined']);
 });
 
-it('an open circuit breaker is marked on the map and reported to the payer @prove', async () => {
+it('an open circuit breaker is marked on the map and reported to the payer', async () => {
   const house = await openUpi();
   const path = 'services.switch.raft.breaker';
   house.actions.tune([
@@ -143,7 +143,7 @@ it('an open circuit breaker is marked on the map and reported to the payer @prov
 });
 
 it.each(['hi-Latn', 'hi'] as const)(
-  'the payment view shows translated names for a payment’s service calls (language %s) @prove',
+  'the payment view shows translated names for a payment’s service calls (language %s)',
   async (language) => {
     const house = await open('upi', language);
     press('q');
@@ -156,7 +156,7 @@ it.each(['hi-Latn', 'hi'] as const)(
   },
 );
 
-it('the payment view can show a multi-step transaction whose stages and services were defined by the user @prove', async () => {
+it('the payment view can show a multi-step transaction whose stages and services were defined by the user', async () => {
   const errors = vi.spyOn(console, 'error');
   const flow = {
     request: 'pay',
@@ -200,7 +200,7 @@ it('the payment view can show a multi-step transaction whose stages and services
   expect(errors).not.toHaveBeenCalled();
 });
 
-it('for a CRDT wallet, the UI shows how much each city’s payments have changed the balance @prove', async () => {
+it('for a CRDT wallet, the UI shows how much each city’s payments have changed the balance', async () => {
   const house = await open('paytm');
   press('1');
   house.until(({ slice }) => slice.groups.length > 1);
@@ -219,7 +219,7 @@ it('for a CRDT wallet, the UI shows how much each city’s payments have changed
   await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
-it('the saga view shows a lost refund in the same column as the charge that it should have undone @prove', async () => {
+it('the saga view shows a lost refund in the same column as the charge that it should have undone', async () => {
   const house = await open('microservices');
   house.actions.tune([{ path: 'strategy', value: 'refund-once' }]);
   await waitFor(() => expect(house.state().run.settings).toHaveLength(1));

@@ -46,7 +46,7 @@ test('the event log filters by key when one service stores several keys', () => 
   expect(new Set(visibleKeys('platform'))).toEqual(new Set(['platform']));
 });
 
-test('the space-time diagram shows only the replicas and clients of the service being viewed @prove', () => {
+test('the space-time diagram shows only the replicas and clients of the service being viewed', () => {
   const shown = focusedOn('seats', 'seats');
   const people = diagramClients(shown);
   expect(people.map((client) => shown.clients[client]!.service)).toEqual([

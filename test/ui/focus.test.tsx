@@ -12,7 +12,7 @@ async function openSystem(name: string): Promise<RenderedApp> {
   return house;
 }
 
-test('the trains case study’s buttons say “Look up” and “Announce” instead of using payment wording @prove', async () => {
+test('the trains case study’s buttons say “Look up” and “Announce” instead of using payment wording', async () => {
   const house = await openSystem('trains');
   const announce = await find.button(/^Announcer: Announce 11/);
   expect(get.button('Kabir: Look up')).toBeVisible();
@@ -25,7 +25,7 @@ test('the trains case study’s buttons say “Look up” and “Announce” ins
   expect(document.body.textContent).not.toMatch(/₹|balance/);
 });
 
-test('in a scenario with several services, selecting one shows its clients without changing the run @prove', async () => {
+test('in a scenario with several services, selecting one shows its clients without changing the run', async () => {
   const house = await openSystem('merging');
   const seats = await screen.findByRole<HTMLOptionElement>('option', { name: 'Seats' });
   const { run } = house.state();
@@ -39,7 +39,7 @@ test('in a scenario with several services, selecting one shows its clients witho
   await house.eventually(() => expect(modes()).toEqual(['ap', 'cp']));
 });
 
-test('the mode selector and quorum settings apply to the service being viewed @prove', async () => {
+test('the mode selector and quorum settings apply to the service being viewed', async () => {
   const house = await openSystem('merging');
   act(() => house.actions.lookAt({ service: 'shared', key: 'list' }));
   house.until(({ slice }) => slice.phones.some(({ client }) => client === 'meera'));
@@ -54,7 +54,7 @@ test('the mode selector and quorum settings apply to the service being viewed @p
   await house.eventually(() => expect(modes()).toEqual(['ap', 'tunable']));
 });
 
-test('CRDT data is judged by convergence instead of linearizability @prove', async () => {
+test('CRDT data is judged by convergence instead of linearizability', async () => {
   const house = await openSystem('merging');
   await find.button('Sunita: Like');
   house.until(({ slice }) => slice.operations.length > 20);

@@ -256,7 +256,7 @@ describe('the glossary’s example simulations', () => {
   });
 
   it.each(Object.entries(CHECKS))(
-    'the example for the entry `%s` shows the behaviour that the entry defines @prove',
+    'the example for the entry `%s` shows the behaviour that the entry defines',
     (term, check) => {
       expect.hasAssertions();
       check(shownBy(open(term as Term)));

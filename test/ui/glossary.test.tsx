@@ -38,7 +38,7 @@ const listed = (): string[] => textsOf(screen.queryAllByRole('term'));
 const entry = (name: RegExp) => find.dialog(name);
 
 describe('the glossary', () => {
-  it('opens from the Learn panel and filters by name, alternative spelling and definition @prove', async () => {
+  it('opens from the Learn panel and filters by name, alternative spelling and definition', async () => {
     const { app, run } = await openPage();
     await run(() => app.actions.openPanel('learn'));
     await run(() => get.button(/^Glossary/).click());
@@ -56,7 +56,7 @@ describe('the glossary', () => {
     expect(screen.getByText(says.found({ n: 0, of: GLOSSARY_TERMS.length }))).toBeVisible();
   });
 
-  it('opens each entry’s example run @prove', async () => {
+  it('opens each entry’s example run', async () => {
     const { house, app, run } = await openPage();
     for (const [term, [name, , example]] of Object.entries(ENTRIES)) {
       await run(() => app.actions.openPanel('glossary'));
@@ -110,7 +110,7 @@ describe('a glossary term in the UI', () => {
     },
   );
 
-  it('activating the term’s link opens its entry above the current panel, and Escape returns focus to the link @prove', async () => {
+  it('activating the term’s link opens its entry above the current panel, and Escape returns focus to the link', async () => {
     const { house, app, run } = await openPage();
     const { interview } = await loadLearn('en');
     await run(() => app.actions.openPanel('interview'));

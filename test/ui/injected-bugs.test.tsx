@@ -25,7 +25,7 @@ const findBanner = (): HTMLElement | null =>
   screen.queryByRole('complementary', { name: says.frame });
 const settings = (house: RenderedApp) => house.state().run.settings;
 
-it('the bug injection panel describes every applicable bug, listing the current protocol’s bugs first @prove', async () => {
+it('the bug injection panel describes every applicable bug, listing the current protocol’s bugs first', async () => {
   const { panel } = await renderBugsPanel();
   const radios = within(panel).getAllByRole('radio', { hidden: true });
   // Leave out the bugs that need a special datatype or Tendermint, since this scenario uses neither.
@@ -72,7 +72,7 @@ it('while a bug is injected, a banner is shown from which the user can remove th
   expect(findBanner()).toBeNull();
 });
 
-it('injecting a bug that belongs to another protocol switches the run to that protocol’s mode @prove', async () => {
+it('injecting a bug that belongs to another protocol switches the run to that protocol’s mode', async () => {
   const { house, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, OLDER_WINS));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
@@ -83,7 +83,7 @@ it('injecting a bug that belongs to another protocol switches the run to that pr
   expect(findBanner()).toBeNull();
 });
 
-it('injecting a Paxos bug switches to the SERIAL level, and the UI stops claiming linearizability @prove', async () => {
+it('injecting a Paxos bug switches to the SERIAL level, and the UI stops claiming linearizability', async () => {
   const { house, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, says.list['ballot-used-twice'].name));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
@@ -100,7 +100,7 @@ it('injecting a Paxos bug switches to the SERIAL level, and the UI stops claimin
   await screen.findByText('Paxos: linearizable');
 });
 
-it('a bug injected into one run of a side-by-side comparison can be removed from the banner that reports it @prove', async () => {
+it('a bug injected into one run of a side-by-side comparison can be removed from the banner that reports it', async () => {
   const house = await renderApp({ free: true });
   const { actions, store } = house.theatre.app;
   house.settle();
@@ -117,7 +117,7 @@ it('a bug injected into one run of a side-by-side comparison can be removed from
   expect(store.getState().run.settings).toEqual([]);
 });
 
-it('the button on the injected-bug banner removes the bug even if it came from a scenario file @prove', async () => {
+it('the button on the injected-bug banner removes the bug even if it came from a scenario file', async () => {
   const house = await renderApp({ free: true });
   const mumbai = structuredClone(builtIn('mumbai')!);
   mumbai.services['main']!.raft = { bug: 'truncate-always', preVote: false };
@@ -144,7 +144,7 @@ it('starting the guided intro clears injected bugs', async () => {
   }
 });
 
-it('when a search of random runs exposes an injected bug, the app plays the failing run and pauses at the violation @prove', async () => {
+it('when a search of random runs exposes an injected bug, the app plays the failing run and pauses at the violation', async () => {
   const house = await renderApp({ free: true });
   const { app } = house.theatre;
   const heard: FromTrial[] = [];

@@ -31,7 +31,7 @@ function crisis(house: RenderedApp): void {
 }
 
 describe('the event log panel', () => {
-  it('lists events newest first, each with a timestamp @prove', async () => {
+  it('lists events newest first, each with a timestamp', async () => {
     const house = await renderApp({ free: true });
     crisis(house);
     const panel = await open(house, /^Event log/, 'Event log');
@@ -44,7 +44,7 @@ describe('the event log panel', () => {
     for (const line of events) expect(line).toMatch(/^\d+\.\d{3}\u00a0s/);
   });
 
-  it('seeks to a clicked event and back without changing the run @prove', async () => {
+  it('seeks to a clicked event and back without changing the run', async () => {
     const house = await renderApp({ free: true });
     crisis(house);
     const { run, branches, playhead } = house.state();
@@ -67,7 +67,7 @@ describe('the event log panel', () => {
     expect(within(panel).queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
-  it('filters by event kind and by site @prove', async () => {
+  it('filters by event kind and by site', async () => {
     const house = await renderApp({ free: true });
     crisis(house);
     const panel = await open(house, /^Event log/, 'Event log');
@@ -88,7 +88,7 @@ describe('the event log panel', () => {
     expect(here.some((line) => line.includes('Nariman Point refuses'))).toBe(false);
   });
 
-  it('updates live while the run continues @prove', async () => {
+  it('updates live while the run continues', async () => {
     const house = await renderFreePlay();
     const panel = await open(house, /^Event log/, 'Event log');
     expect(panel.matches('[data-modeless]')).toBe(true);
@@ -103,7 +103,7 @@ describe('the event log panel', () => {
     expect(document.querySelector('.side')).not.toHaveAttribute('inert');
   });
 
-  it('freezes while hovered during playback and offers to show the newer events @prove', async () => {
+  it('freezes while hovered during playback and offers to show the newer events', async () => {
     const house = await renderFreePlay();
     const panel = await open(house, /^Event log/, 'Event log');
     fireEvent.pointerMove(within(panel).getByRole('list'), { pointerType: 'mouse' });
@@ -115,7 +115,7 @@ describe('the event log panel', () => {
     expect(lines(panel).length).toBeGreaterThan(before.length);
   });
 
-  it.each(['hi-Latn', 'hi'] as const)('is translated into %s @prove', async (language) => {
+  it.each(['hi-Latn', 'hi'] as const)('is translated into %s', async (language) => {
     const house = await renderApp({ free: true, language });
     crisis(house);
     openMenu(house);
@@ -128,7 +128,7 @@ describe('the event log panel', () => {
 });
 
 describe('the replica inspector', () => {
-  it('shows Raft logs side by side, with the minority missing the majority’s committed entry @prove', async () => {
+  it('shows Raft logs side by side, with the minority missing the majority’s committed entry', async () => {
     const house = await renderApp({ free: true });
     crisis(house);
     const panel = await open(house, /Replica inspector/, /^Replica inspector: /);
@@ -145,7 +145,7 @@ describe('the replica inspector', () => {
     expect(get.row(/^Known leader/, state)).toHaveTextContent('nobody');
   });
 
-  it('shows a Dynamo replica’s versions, hints, peer liveness and sync status @prove', async () => {
+  it('shows a Dynamo replica’s versions, hints, peer liveness and sync status', async () => {
     const house = await renderFreePlay();
     fireEvent.click(get.radio(/^AP/));
     house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
@@ -160,7 +160,7 @@ describe('the replica inspector', () => {
     expect(get.row(/^Andheri/, others)).toHaveTextContent('downdifferent');
   });
 
-  it('replaces the Raft tables with Dynamo tables after a mode change @prove', async () => {
+  it('replaces the Raft tables with Dynamo tables after a mode change', async () => {
     const house = await renderFreePlay();
     const panel = await open(house, /Replica inspector/, /^Replica inspector: /);
     expect(get.table(/All logs/, panel)).toBeVisible();
@@ -172,7 +172,7 @@ describe('the replica inspector', () => {
 });
 
 describe('the “Model and limits” panel', () => {
-  it('lists the current timeouts and says where each simulated latency figure comes from @prove', async () => {
+  it('lists the current timeouts and says where each simulated latency figure comes from', async () => {
     const house = await renderFreePlay();
     const card = await open(house, /Model and limits/, 'Model and limits');
     const settings = get.table(/Timeouts/, card);
@@ -184,7 +184,7 @@ describe('the “Model and limits” panel', () => {
     expect(card).toHaveTextContent('Sessions never expire');
   });
 
-  it('reflects the run’s mode and settings @prove', async () => {
+  it('reflects the run’s mode and settings', async () => {
     const house = await renderFreePlay();
     act(() => house.actions.setMode('tunable'));
     house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
@@ -203,7 +203,7 @@ describe('the “Model and limits” panel', () => {
     expect(get.dialog('More')).toBeVisible();
   });
 
-  it('applies the default settings of the real databases (etcd, Dynamo) as one undoable step @prove', async () => {
+  it('applies the default settings of the real databases (etcd, Dynamo) as one undoable step', async () => {
     const house = await renderFreePlay();
     press('q');
     house.untilAnswered(1);
@@ -238,7 +238,7 @@ describe('the “Model and limits” panel', () => {
     expect(screen.queryByRole('button', { name: /^As shipped/ })).toBeNull();
   });
 
-  it('keeps the user’s own settings when the option to use real databases’ defaults is toggled @prove', async () => {
+  it('keeps the user’s own settings when the option to use real databases’ defaults is toggled', async () => {
     const house = await renderFreePlay();
     const set = [
       { path: 'services.main.raft.heartbeat', value: 60_000 },

@@ -33,7 +33,7 @@ describe('keyboard shortcuts', () => {
     expect(house.state().playing).toBe(false);
   });
 
-  it('Enter advances the guided intro regardless of which button was last clicked @prove', async () => {
+  it('Enter advances the guided intro regardless of which button was last clicked', async () => {
     const house = await renderApp();
     house.until(({ asked }) => asked === 'cut');
     const user = userEvent.setup();
@@ -57,7 +57,7 @@ describe('keyboard shortcuts', () => {
   });
 });
 
-it('Space activates a control focused by keyboard instead of toggling playback @prove', async () => {
+it('Space activates a control focused by keyboard instead of toggling playback', async () => {
   const house = await renderFreePlay();
   const user = userEvent.setup();
   await user.click(button('Ravi: check the balance'));

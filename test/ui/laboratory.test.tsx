@@ -73,7 +73,7 @@ it('the experiments panel formats published figures as the papers print them', (
   );
 });
 
-it('the experiments panel runs an experiment to completion and shows its results next to the published ones @prove', async () => {
+it('the experiments panel runs an experiment to completion and shows its results next to the published ones', async () => {
   const house = await renderApp({ free: true });
   const bench = openBench(house);
   await house.openPanel('laboratory', says.title);
@@ -113,7 +113,7 @@ it('the experiments panel measures a quorum system with the user’s chosen N an
   expect(laboratoryOf(house.theatre.app).store.getState().now).toBeNull();
 });
 
-it('in a custom quorum experiment, reads are always fresh when R + W > N and often stale when R = W = 1 @prove', () => {
+it('in a custom quorum experiment, reads are always fresh when R + W > N and often stale when R = W = 1', () => {
   const freshAt = (read: number, write: number): number => {
     const output: FromTrial[] = [];
     const experiment = { copies: 3, read, write, disks: 'disk' } as const;

@@ -16,7 +16,7 @@ function forbidden(): never {
 describe('the beginner’s sequence of lessons', () => {
   const [first, second, third] = BEGINNER_PATH as [Lesson, Lesson, Lesson];
 
-  it('resumes at the first unfinished lesson @prove', async () => {
+  it('resumes at the first unfinished lesson', async () => {
     const { app, now, settle, start } = await renderLessonApp();
     await start(first, lastStepOf(first));
     await start(second);
@@ -42,7 +42,7 @@ describe('the beginner’s sequence of lessons', () => {
     ['Try the interview questions', { panel: 'interview', lesson: { of: 'likes' } }],
     [/^Next lesson/, { panel: null, lesson: { of: 'boards', step: 0 } }],
   ])(
-    'ends with a recap whose buttons lead on to the next lesson or to interview practice: %s @prove',
+    'ends with a recap whose buttons lead on to the next lesson or to interview practice: %s',
     async (name, then) => {
       const { house, settle, start } = await renderLessonApp();
       await start(third, lastStepOf(third));

@@ -15,7 +15,7 @@ describe('a diagram shown in a lesson step', () => {
     return screen.getByRole('figure');
   };
 
-  it('appears only after the answer to the prediction question is revealed @prove', async () => {
+  it('appears only after the answer to the prediction question is revealed', async () => {
     const rows = within(await reveal('lock', 2)).getAllByRole('rowheader');
     expect(textsOf(rows)).toEqual([
       'Asha reads ₹600',
@@ -26,7 +26,7 @@ describe('a diagram shown in a lesson step', () => {
     expect(screen.queryByText(/no read has returned the stale value/)).toBeNull();
   });
 
-  it('when it compares two executions, marks the events that are the same in both @prove', async () => {
+  it('when it compares two executions, marks the events that are the same in both', async () => {
     const figure = await reveal('beat', 3);
     expect(figure).toHaveTextContent(/World 1.*Mumbai ₹100.*Delhi ₹500.*stale.*World 2/);
     const marks = within(figure).getAllByText('the same');

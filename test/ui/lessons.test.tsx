@@ -31,7 +31,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
   );
 
   it.each(cases)(
-    'every step shows its text with all placeholders filled in (lesson $id, language $language) @prove',
+    'every step shows its text with all placeholders filled in (lesson $id, language $language)',
     async ({ lesson, language }) => {
       const { house, now, settle, skip, start, says } = await renderLessonApp({ language });
       const words = (says.lessons as Record<string, Record<string, string>>)[lesson.id]!;
@@ -71,7 +71,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
 });
 
 describe('a lesson’s prediction question', () => {
-  it('can be answered by keyboard, then shows the actual outcome and how many random seeds give that outcome @prove', async () => {
+  it('can be answered by keyboard, then shows the actual outcome and how many random seeds give that outcome', async () => {
     const { house, now, settle, start } = await renderLessonApp({ seeds: true });
     await start(pending, 2);
     press(' ');
@@ -90,7 +90,7 @@ describe('a lesson’s prediction question', () => {
     );
   });
 
-  it('the user cannot cut network links during a scripted step of the lesson @prove', async () => {
+  it('the user cannot cut network links during a scripted step of the lesson', async () => {
     const { house, app, start, says } = await renderLessonApp();
     await start(pending);
     act(() => app.actions.cut(['airoli']));
@@ -105,7 +105,7 @@ describe('a lesson’s prediction question', () => {
 });
 
 describe('a lesson exercise', () => {
-  it('is solved once the user’s partitions meet its goal, and becomes unsolved after undo @prove', async () => {
+  it('is solved once the user’s partitions meet its goal, and becomes unsolved after undo', async () => {
     const { settle, start } = await renderLessonApp();
     await start(builtInLesson('refuse')!, 4);
     const line = () => screen.getByRole('listitem').textContent;
@@ -123,7 +123,7 @@ describe('a lesson exercise', () => {
     expect(screen.queryByText('Solved.')).toBeNull();
   });
 
-  it('is not solved by a share link whose run uses a different seed from the exercise @prove', async () => {
+  it('is not solved by a share link whose run uses a different seed from the exercise', async () => {
     const { app, now, settle, says } = await renderLessonApp({
       fragment: solutions['pending twice'],
     });
@@ -174,7 +174,7 @@ describe('a lesson exercise', () => {
     expect(now().phase).toBe('playing');
   });
 
-  it('if no choice of R and W meets the goal, the learner completes the exercise by trying them all @prove', async () => {
+  it('if no choice of R and W meets the goal, the learner completes the exercise by trying them all', async () => {
     const { house, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
     expect(lessonMainButton()).toHaveTextContent('Skip');
@@ -188,7 +188,7 @@ describe('a lesson exercise', () => {
     expect(lessonMainButton()).toHaveTextContent('Next');
   });
 
-  it('in the lesson on trying to beat CAP, every choice of replies during a partition loses consistency or availability @prove', async () => {
+  it('in the lesson on trying to beat CAP, every choice of replies during a partition loses consistency or availability', async () => {
     const { start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     const answer = (who: string, name: string) => click(name, get.group(who));
@@ -209,7 +209,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
-  it('in the “beat CAP” exercise, a read that reflects a payment is a violation only if nobody made the payment @prove', async () => {
+  it('in the “beat CAP” exercise, a read that reflects a payment is a violation only if nobody made the payment', async () => {
     const { house, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');
@@ -233,7 +233,7 @@ describe('a lesson exercise', () => {
 });
 
 describe('a share link to a lesson step', () => {
-  it('is saved in the address bar, so that a reload returns to the same step @prove', async () => {
+  it('is saved in the address bar, so that a reload returns to the same step', async () => {
     const first = await renderLessonApp();
     await first.start(pending, 2, 20);
     act(() => first.app.save());
@@ -278,7 +278,7 @@ describe('a share link to a lesson step', () => {
   });
 });
 
-it('a lesson authored from a run can be shared by URL and opened in another language @prove', async () => {
+it('a lesson authored from a run can be shared by URL and opened in another language', async () => {
   const { house, app, settle } = await renderLessonApp();
   const interventions = [
     { kind: 'cut' as const, at: ms(1600), fibres: ISLAND },
@@ -329,7 +329,7 @@ it('a lesson authored from a run can be shared by URL and opened in another lang
   expect(said()).toMatch(/नतीजा: फ़ेल.*Two of five cannot decide/);
 });
 
-it('the lesson editor adds and removes scripted actions, such as a partition or a payment @prove', async () => {
+it('the lesson editor adds and removes scripted actions, such as a partition or a payment', async () => {
   const { house, app, settle } = await renderLessonApp();
   act(() => app.actions.openPanel('maker'));
   const add = within(await screen.findByRole('group', { name: 'Add an action' }));
@@ -354,7 +354,7 @@ it('the lesson editor adds and removes scripted actions, such as a partition or 
   expect(screen.getByRole('alert')).toHaveTextContent('also holds before anybody has asked');
 });
 
-it('PageDown visits every lesson step of the 10-minute classroom talk in order @prove', async () => {
+it('PageDown visits every lesson step of the 10-minute classroom talk in order', async () => {
   const { house, now, settle } = await renderLessonApp();
   act(() => house.actions.openPanel('hall'));
   fireEvent.click(await screen.findByLabelText('10 min'));
@@ -379,7 +379,7 @@ it('PageDown visits every lesson step of the 10-minute classroom talk in order @
   expect(linked).toHaveLength(named.filter((name) => BUILT_IN_NAMES.includes(name)).length);
 });
 
-it('a practice interview question opens a case study that illustrates its answer @prove', async () => {
+it('a practice interview question opens a case study that illustrates its answer', async () => {
   const { house, says } = await renderLessonApp();
   act(() => house.actions.openPanel('interview'));
   const [question] = says.interview.questions.eventual;

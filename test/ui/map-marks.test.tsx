@@ -128,7 +128,7 @@ describe('on the map, a replica', () => {
   );
 });
 
-test('in a lesson, the map marks replicas as unavailable only after the user has predicted the outcome @prove', async () => {
+test('in a lesson, the map marks replicas as unavailable only after the user has predicted the outcome', async () => {
   const lesson = builtInLesson('pending')!;
   const step = lesson.steps.findIndex(({ bet }) => bet);
   const place = { lesson, step } as unknown as State['lesson'];
@@ -154,7 +154,7 @@ test('the map labels the leader with its current term', async () => {
   expect(get.button(new RegExp(`, leader, term ${term}$`))).toBeInTheDocument();
 });
 
-test('the map shows background clients at their sites with the outcome of their last request @prove', async () => {
+test('the map shows background clients at their sites with the outcome of their last request', async () => {
   await show(appAt('cp', { settings: [crowd(12)], interventions: [CUT] }, 8e6));
   const south = await screen.findByRole('img', {
     name: /^3 clients at Worli\. Last requests: 0 answered/,
@@ -169,7 +169,7 @@ test('the map shows background clients at their sites with the outcome of their 
   expect(screen.queryByRole('img', { name: /^Queue/ })).toBeNull();
 });
 
-test('the map draws a host’s request queue and labels it with the measured length @prove', async () => {
+test('the map draws a host’s request queue and labels it with the measured length', async () => {
   const settings = [crowd(200), { path: 'hosts.1.serviceMicros', value: 50_000 }];
   const at = appAt('ap', { settings }, 2e6);
   await show(at);
@@ -179,7 +179,7 @@ test('the map draws a host’s request queue and labels it with the measured len
   expect(queue).toHaveTextContent(`queue ${at.simulation.queues[1]}`);
 });
 
-test('the map removes a host’s queue when the host crashes @prove', async () => {
+test('the map removes a host’s queue when the host crashes', async () => {
   const settings = [crowd(200), { path: 'hosts.1.serviceMicros', value: 50_000 }];
   const at = appAt('ap', { settings }, 2e6);
   const onFrame = vi.spyOn(at.app, 'onFrame');
@@ -199,7 +199,7 @@ describe('the map of an overloaded service', () => {
     appAt('cp', { scenario: 'irctc', settings: [{ path: 'strategy', value: strategy }] }, until);
   const room = () => screen.queryByRole('region', { name: 'Waiting room' });
 
-  test('shows how many requests the full queue rejected, and which clients are retrying @prove', async () => {
+  test('shows how many requests the full queue rejected, and which clients are retrying', async () => {
     const at = rush('plain', 6.5e6);
     await show(at);
     const { rejections, retrying } = at.simulation.congestion;
@@ -214,7 +214,7 @@ describe('the map of an overloaded service', () => {
     expect(room()).toBeNull();
   });
 
-  test('shows the queue length and admission rate of its waiting room (admission control) @prove', async () => {
+  test('shows the queue length and admission rate of its waiting room (admission control)', async () => {
     const at = rush('room', 6.5e6);
     await show(at);
     const { waiting } = at.simulation.congestion;
@@ -249,7 +249,7 @@ test.each([
   },
 );
 
-test('messages on the map are labelled with their type, such as RequestVote, in slow motion but not at full speed @prove', () => {
+test('messages on the map are labelled with their type, such as RequestVote, in slow motion but not at full speed', () => {
   const names = (mode: Mode, factor: number) => {
     const speed = { auto: false, factor, because: 'chosen' } as const;
     const { app, simulation } = appAt(mode, { settings: [crowd(12)] }, 0, { speed, playing: true });
@@ -292,7 +292,7 @@ test('a replica’s map label animates occasional changes of its value but not r
 });
 
 test.each(LANGUAGE_CHOICES)(
-  'in the language $name, the map legend shows every symbol @prove',
+  'in the language $name, the map legend shows every symbol',
   async ({ id }) => {
     const { words } = await show(appAt('cp', {}, 0), id);
     const { marks } = await loadLegendWords(id);

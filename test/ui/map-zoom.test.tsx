@@ -80,7 +80,7 @@ const across = (fibres: readonly string[]): Point[] => {
   return line(stroke.from, stroke.to);
 };
 
-test('the mouse wheel zooms the map around the pointer and never scrolls the page @prove', async () => {
+test('the mouse wheel zooms the map around the pointer and never scrolls the page', async () => {
   render(<ControlledMap />);
   expect(whole()).toBeNull();
   const at = node('bkc');
@@ -144,7 +144,7 @@ test('a drag on a zoomed map cuts exactly the links that it crosses', () => {
   expect(onStrokeEnd.mock.lastCall?.[0].toSorted()).toEqual(WEST.toSorted());
 });
 
-test('the mouse wheel does not zoom the map during a drag that cuts network links @prove', async () => {
+test('the mouse wheel does not zoom the map during a drag that cuts network links', async () => {
   const onStrokeEnd = vi.fn();
   render(<ControlledMap onStrokeEnd={onStrokeEnd} />);
   const drawn = across(WEST);
@@ -156,7 +156,7 @@ test('the mouse wheel does not zoom the map during a drag that cuts network link
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('a second finger cancels a drag that would cut network links, and starts pinch zoom and pan @prove', async () => {
+test('a second finger cancels a drag that would cut network links, and starts pinch zoom and pan', async () => {
   const [onStrokeEnd, onStrokeCancel, onCable] = [vi.fn(), vi.fn(), vi.fn()];
   render(
     <ControlledMap onStrokeEnd={onStrokeEnd} onStrokeCancel={onStrokeCancel} onCable={onCable} />,
@@ -199,7 +199,7 @@ test('a second finger cancels a drag that would cut network links, and starts pi
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('when the `pointerup` event of a touch is missed, later touches are not mistaken for a pinch @prove', async () => {
+test('when the `pointerup` event of a touch is missed, later touches are not mistaken for a pinch', async () => {
   const onStrokeEnd = vi.fn();
   render(<ControlledMap onStrokeEnd={onStrokeEnd} />);
   pointer('Down', { x: 300, y: 300 }, finger(1));
@@ -216,7 +216,7 @@ test('when the `pointerup` event of a touch is missed, later touches are not mis
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('Shift-drag pans the map when it is zoomed in, and cuts network links when it is not @prove', async () => {
+test('Shift-drag pans the map when it is zoomed in, and cuts network links when it is not', async () => {
   const onStrokeStart = vi.fn();
   const { unmount } = render(
     <ControlledMap from={zoomedView(WHOLE, { x: 0.5, y: 0.5 }, 3)} onStrokeStart={onStrokeStart} />,

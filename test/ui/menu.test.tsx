@@ -34,7 +34,7 @@ it('the More menu includes the header’s links when the page is embedded', asyn
   expect(titles(screen.getByRole('dialog')).slice(0, 2)).toEqual(['Systems', 'Learn']);
 });
 
-it('the Back button returns from a panel to the More menu, and focuses that panel’s menu item @prove', async () => {
+it('the Back button returns from a panel to the More menu, and focuses that panel’s menu item', async () => {
   const house = await renderApp({ free: true });
   diagramStoreOf(house.theatre.app, openDiagramHarness().open, () => 0);
   openMenu(house);
@@ -63,7 +63,7 @@ it('the menu remembers the last used panel', async () => {
   expect(JSON.parse(saved.get('cap-local')!)).toMatchObject({ theme: 'dark', used: 'laboratory' });
 });
 
-it('the S key toggles the side-by-side comparison, and the O key opens the scenario editor @prove', async () => {
+it('the S key toggles the side-by-side comparison, and the O key opens the scenario editor', async () => {
   const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   click('Side by side');

@@ -17,7 +17,7 @@ async function panel(house: RenderedApp, id: 'why' | 'ladder' | 'measures') {
   return house.openPanel(id);
 }
 
-test('for a CRDT list, the panels report convergence instead of linearizability @prove', async () => {
+test('for a CRDT list, the panels report convergence instead of linearizability', async () => {
   const house = await openFocusedOn('shared', 'list');
   const does = (client: string, name: string, item: string): void => {
     const change: Change = { kind: 'act', name, fields: { item } };
@@ -51,7 +51,7 @@ test('for a CRDT list, the panels report convergence instead of linearizability 
   expect(ladder).not.toHaveTextContent(/0 answers|0 of/);
 });
 
-test('the dashboard, the “See why” panel and the metrics all report that seats were oversold during a partition @prove', async () => {
+test('the dashboard, the “See why” panel and the metrics all report that seats were oversold during a partition', async () => {
   const house = await openFocusedOn('seats', 'seats');
   const { actions } = house;
   act(() => actions.cut(['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru']));

@@ -27,7 +27,7 @@ async function openNumbers(house: RenderedApp): Promise<HTMLElement> {
 }
 
 describe('total, sticky and majority availability in the Metrics panel', () => {
-  it('a refusal on the minority side violates total and sticky availability, but not majority availability @prove', async () => {
+  it('a refusal on the minority side violates total and sticky availability, but not majority availability', async () => {
     const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
     expectMatchesEngine(house);
     const dialog = await openNumbers(house);
@@ -57,7 +57,7 @@ describe('total, sticky and majority availability in the Metrics panel', () => {
 });
 
 describe('the counts of fresh reads and of violations in the Metrics panel', () => {
-  it('the panel counts recent fresh reads, and counts the violations that occurred after convergence @prove', async () => {
+  it('the panel counts recent fresh reads, and counts the violations that occurred after convergence', async () => {
     const interventions = [
       CUT,
       pay(ms(2600), 'asha', 400),
@@ -101,7 +101,7 @@ const rowsOf = (dialog: HTMLElement): string[] =>
     .map((row) => row.textContent ?? '');
 
 describe('the list of operations behind a count in the Metrics panel', () => {
-  it('clicking an availability count opens the list, and Back returns to the Metrics panel @prove', async () => {
+  it('clicking an availability count opens the list, and Back returns to the Metrics panel', async () => {
     const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
     const drawer = await openNumbers(house);
     click('1 of 1 answered: yes, so far', drawer);
@@ -119,7 +119,7 @@ describe('the list of operations behind a count in the Metrics panel', () => {
     ]);
   });
 
-  it('shows 50 operations at first and 50 earlier ones on request @prove', async () => {
+  it('shows 50 operations at first and 50 earlier ones on request', async () => {
     const house = await renderApp({ free: true });
     house.actions.openFile(JSON.stringify(runOf({ scenario: 'mumbai-island-cut', mode: 'ap' })));
     house.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
@@ -140,7 +140,7 @@ describe('the list of operations behind a count in the Metrics panel', () => {
 });
 
 describe('the Metrics panel', () => {
-  it('shows the run’s latencies, and clicking one lists the operations at least that slow @prove', async () => {
+  it('shows the run’s latencies, and clicking one lists the operations at least that slow', async () => {
     const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
     const { latency } = house.state().slice.meters;
@@ -185,7 +185,7 @@ describe('the Metrics panel', () => {
     expect(drawer).toHaveTextContent('None are waiting.');
   });
 
-  it('reports lagging replicas and pending hinted handoffs during a partition @prove', async () => {
+  it('reports lagging replicas and pending hinted handoffs during a partition', async () => {
     const house = await renderPlayed(
       runOf({ mode: 'ap', interventions: crisis.slice(0, -1) }),
       ms(4200),
@@ -199,7 +199,7 @@ describe('the Metrics panel', () => {
     );
   });
 
-  it('shows each client’s session guarantees, with evidence for a violation @prove', async () => {
+  it('shows each client’s session guarantees, with evidence for a violation', async () => {
     const others = ['nariman-point', 'worli', 'andheri', 'vashi'];
     const interventions = [
       ...others.map((host, i) => {
@@ -247,7 +247,7 @@ describe('the Metrics panel', () => {
     );
   });
 
-  it('shows up-to-date request counts when playback is paused, even after thousands of requests @prove', async () => {
+  it('shows up-to-date request counts when playback is paused, even after thousands of requests', async () => {
     const house = await renderApp({ free: true });
     const { actions } = house;
     const settings = [{ path: 'crowd.size', value: 200 }];
@@ -271,7 +271,7 @@ describe('the Metrics panel', () => {
     expect(counted()).toEqual([read.count, write.count]);
   });
 
-  it('gives the same chart values through the keyboard slider and the table view @prove', async () => {
+  it('gives the same chart values through the keyboard slider and the table view', async () => {
     const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
     const title = 'Divergence over time';
@@ -299,7 +299,7 @@ describe('the Metrics panel', () => {
     expect(within(chart).getByRole('slider').getAttribute('aria-valuetext')).toMatch(/^5–6 s/);
   });
 
-  it.each(['hi-Latn', 'hi'] as const)('is translated into %s @prove', async (language) => {
+  it.each(['hi-Latn', 'hi'] as const)('is translated into %s', async (language) => {
     const house = await renderApp({ free: true, language });
     const drawer = await house.openPanel('measures');
     house.settle();

@@ -23,7 +23,7 @@ async function shown(): Promise<RenderedApp & { readonly left: number }> {
 }
 
 describe('jumping back to the moment that caused a violation', () => {
-  it('pauses playback and names the write that the stale replica had missed @prove', async () => {
+  it('pauses playback and names the write that the stale replica had missed', async () => {
     const { state, left } = await shown();
     const { cause } = state().moment!.violation;
     expect(state()).toMatchObject({ playhead: cause.at, playing: false, panel: null });
@@ -36,7 +36,7 @@ describe('jumping back to the moment that caused a violation', () => {
     ).toBeInTheDocument();
   });
 
-  it('the “Back to” button returns to the time that the user jumped from and resumes playback @prove', async () => {
+  it('the “Back to” button returns to the time that the user jumped from and resumes playback', async () => {
     const { state, settle, left } = await shown();
     const { run } = state();
     click(/^Back to/);
@@ -47,7 +47,7 @@ describe('jumping back to the moment that caused a violation', () => {
     expect(state().run).toBe(run);
   });
 
-  it('the “Back to” button disappears once playback reaches the time that the user jumped from @prove', async () => {
+  it('the “Back to” button disappears once playback reaches the time that the user jumped from', async () => {
     const { state, until, left } = await shown();
     click('Play');
     until(({ playhead }) => playhead > state().moment!.at);
@@ -57,7 +57,7 @@ describe('jumping back to the moment that caused a violation', () => {
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
-  it('the highlight on the violation’s cause is cleared when the user sends a new request @prove', async () => {
+  it('the highlight on the violation’s cause is cleared when the user sends a new request', async () => {
     const { state, until } = await shown();
     const phone = get.region(/^Asha/);
     click(/check the balance/, phone);

@@ -36,7 +36,7 @@ const goOn = (house: RenderedApp): void => {
   house.until(({ slice }) => slice.phones[0]!.last?.outcome != null);
 };
 
-test('when the user drops a client’s request in the message list, the request’s outcome is unknown @prove', async () => {
+test('when the user drops a client’s request in the message list, the request’s outcome is unknown', async () => {
   const [house, panel] = await opened(request);
   const list = get.group('In flight now', panel);
   const first = get.radio(/^Asha’s request.* · pay ₹400$/, list);
@@ -59,7 +59,7 @@ test('when the user drops a client’s request in the message list, the request�
   expect(again.traceHash()).toBe(slice.traceHash);
 });
 
-test('a message that the user holds back is listed under “Active faults” and can be released there @prove', async () => {
+test('a message that the user holds back is listed under “Active faults” and can be released there', async () => {
   const [house, panel] = await opened(request);
   click('Hold it back', panel);
   await house.expectAnnounced('Held back: Asha’s request. It waits where it arrives.');
@@ -70,7 +70,7 @@ test('a message that the user holds back is listed under “Active faults” and
   expect(house.state().slice.phones[0]!.last).toMatchObject({ outcome: 'ok' });
 });
 
-test('a duplicated payment request is applied only once @prove', async () => {
+test('a duplicated payment request is applied only once', async () => {
   const [house, panel] = await opened(passedOn);
   click('Duplicate it', panel);
   await house.expectAnnounced('Duplicated: Asha’s request, forwarded from Nariman Point to BKC.');
@@ -118,7 +118,7 @@ async function tap(id: number): Promise<void> {
   fireEvent.click(spot);
 }
 
-test('clicking overlapping messages on the map asks which message is meant @prove', async () => {
+test('clicking overlapping messages on the map asks which message is meant', async () => {
   const copied: FlightFilter = ({ messageClass }) => messageClass === 'copy';
   const theatre = await onMap(copied, 'ap');
   await tap(flying(theatre, copied)!.id);
@@ -133,7 +133,7 @@ test('clicking overlapping messages on the map asks which message is meant @prov
   expect(theatre.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
 });
 
-test('clicking a message on the map offers to drop, hold or duplicate it @prove', async () => {
+test('clicking a message on the map offers to drop, hold or duplicate it', async () => {
   const theatre = await onMap(passedOn, 'cp');
   const { app, settle } = theatre;
   await tap(flying(theatre, passedOn)!.id);

@@ -39,7 +39,7 @@ function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
 }
 
 describe('the guided intro', () => {
-  it('shows each step’s caption in English @prove', async () => {
+  it('shows each step’s caption in English', async () => {
     const house = await renderApp();
     const said = captions(house);
     expect(said.get('hello')).toBe(
@@ -72,7 +72,7 @@ describe('the guided intro', () => {
   });
 
   it.each<Language>(['hi-Latn', 'hi'])(
-    'shows every caption in %s, with the technical terms in English @prove',
+    'shows every caption in %s, with the technical terms in English',
     async (language) => {
       const house = await renderApp({ language });
       const said = captions(house);
@@ -99,7 +99,7 @@ describe('the guided intro', () => {
     },
   );
 
-  it('in CP mode, shows a refused payment as failed and leaves it out of the list of operations @prove', async () => {
+  it('in CP mode, shows a refused payment as failed and leaves it out of the list of operations', async () => {
     const house = await renderApp();
     house.until((state) => {
       if (state.asked !== null && state.openingStep !== 'rule') house.actions.proceed();
@@ -113,7 +113,7 @@ describe('the guided intro', () => {
     expect(textsOf(order.children)).toEqual(['Asha paid ₹100', 'Ravi saw ₹500', 'Ravi paid ₹300']);
   });
 
-  it('waits for the user to act at exactly five steps @prove', async () => {
+  it('waits for the user to act at exactly five steps', async () => {
     const house = await renderApp();
     const labels: Partial<Record<OpeningStepId, string>> = {};
     house.until((state) => {
@@ -128,7 +128,7 @@ describe('the guided intro', () => {
 });
 
 describe('the guided intro’s questions that ask the user to predict an outcome', () => {
-  it('the user can answer each question during playback, and is then shown the actual outcome @prove', async () => {
+  it('the user can answer each question during playback, and is then shown the actual outcome', async () => {
     const house = await renderApp({});
     const goOn = (to: OpeningStepId): void => {
       while (house.state().openingStep !== to) {

@@ -27,7 +27,7 @@ async function open(system: string, seconds: number) {
   return { house, eventually: house.eventually };
 }
 
-it('the train booking case study compares four ways to handle overload, and only AP sells a berth twice @prove', async () => {
+it('the train booking case study compares four ways to handle overload, and only AP sells a berth twice', async () => {
   await open('irctc', 0);
   fireEvent.click(await find.button('Compare all'));
   const table = within(await screen.findByRole('table'));
@@ -52,7 +52,7 @@ it('the train booking case study compares four ways to handle overload, and only
   expect(cells).toEqual(rows.flatMap((row) => [row, row]));
 });
 
-it('the train booking case study lets the user pick three of its four overload strategies to compare @prove', async () => {
+it('the train booking case study lets the user pick three of its four overload strategies to compare', async () => {
   const user = userEvent.setup();
   const { house, eventually } = await open('irctc', 9);
   // Wait for the case study to load, so that "Side by side" compares its overload strategies, not CP and AP.
@@ -92,7 +92,7 @@ it('the train booking case study lets the user pick three of its four overload s
   }
 });
 
-it('in the online sale case study, rescheduling or removing the waiting room (admission control) updates the payment counts @prove', async () => {
+it('in the online sale case study, rescheduling or removing the waiting room (admission control) updates the payment counts', async () => {
   const { house, eventually } = await open('big-billion-days', 38);
   fireEvent.click(await find.button('Decisions'));
   const panel = await find.dialog('Decisions');

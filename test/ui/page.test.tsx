@@ -10,7 +10,7 @@ const openAbout = ({ theatre }: RenderedApp): void =>
   act(() => theatre.app.actions.openPanel('about'));
 
 describe('the app outside the guided intro', () => {
-  it('single-key shortcuts can partition the network and make payments @prove', async () => {
+  it('single-key shortcuts can partition the network and make payments', async () => {
     const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -34,7 +34,7 @@ describe('the app outside the guided intro', () => {
     expect(dialog).not.toHaveTextContent('Asha');
   });
 
-  it('when all requests were refused, the dashboard reports that nobody got an answer @prove', async () => {
+  it('when all requests were refused, the dashboard reports that nobody got an answer', async () => {
     const house = await renderFreePlay();
     const board = get.region('Live metrics');
     expect(board).toHaveTextContent('Switch traffic on');
@@ -47,7 +47,7 @@ describe('the app outside the guided intro', () => {
     expect(board).not.toHaveTextContent('Switch traffic on');
   });
 
-  it('before the first reply, the dashboard suggests traffic only while it is off @prove', async () => {
+  it('before the first reply, the dashboard suggests traffic only while it is off', async () => {
     const house = await renderFreePlay();
     expect(get.region('Live metrics')).toHaveTextContent('Switch traffic on');
     act(() => house.actions.play(false));
@@ -64,7 +64,7 @@ describe('the app outside the guided intro', () => {
     expect(get.region('Live metrics')).not.toHaveTextContent('Switch traffic on');
   });
 
-  it('switching to AP replays the user’s partition and payments, and explains the resulting double spend @prove', async () => {
+  it('switching to AP replays the user’s partition and payments, and explains the resulting double spend', async () => {
     const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -89,7 +89,7 @@ describe('the app outside the guided intro', () => {
     expect(within(why).getAllByRole('row').length).toBeGreaterThanOrEqual(3);
   });
 
-  it('a slow replay after a mode change shows its progress and can be cancelled @prove', async () => {
+  it('a slow replay after a mode change shows its progress and can be cancelled', async () => {
     // `lookMs` and `frameMs` set the fake clock so that the replay advances about one simulated second per frame.
     const house = await renderApp({ free: true, lookMs: 7, frameMs: 200 });
     house.until(({ playhead }) => playhead > 1_100_000);
@@ -116,7 +116,7 @@ describe('the app outside the guided intro', () => {
     expect(screen.getByText('Stopped: this is the run as it was.')).toBeVisible();
   });
 
-  it('pays the amount selected in the client’s controls @prove', async () => {
+  it('pays the amount selected in the client’s controls', async () => {
     const house = await renderFreePlay();
     change(screen.getByRole('combobox', { name: 'Asha: Amount to pay' }), '50');
     click('Asha: pay ₹50');
@@ -128,7 +128,7 @@ describe('the app outside the guided intro', () => {
     expect(screen.getByRole('dialog')).toHaveTextContent('pay ₹50');
   });
 
-  it('shows when a client last learned its balance: “at start”, “just now” or some seconds ago @prove', async () => {
+  it('shows when a client last learned its balance: “at start”, “just now” or some seconds ago', async () => {
     const house = await renderFreePlay();
     expect(get.region(/Ravi/)).toHaveTextContent('₹600at start');
     click('Asha: pay ₹400');
@@ -162,7 +162,7 @@ describe('the app outside the guided intro', () => {
     expect(house.state().slice.cuts).toEqual({});
   });
 
-  it('reports an invalid share link and keeps the current run @prove', async () => {
+  it('reports an invalid share link and keeps the current run', async () => {
     const house = await renderFreePlay();
     const before = house.state().run;
     openMenu(house);
@@ -188,7 +188,7 @@ describe('the app outside the guided intro', () => {
     expect(screen.getByText(/Line 1, column 1: A scenario begins with \{/)).toBeVisible();
   });
 
-  it('offers a share link that includes the language only if that option is ticked @prove', async () => {
+  it('offers a share link that includes the language only if that option is ticked', async () => {
     const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -201,7 +201,7 @@ describe('the app outside the guided intro', () => {
     expect(link.value).not.toBe(without);
   });
 
-  it('“About this run” lists the links that the user cut and offers a rerun with another seed @prove', async () => {
+  it('“About this run” lists the links that the user cut and offers a rerun with another seed', async () => {
     const house = await renderFreePlay();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -220,7 +220,7 @@ describe('the app outside the guided intro', () => {
     );
   });
 
-  it('the displayed trace hash matches that of a simulation run up to the displayed time @prove', async () => {
+  it('the displayed trace hash matches that of a simulation run up to the displayed time', async () => {
     const house = await renderApp({ free: true });
     press('q');
     house.untilAnswered(1);
@@ -239,7 +239,7 @@ describe('the app outside the guided intro', () => {
     }
   });
 
-  it('“About this run” names each injected fault @prove', async () => {
+  it('“About this run” names each injected fault', async () => {
     const house = await renderFreePlay();
     act(() => house.actions.intervene({ kind: 'pause', host: 'worli' }));
     house.until(({ run }) => run.interventions.length === 1);
@@ -252,7 +252,7 @@ describe('the app outside the guided intro', () => {
     expect(await named(/^\d+\.\d\ss: the block on messages from BKC to Vashi$/)).toBeVisible();
   });
 
-  it('“About this run” lists scripted events in time order, separately from the user’s actions @prove', async () => {
+  it('“About this run” lists scripted events in time order, separately from the user’s actions', async () => {
     const house = await renderFreePlay();
     const { scenario } = house.state();
     const cut = { kind: 'cut', fibres: ['harbour'] } as const;
@@ -291,7 +291,7 @@ it.each([true, false])(
 
 describe('the guided intro’s closing screen', () => {
   it.each(['en', 'hi-Latn', 'hi'] as const)(
-    'defines consistency, availability and partition tolerance in the language %s @prove',
+    'defines consistency, availability and partition tolerance in the language %s',
     async (language) => {
       const house = await renderApp({ language });
       playThrough(house);
@@ -310,7 +310,7 @@ describe('the guided intro’s closing screen', () => {
     ['Open the playground', async (house: RenderedApp) => expect(house.state().panel).toBeNull()],
     ['Test my own system', () => expect(find.dialog('Own system')).resolves.toBeVisible()],
   ])(
-    'a button that opens another part of the app also ends the intro: “%s” @prove',
+    'a button that opens another part of the app also ends the intro: “%s”',
     async (door, then) => {
       const house = await renderApp();
       playThrough(house);
@@ -322,7 +322,7 @@ describe('the guided intro’s closing screen', () => {
     },
   );
 
-  it('the “Show it to a room” button restarts the guided intro in presenter view @prove', async () => {
+  it('the “Show it to a room” button restarts the guided intro in presenter view', async () => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');
@@ -333,7 +333,7 @@ describe('the guided intro’s closing screen', () => {
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: false, sound: false });
   });
 
-  it('“Learn it step by step” replays the guided intro, one step per press of Enter @prove', async () => {
+  it('“Learn it step by step” replays the guided intro, one step per press of Enter', async () => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');
@@ -363,7 +363,7 @@ describe('the guided intro’s closing screen', () => {
   });
 });
 
-it('the guided intro’s closing screen offers neither Pause nor Undo @prove', async () => {
+it('the guided intro’s closing screen offers neither Pause nor Undo', async () => {
   const house = await renderApp();
   playThrough(house);
   for (const name of ['Pause', 'Undo']) expect(screen.queryByRole('button', { name })).toBeNull();
@@ -383,7 +383,7 @@ it('in the guided intro, when the user cuts the wrong network link, a notice off
 });
 
 describe('the first screen of the app', () => {
-  it('offers three languages and a Skip button that ends the guided intro @prove', async () => {
+  it('offers three languages and a Skip button that ends the guided intro', async () => {
     const house = await renderApp({ language: 'hi' });
     for (const name of ['English', 'Hinglish', 'हिन्दी']) {
       // Without CSS, all three language pickers are rendered: header row, header menu and mobile map.

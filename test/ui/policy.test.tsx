@@ -6,7 +6,7 @@ import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
 import { renderStage } from './render-app.tsx';
 import { ms } from './runs.ts';
 
-it('the map shows each city’s consistency level as set by the adaptive policy, and why it changed @prove', async () => {
+it('the map shows each city’s consistency level as set by the adaptive policy, and why it changed', async () => {
   const page = await renderStage('adaptive', { map: <LiveMap /> });
   const { actions } = page;
   actions.tune([{ path: 'strategy', value: 'by-silence' }]);

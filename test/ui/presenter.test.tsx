@@ -36,7 +36,7 @@ function walk(house: RenderedApp): readonly string[] {
 }
 
 describe('presenter view, operated with a presentation remote’s keys', () => {
-  it('PageDown advances through the scripted events in order, and a caption announces each one @prove', async () => {
+  it('PageDown advances through the scripted events in order, and a caption announces each one', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     press('PageDown');
@@ -63,7 +63,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     }
   });
 
-  it('stepping forwards and backwards skips the events of background traffic @prove', async () => {
+  it('stepping forwards and backwards skips the events of background traffic', async () => {
     const house = await renderApp({ free: true, traffic: true });
     house.until(({ playhead }) => playhead > 2_500_000);
     press('1');
@@ -76,7 +76,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     expect(house.state().playhead).toBe(house.state().run.interventions[0]?.at);
   });
 
-  it('starts the guided intro from the beginning when entered, even if the intro has already finished @prove', async () => {
+  it('starts the guided intro from the beginning when entered, even if the intro has already finished', async () => {
     const house = await renderApp();
     await enter(house);
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
@@ -87,7 +87,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
   });
 
-  it('treats the arrow keys as Next and Back, unless the user has focused a control by keyboard @prove', async () => {
+  it('treats the arrow keys as Next and Back, unless the user has focused a control by keyboard', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     press('ArrowRight');
@@ -106,7 +106,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     expect(caption()).toMatch(/^Next: Asha pays/);
   });
 
-  it('PageDown closes an open panel that cannot scroll any further @prove', async () => {
+  it('PageDown closes an open panel that cannot scroll any further', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
     click('More');
@@ -126,7 +126,7 @@ const EXPECTED_SUMMARIES: Readonly<Record<string, RegExp>> = {
   control: /^The control room tried /,
 };
 
-it('in presenter view, PageDown steps through the guided intro and then through the case studies’ demos @prove', async () => {
+it('in presenter view, PageDown steps through the guided intro and then through the case studies’ demos', async () => {
   const house = await renderApp();
   await enter(house);
   walk(house);
@@ -164,7 +164,7 @@ it('in presenter view, PageDown steps through the guided intro and then through 
   house.until(({ scenario }) => scenario.name === 'merging');
 });
 
-it('presenter view skips a demo that the user has already started from the case study’s panel @prove', async () => {
+it('presenter view skips a demo that the user has already started from the case study’s panel', async () => {
   const house = await renderStage('trains');
   await enter(house);
   const text = await loadText('trains', 'en');
@@ -202,7 +202,7 @@ it('PageDown does not enter presenter view if the timeline has focus, Ctrl is he
   await find.button('Stop presenting');
 });
 
-it('presenter view advances with the Next button and exits on browser Back @prove', async () => {
+it('presenter view advances with the Next button and exits on browser Back', async () => {
   const house = await renderApp({ free: true });
   await enter(house);
   const next = get.button('Next');
@@ -222,7 +222,7 @@ it('presenter view advances with the Next button and exits on browser Back @prov
   expect(house.state().led).toBe(false);
 });
 
-it('with a read-only run open, presenter view’s PageDown announces the guided intro, and a second press starts it @prove', async () => {
+it('with a read-only run open, presenter view’s PageDown announces the guided intro, and a second press starts it', async () => {
   const house = await renderApp({ free: true });
   house.theatre.app.store.setState({ lock: 'play' });
   await enter(house);
@@ -234,7 +234,7 @@ it('with a read-only run open, presenter view’s PageDown announces the guided 
   expect(house.state()).toMatchObject({ openingStep: 'hello', lock: 'none' });
 });
 
-it('starting the guided intro from presenter view closes a comparison @prove', async () => {
+it('starting the guided intro from presenter view closes a comparison', async () => {
   const house = await renderApp({ free: true });
   house.actions.compare([{ run: { ...house.state().run, mode: 'ap' }, parked: [] }]);
   house.settle();

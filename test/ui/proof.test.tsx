@@ -81,7 +81,7 @@ describe('the diagram that proves a linearizability violation in a simulated run
     ['mumbai-island-cut', 'tunable', 4],
     ['india-dc-cut', 'ap', 2],
   ] as const)(
-    'matches the checker’s evidence for every violation in the scenario %s under mode %s @prove',
+    'matches the checker’s evidence for every violation in the scenario %s under mode %s',
     (scenario, mode, seed) => {
       const simulation = simulated(runOf({ scenario, mode, seed }), ms(16_000));
       const { violations } = simulation.measures();
@@ -131,7 +131,7 @@ function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: 
   return runHistories({ scenario, run, history })[0]!;
 }
 
-it('a violating history becomes linearizable if the faulty reply is replaced by the value that the explanation suggests @prove', () => {
+it('a violating history becomes linearizable if the faulty reply is replaced by the value that the explanation suggests', () => {
   let fine = 0;
   for (let seed = 1; seed <= 12; seed++) {
     const run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed });

@@ -47,7 +47,7 @@ function pageAfter(...interventions: Intervention[]) {
   return { state, signs, status };
 }
 
-test('a city’s map label shows “primary” if the primary is there, and otherwise its live followers’ largest lag @prove', () => {
+test('a city’s map label shows “primary” if the primary is there, and otherwise its live followers’ largest lag', () => {
   const { status } = pageAfter(cut('delhi-3-link'), { kind: 'crash', at: 1, host: 'bengaluru-1' });
   expect(status('mumbai')).toEqual(['primary']);
   expect(status('delhi')).toEqual([expect.stringMatching(/^lag [34]\.\d s$/)]);
@@ -60,7 +60,7 @@ test('on a small map, a host is labelled only if it is the primary, serves clien
   expect(signs(true).map(({ host }) => host)).toEqual(['ahmedabad', 'goa', 'lucknow', 'mumbai']);
 });
 
-test('a cut-off follower’s lag gauge shows a large lag even when the map is too small for the follower’s label @prove', () => {
+test('a cut-off follower’s lag gauge shows a large lag even when the map is too small for the follower’s label', () => {
   const { state } = pageAfter(cut('goa-mumbai'));
   const { lags, signs } = mapModel(en, state, [], true, countryAtlasOf(edge));
   expect(signs.map(({ host }) => host)).not.toContain('goa');
@@ -69,7 +69,7 @@ test('a cut-off follower’s lag gauge shows a large lag even when the map is to
   expect(lags).not.toHaveProperty('mumbai');
 });
 
-test('on a phone-sized map, no replica label covers another or lies under a button, and names stay legible @prove', () => {
+test('on a phone-sized map, no replica label covers another or lies under a button, and names stay legible', () => {
   const signs = pageAfter().signs(true);
   const overlays = [
     { x: 0, y: 0, width: 360, height: 40 },
@@ -90,7 +90,7 @@ test('on a phone-sized map, no replica label covers another or lies under a butt
   }
 });
 
-test('a lagging follower’s label shows “<0.1 s” instead of rounding its lag to zero @prove', () => {
+test('a lagging follower’s label shows “<0.1 s” instead of rounding its lag to zero', () => {
   const [sign] = pageAfter().signs(false);
   const role = { role: 'follower', lag: { time: 0, entries: 3 } };
   const { lines } = withReplication(en, sign, role, false).status;

@@ -37,7 +37,7 @@ function watched(mode: Mode) {
 }
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  'in mode %s, incremental operation counts match a full recount across seeks, faults and undo @prove',
+  'in mode %s, incremental operation counts match a full recount across seeks, faults and undo',
   (mode) => {
     const { host, at } = watched(mode);
     const { scenario } = host;
@@ -82,7 +82,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
   },
 );
 
-test('updating the incremental operation counts inspects only the operations that are new or were still open @prove', () => {
+test('updating the incremental operation counts inspects only the operations that are new or were still open', () => {
   const { at } = watched('ap');
   const before = at(ms(20_000));
   const slice = at(ms(20_100));

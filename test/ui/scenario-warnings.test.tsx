@@ -6,7 +6,7 @@ import { openEditorPanel } from './editor-harness.tsx';
 import { renderFreePlay } from './render-app.tsx';
 import { get } from './user.ts';
 
-it('a scenario with a faster-than-light network link gets a warning but still runs @prove', async () => {
+it('a scenario with a faster-than-light network link gets a warning but still runs', async () => {
   const house = await renderFreePlay();
   const draft = citiesDraft();
   const [first, second] = draft.fibres;

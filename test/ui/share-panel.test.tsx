@@ -11,7 +11,7 @@ import { click, download, find, get } from './user.ts';
 const heal = { kind: 'heal', at: 1, fibres: ISLAND } as const;
 const timeline = Array.from({ length: 4000 }, () => ({ ...heal, fibres: [...ISLAND] }));
 
-it('a run too large for a share link can be saved as a file and reopened unchanged @prove', async () => {
+it('a run too large for a share link can be saved as a file and reopened unchanged', async () => {
   const house = await renderApp({ free: true });
   const { actions } = house;
   actions.openFile(JSON.stringify({ ...mumbai, name: 'long', timeline }));
@@ -49,7 +49,7 @@ async function playing(): Promise<RenderedApp> {
   return house;
 }
 
-it('the Share panel encodes the chosen title, read-only lock, start time and language in the share link @prove', async () => {
+it('the Share panel encodes the chosen title, read-only lock, start time and language in the share link', async () => {
   const house = await playing();
   fireEvent.click(shareButton());
   const { playhead } = house.state();
@@ -82,7 +82,7 @@ it('the Share panel encodes the chosen title, read-only lock, start time and lan
   house.until((state) => state.playhead > playhead);
 });
 
-it('a read-only share link shows its title and blocks changes to the run until “Make my own copy” is clicked @prove', async () => {
+it('a read-only share link shows its title and blocks changes to the run until “Make my own copy” is clicked', async () => {
   const house = await playing();
   const { fragment } = house.actions.link({ title: 'Only <b>look</b>', lock: 'play' });
   house.actions.openLink(fragment);
@@ -105,7 +105,7 @@ it('a read-only share link shows its title and blocks changes to the run until �
   expect(banner).toHaveTextContent('Only <b>look</b>');
 });
 
-it('the share panel shows a QR code, and warns when the link may be too long to scan @prove', async () => {
+it('the share panel shows a QR code, and warns when the link may be too long to scan', async () => {
   const address = vi.spyOn(location, 'href', 'get').mockReturnValue('https://school.example/');
   onTestFinished(() => address.mockRestore());
   const house = await playing();
@@ -130,7 +130,7 @@ it('the share panel shows a QR code, and warns when the link may be too long to 
   expect(dense).toHaveTextContent(/^This link has [\d,]+ characters\. Some phones may fail/);
 });
 
-it('a share link omits other timeline branches by default, unless the user is comparing the run with one of them @prove', async () => {
+it('a share link omits other timeline branches by default, unless the user is comparing the run with one of them', async () => {
   const house = await playing();
   const { actions } = house;
   actions.cut(ISLAND);
@@ -181,7 +181,7 @@ function selected(): string {
   return value.slice(selectionStart ?? 0, selectionEnd ?? 0);
 }
 
-it('without the Clipboard API, the Share panel copies via execCommand, or selects the link for manual copying @prove', async () => {
+it('without the Clipboard API, the Share panel copies via execCommand, or selects the link for manual copying', async () => {
   await playing();
   const copied: string[] = [];
   let allowed = true;
@@ -204,7 +204,7 @@ it('without the Clipboard API, the Share panel copies via execCommand, or select
   expect(selected()).toBe(linkField().value);
 });
 
-it('if the browser denies native sharing, the Share panel selects the link’s text for copying by hand @prove', async () => {
+it('if the browser denies native sharing, the Share panel selects the link’s text for copying by hand', async () => {
   await playing();
   let refusal = 'AbortError';
   const share = vi.fn(() => Promise.reject(new DOMException('no', refusal)));

@@ -43,7 +43,7 @@ async function opened(): Promise<Opened> {
 const rows = (panel: HTMLElement): string[] => textsOf(within(panel).getAllByRole('row').slice(1));
 
 describe('the space-time diagram', () => {
-  it('describes a selected message and traces its causal chain back to the user’s request @prove', async () => {
+  it('describes a selected message and traces its causal chain back to the user’s request', async () => {
     const { panel } = await opened();
     await press(panel, 'Table');
     await press(panel, /^Worli to BKC: A reply about Asha’s payment/);
@@ -65,7 +65,7 @@ describe('the space-time diagram', () => {
     expect(get.button(/^Worli to BKC \d/, panel)).toBeVisible();
   });
 
-  it('the user can select an event with the slider and jump to its time without changing the run @prove', async () => {
+  it('the user can select an event with the slider and jump to its time without changing the run', async () => {
     const { house, panel } = await opened();
     const steps = within(panel).getByRole('slider', { name: 'Space-time diagram' });
     change(steps, '3');
@@ -83,7 +83,7 @@ describe('the space-time diagram', () => {
     expect(panel.querySelector('.st-later')).not.toBeNull();
   });
 
-  it('keeps the last activity in view through a long idle period @prove', async () => {
+  it('keeps the last activity in view through a long idle period', async () => {
     const { house, panel } = await opened();
     act(() => house.actions.setSpeed(10));
     fireEvent.keyDown(document.body, { key: ' ' });
@@ -101,7 +101,7 @@ describe('the space-time diagram', () => {
     expect(panel).not.toHaveTextContent('Nothing was done since');
   });
 
-  it('keeps showing the same payment when the user seeks back to an idle moment shortly before it @prove', async () => {
+  it('keeps showing the same payment when the user seeks back to an idle moment shortly before it', async () => {
     const { house } = await opened();
     const { store } = diagramStoreOf(house.theatre.app);
     act(() => house.actions.setSpeed(10));
@@ -123,7 +123,7 @@ describe('the space-time diagram', () => {
     expect(store.getState().woven).toMatchObject({ sight, operations });
   });
 
-  it('shows a tooltip for a hovered operation and selects it on click @prove', async () => {
+  it('shows a tooltip for a hovered operation and selects it on click', async () => {
     const { panel } = await opened();
     const place = panel.querySelector('.st-place')!;
     const bar = panel.querySelector('.st-operation > rect')!;
@@ -140,7 +140,7 @@ describe('the space-time diagram', () => {
     expect(panel.querySelector('.panel-lead')).toHaveTextContent(said);
   });
 
-  it('filters by message kind, host and operation, and reports how many messages are hidden @prove', async () => {
+  it('filters by message kind, host and operation, and reports how many messages are hidden', async () => {
     const { panel } = await opened();
     await press(panel, 'Table');
     expect(rows(panel).some((row) => row.includes('A vote request'))).toBe(true);
@@ -159,7 +159,7 @@ describe('the space-time diagram', () => {
     expect(rows(panel).length).toBeGreaterThan(2);
   });
 
-  it('highlights the two conflicting payments when opened from the explanation of a violation @prove', async () => {
+  it('highlights the two conflicting payments when opened from the explanation of a violation', async () => {
     const scrolled = vi.spyOn(Element.prototype, 'scrollIntoView');
     onTestFinished(() => scrolled.mockRestore());
     const house = await renderFreePlay();
@@ -197,7 +197,7 @@ describe('the space-time diagram', () => {
     expect(get.button(/^Space-time diagram/)).toHaveFocus();
   });
 
-  it('restarts its worker after a crash and gives up after the fourth crash @prove', async () => {
+  it('restarts its worker after a crash and gives up after the fourth crash', async () => {
     const { house, loom: harness } = await opened();
     const { store } = diagramStoreOf(house.theatre.app);
     const { woven: before } = store.getState();
@@ -210,7 +210,7 @@ describe('the space-time diagram', () => {
     expect([harness.opened(), harness.closed()]).toEqual([4, 4]);
   });
 
-  it('closes its worker and discards its data when the panel closes @prove', async () => {
+  it('closes its worker and discards its data when the panel closes', async () => {
     const { house, loom: harness, panel } = await opened();
     expect([harness.opened(), harness.closed()]).toEqual([1, 0]);
     fireEvent.keyDown(panel, { key: 'Escape' });

@@ -29,7 +29,7 @@ const selectedMode = (): string | undefined =>
     ?.closest('label')
     ?.textContent?.trim();
 
-it('the user can switch from CP to AP in the middle of a run, and undo the switch @prove', async () => {
+it('the user can switch from CP to AP in the middle of a run, and undo the switch', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   expect(selectedMode()).toMatch(/^CP/);
@@ -53,7 +53,7 @@ it('the user can switch from CP to AP in the middle of a run, and undo the switc
   expect(selectedMode()).toMatch(/^CP/);
 });
 
-it('after a mid-run switch from CP to AP, “About this run” and the exports name the new mode @prove', async () => {
+it('after a mid-run switch from CP to AP, “About this run” and the exports name the new mode', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   const { openPanel } = house.actions;
@@ -69,7 +69,7 @@ it('after a mid-run switch from CP to AP, “About this run” and the exports n
   expect(below(words, house.state()).at(-1)?.text).toMatch(/^AP/);
 });
 
-it('the side-by-side view compares three different modes even if the run switched mode partway through @prove', async () => {
+it('the side-by-side view compares three different modes even if the run switched mode partway through', async () => {
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   await switchTo(house, 'AP');

@@ -26,7 +26,7 @@ async function partitionedRun(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise
   return house;
 }
 
-test('arrow, Home and End keys move the playhead without changing the run @prove', async () => {
+test('arrow, Home and End keys move the playhead without changing the run', async () => {
   const house = await partitionedRun();
   const says = await loadTime('en');
   const user = userEvent.setup();
@@ -47,7 +47,7 @@ test('arrow, Home and End keys move the playhead without changing the run @prove
 });
 
 test.each(['en', 'hi-Latn', 'hi'] as const)(
-  'in the language %s, the timeline panel can compare, rename and reopen an alternative branch of the run @prove',
+  'in the language %s, the timeline panel can compare, rename and reopen an alternative branch of the run',
   async (language) => {
     const house = await partitionedRun(language);
     const says = await loadTime(language);
@@ -88,7 +88,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
   },
 );
 
-test('cutting a link after rewinding shows a notice that a new timeline branch begins @prove', async () => {
+test('cutting a link after rewinding shows a notice that a new timeline branch begins', async () => {
   const house = await partitionedRun();
   const says = await loadTime('en');
   const { actions } = house;

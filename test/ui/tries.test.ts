@@ -43,7 +43,7 @@ function play({ scenario }: SystemRecord, one: Try, isHurried = false) {
   return { captions: [...captions], ...theatre.state() };
 }
 
-it('a case study’s scripted demo performs each action at its scheduled time, even when the user skips ahead @prove', () => {
+it('a case study’s scripted demo performs each action at its scheduled time, even when the user skips ahead', () => {
   const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
   const one = system.tries!.find(({ id }) => id === 'say-how-old')!;
   const { run } = play(system, one, true);
@@ -69,14 +69,14 @@ function whileLoading() {
 describe('while a case study’s scenario is still loading', () => {
   const edge = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'edge')!;
 
-  it('the case study still opens if the user moves the playhead @prove', () => {
+  it('the case study still opens if the user moves the playhead', () => {
     const theatre = whileLoading();
     theatre.app.actions.look(2_500_000);
     theatre.until(({ slice }) => slice.time === 2_500_000);
     expect(theatre.state().scenario.name).toBe('edge');
   });
 
-  it('a scripted demo waits for the scenario to load, then switches the view to the demo’s service @prove', () => {
+  it('a scripted demo waits for the scenario to load, then switches the view to the demo’s service', () => {
     const theatre = whileLoading();
     const one = edge.tries!.find(({ id }) => id === 'page')!;
     show({ app: theatre.app, screen: createScreen() }, one);
@@ -84,7 +84,7 @@ describe('while a case study’s scenario is still loading', () => {
     expect(theatre.state().scenario).toMatchObject({ name: 'edge', shown: one.view });
   });
 
-  it('“Side by side” compares the strategies of the case study being loaded, rather than CP and AP @prove', async () => {
+  it('“Side by side” compares the strategies of the case study being loaded, rather than CP and AP', async () => {
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
     onTestFinished(() => void vi.unstubAllGlobals());
     const theatre = whileLoading();
@@ -96,7 +96,7 @@ describe('while a case study’s scenario is still loading', () => {
   });
 });
 
-it('in the Paytm demo with background clients, payments from two cities together overdraw one wallet @prove', () => {
+it('in the Paytm demo with background clients, payments from two cities together overdraw one wallet', () => {
   const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'paytm')!;
   const one = system.tries!.find(({ id }) => id === 'crowd')!;
   const { slice } = play(system, one, true);
@@ -111,7 +111,7 @@ describe.each(BUILT_IN_SYSTEMS)('the scripted demos of the case study $scenario.
   const endOf = ({ from, steps }: Try): number => from + steps.at(-1)!.after;
   const tries = (system.tries ?? []).toSorted((a, b) => endOf(a) - endOf(b));
   it.each(tries.slice(0, process.env['PROVE'] ? undefined : 1))(
-    'the demo $id shows each of its captions and then a closing text @prove',
+    'the demo $id shows each of its captions and then a closing text',
     async (one) => {
       const { captions, run, playhead, playing, parked } = play(system, one);
       expect(captions).toEqual(one.steps.flatMap(({ say }) => say ?? []));

@@ -28,7 +28,7 @@ const settingsOf = (house: RenderedApp) =>
   Object.fromEntries(house.state().run.settings.map(({ path, value }) => [path, value]));
 
 describe('the quorum settings panel', () => {
-  it('opens from a button that appears only in Tunable mode, and explains the quorum overlap @prove', async () => {
+  it('opens from a button that appears only in Tunable mode, and explains the quorum overlap', async () => {
     const house = await renderFreePlay();
     expect(screen.queryByRole('button', { name: /Settings$/ })).toBeNull();
     const dialog = await openTunable(house);
@@ -46,7 +46,7 @@ describe('the quorum settings panel', () => {
     );
   });
 
-  it('opens from the menu in CP mode, and switches to Tunable mode when a setting is changed @prove', async () => {
+  it('opens from the menu in CP mode, and switches to Tunable mode when a setting is changed', async () => {
     const house = await renderFreePlay();
     openMenu(house);
     click(/^Quorum settings/);
@@ -59,7 +59,7 @@ describe('the quorum settings panel', () => {
     expect(numberOf('Write quorum (W)')).toHaveValue(4);
   });
 
-  it('a quorum can be set either as a number of replicas or as a consistency level, such as ONE @prove', async () => {
+  it('a quorum can be set either as a number of replicas or as a consistency level, such as ONE', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
@@ -84,7 +84,7 @@ describe('the quorum settings panel', () => {
     expect(house.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
   });
 
-  it('choosing SERIAL for writes also sets SERIAL for reads and a strict quorum @prove', async () => {
+  it('choosing SERIAL for writes also sets SERIAL for reads and a strict quorum', async () => {
     const house = await renderApp({ free: true });
     act(() => house.actions.tune([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'));
     house.settle();
@@ -104,7 +104,7 @@ describe('the quorum settings panel', () => {
     expect(levels()).toEqual({ read: 'QUORUM', write: 'ONE', quorum: 'strict' });
   });
 
-  it('lowering N clamps R and W @prove', async () => {
+  it('lowering N clamps R and W', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     const copies = (): HTMLElement[] =>
@@ -132,7 +132,7 @@ describe('the quorum settings panel', () => {
     expect(copies()).toHaveLength(5);
   });
 
-  it('with the “As shipped” option on, marks the settings that use the real database’s defaults @prove', async () => {
+  it('with the “As shipped” option on, marks the settings that use the real database’s defaults', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).not.toHaveTextContent('The real system’s default.');
@@ -144,7 +144,7 @@ describe('the quorum settings panel', () => {
     expect(settingsOf(house)).toMatchObject({ 'services.main.dynamo.antiEntropyInterval': 2e6 });
   });
 
-  it('sets the replica count per region in a multi-region scenario @prove', async () => {
+  it('sets the replica count per region in a multi-region scenario', async () => {
     const house = await renderApp({ free: true });
     act(() => house.actions.openStage('india'));
     house.until(({ scenario }) => scenario.name === 'india');
@@ -158,7 +158,7 @@ describe('the quorum settings panel', () => {
     ).toHaveLength(6);
   });
 
-  it('raises R by two when its “One more” button is clicked twice in quick succession @prove', async () => {
+  it('raises R by two when its “One more” button is clicked twice in quick succession', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     const more = get.button('Read quorum (R): How many replicas: One more');
@@ -170,7 +170,7 @@ describe('the quorum settings panel', () => {
     expect(more).toBeDisabled();
   });
 
-  it('can change each advanced setting and reset them all @prove', async () => {
+  it('can change each advanced setting and reset them all', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     expect(get.button('Reset to the mode’s defaults')).toBeDisabled();
@@ -205,7 +205,7 @@ describe('the quorum settings panel', () => {
 });
 
 describe('custom read and write quorums', () => {
-  it('changing a quorum replays the user’s actions with the new value, and updates the share link @prove', async () => {
+  it('changing a quorum replays the user’s actions with the new value, and updates the share link', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     house.actions.cut(mumbai.cuts[0]!.fibres);
@@ -222,7 +222,7 @@ describe('custom read and write quorums', () => {
     expect(link.ok && link.value.run.settings).toEqual(house.state().run.settings);
   });
 
-  it('are dropped on a switch to AP and restored on a switch back to Tunable mode @prove', async () => {
+  it('are dropped on a switch to AP and restored on a switch back to Tunable mode', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     change(numberOf('Write quorum (W)'), '4');
@@ -235,7 +235,7 @@ describe('custom read and write quorums', () => {
     expect(settingsOf(house)).toEqual({ 'services.main.write': 4 });
   });
 
-  it('trigger a warning when a scenario file sets them in AP mode @prove', async () => {
+  it('trigger a warning when a scenario file sets them in AP mode', async () => {
     const house = await renderFreePlay();
     const main = { ...mumbai.services['main']!, mode: 'ap', write: 'ALL' };
     act(() => {
@@ -258,7 +258,7 @@ describe('custom read and write quorums', () => {
     expect(dialog).toHaveTextContent('Set by this service. The mode’s default: QUORUM.');
   });
 
-  it('the quorum settings panel links to a run that violates linearizability despite overlapping quorums @prove', async () => {
+  it('the quorum settings panel links to a run that violates linearizability despite overlapping quorums', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).toHaveTextContent('Overlap alone does not give linearizability:');

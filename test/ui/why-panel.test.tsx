@@ -37,7 +37,7 @@ const isViolated = ({ violations }: RunSummary): boolean => violations.length ==
 const EARLIER = pay(ms(1200), 'asha', 100);
 
 describe('the “See why” panel, which explains a run’s linearizability verdict', () => {
-  it('lists every violation with its cause and shows the proof of the selected one @prove', async () => {
+  it('lists every violation with its cause and shows the proof of the selected one', async () => {
     const house = await crowd(3);
     const { violations } = house.state().slice;
     click('See why');
@@ -62,7 +62,7 @@ describe('the “See why” panel, which explains a run’s linearizability verd
     expect(new Set(textsOf(entries)).size).toBe(entries.length);
   });
 
-  it('lists at most 20 violations and reports the total @prove', async () => {
+  it('lists at most 20 violations and reports the total', async () => {
     const house = await crowd(21);
     const of = house.state().slice.violations.length;
     click('See why');
@@ -71,7 +71,7 @@ describe('the “See why” panel, which explains a run’s linearizability verd
     expect(dialog).toHaveTextContent(`The first 20 of ${of} violations`);
   });
 
-  it('does not show a list of violations when there is only one @prove', async () => {
+  it('does not show a list of violations when there is only one', async () => {
     const dialog = await seeWhy('ap', DOUBLE_SPEND, isViolated);
     expect(dialog).not.toHaveTextContent('violations');
     expect(within(dialog).queryByRole('button', { name: /Certain since/ })).toBeNull();
@@ -103,7 +103,7 @@ describe('the “See why” panel, which explains a run’s linearizability verd
     );
   });
 
-  it('lists a linearizable run’s operations in linearization order, and says that refused requests are left out @prove', async () => {
+  it('lists a linearizable run’s operations in linearization order, and says that refused requests are left out', async () => {
     const interventions = [EARLIER, ...DOUBLE_SPEND, check(ms(3400), 'ravi')];
     const dialog = await seeWhy('cp', interventions, ({ time }) => time > ms(4500));
     expect(dialog).toHaveTextContent('The wallet had ₹600.');

@@ -38,7 +38,7 @@ describe('user actions outside the guided intro', () => {
     },
   );
 
-  test('changing the consistency mode replays the same cuts and payments up to the same simulated time @prove', () => {
+  test('changing the consistency mode replays the same cuts and payments up to the same simulated time', () => {
     const harness = afterCrisis();
     const before = harness.state();
     expect(before.slice.verdict).toBe('ok');
@@ -192,7 +192,7 @@ describe('playback speed and stepping', () => {
 });
 
 describe('opening a run from a share link, a file or the autosave', () => {
-  test('a share link opens paused at the sender’s playback position and skips the guided intro @prove', () => {
+  test('a share link opens paused at the sender’s playback position and skips the guided intro', () => {
     const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ fragment });

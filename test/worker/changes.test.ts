@@ -25,7 +25,7 @@ const undoableState = ({ run, playhead }: State): unknown => [
 ];
 
 describe('undo and redo of interventions and of changes to mode, settings or seed', () => {
-  test('undo and redo step in order through interventions, restarts and changes of mode, settings or seed @prove', () => {
+  test('undo and redo step in order through interventions, restarts and changes of mode, settings or seed', () => {
     const harness = cutOff();
     const { actions } = harness.app;
     const steps: [string, () => void][] = [

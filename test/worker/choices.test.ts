@@ -91,7 +91,7 @@ it('a case study’s slider shows no selection if none of its positions matches 
 });
 
 it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const))(
-  'in the case study %s, choosing an option in one control never changes the other controls @prove',
+  'in the case study %s, choosing an option in one control never changes the other controls',
   (_, record) => {
     for (const { service, key } of record.views ?? [focusOf(record.scenario)]) {
       const view = { service, key };
@@ -154,7 +154,7 @@ it.each([
   ['trains', 'wait', 'cp'],
   ['merging', 'later-wins', 'ap on'],
 ])(
-  'a renamed copy of a case study keeps the original’s UI controls (case study %s, preset %s) @prove',
+  'a renamed copy of a case study keeps the original’s UI controls (case study %s, preset %s)',
   (name, strategy, expected) => {
     const original = recordOf(name).scenario;
     const written = writtenScenario(runOf(recordOf(name), { strategy }));

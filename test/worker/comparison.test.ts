@@ -95,7 +95,7 @@ function payWhileCutOff(harness: AppHarness): void {
 }
 
 describe('comparing runs side by side', () => {
-  test('applies every intervention to all three runs, with the same results as when each runs alone @prove', () => {
+  test('applies every intervention to all three runs, with the same results as when each runs alone', () => {
     const harness = compared();
     const { actions } = harness.app;
     playUntil(harness, 3 * SECOND);
@@ -118,7 +118,7 @@ describe('comparing runs side by side', () => {
     expect(verdicts).toEqual(['ok', 'violated', 'ok']);
   });
 
-  test('compared runs get the same random number for the same random decision @prove', () => {
+  test('compared runs get the same random number for the same random decision', () => {
     const harness = compared();
     harness.app.actions.cut(ISLAND);
     playUntil(harness, 3 * SECOND);
@@ -141,7 +141,7 @@ describe('comparing runs side by side', () => {
     }
   });
 
-  test('applies undo, redo, a new seed and a restart to every run @prove', () => {
+  test('applies undo, redo, a new seed and a restart to every run', () => {
     const harness = compared();
     const { actions } = harness.app;
     playUntil(harness, 3 * SECOND);
@@ -165,7 +165,7 @@ describe('comparing runs side by side', () => {
     expectMatchesStandalone(harness);
   });
 
-  test('all compared runs share the background traffic level, but each keeps its own mode and quorum settings @prove', () => {
+  test('all compared runs share the background traffic level, but each keeps its own mode and quorum settings', () => {
     const harness = compared(['ap']);
     const [comparedRun] = harness.app.comparedApps();
     harness.app.actions.refit('crowd.size', 12);
@@ -216,7 +216,7 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     expect(interventionsOf(harness)[0]).toHaveLength(1);
   });
 
-  test('after a rewind, cutting a link starts a new timeline branch even if only a compared run is affected @prove', () => {
+  test('after a rewind, cutting a link starts a new timeline branch even if only a compared run is affected', () => {
     const harness = compared(['ap']);
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);
@@ -244,7 +244,7 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     expectInterventions(harness, [['cut', 'pause'], ['pause']]);
   });
 
-  test('still reaches the other run if the user acts again before the simulation workers reply @prove', () => {
+  test('still reaches the other run if the user acts again before the simulation workers reply', () => {
     const harness = compared(['ap'], { besideFrames: 3 });
     const { actions } = harness.app;
     playUntil(harness, 2 * SECOND);

@@ -35,7 +35,7 @@ const death = fc.record({
   acts: fc.boolean(),
 });
 
-test('the run’s state survives workers dying or hanging at random times @prove', () => {
+test('the run’s state survives workers dying or hanging at random times', () => {
   const property = fc.property(fc.array(death, { minLength: 1, maxLength: 6 }), (deaths) => {
     const harness = freePlay();
     const { app, state } = harness;
@@ -143,12 +143,12 @@ describe('a simulation worker that dies', () => {
     expectGivenUp({}, () => undefined);
   });
 
-  test('is no longer restarted if it keeps dying, even if each attempt first survives a long replay @prove', () => {
+  test('is no longer restarted if it keeps dying, even if each attempt first survives a long replay', () => {
     const slow = { lookMs: 1, mailsPerFrame: 1 };
     expectGivenUp(slow, ({ app }) => app.actions.look(ms(11_900)));
   });
 
-  test('is always replaced if it made progress before dying @prove', () => {
+  test('is always replaced if it made progress before dying', () => {
     const harness = freePlay();
     for (let i = 0; i < 20; i++) {
       harness.frames(30);
@@ -158,7 +158,7 @@ describe('a simulation worker that dies', () => {
     expect(harness.workersOpened()).toBe(21);
   });
 
-  test('is always replaced during playback if it got further than the one before it @prove', () => {
+  test('is always replaced during playback if it got further than the one before it', () => {
     // Slow the worker, so that playback has resumed before it finishes simulating ahead.
     const harness = freePlay({ lookMs: 0.05, mailsPerFrame: 4 });
     harness.app.actions.setSpeed(1);

@@ -77,7 +77,7 @@ describe('the space-time diagram builder', () => {
     expect(buildDiagram(builder, { until: 2_700_000 })).toEqual(fresh(other, { until: 2_700_000 }));
   });
 
-  test('the number of messages drawn is capped, and the rest are counted as omitted @prove', () => {
+  test('the number of messages drawn is capped, and the rest are counted as omitted', () => {
     const run = runOf({ settings: [{ path: 'crowd.size', value: 200 }] });
     const builder = new DiagramBuilder(run, PORTS);
     const all = ['request', 'copy', 'answer', 'vote', 'repair', 'beat'] as const;

@@ -38,7 +38,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
   (mode) => {
     const run = { ...runWith(mode), scenario: 'mumbai-island-cut', interventions: [] };
 
-    test('links each message to the received message that caused it @prove', () => {
+    test('links each message to the received message that caused it', () => {
       const { log, witness } = logged(run, 13_000_000);
       let [led, begun] = [0, 0];
       for (const { flight, after } of log.passages) {

@@ -81,7 +81,7 @@ const historyArbitrary = fc
     return { operations, lost };
   });
 
-test('comparing two histories lists exactly the operations whose outcomes differ @prove', () => {
+test('comparing two histories lists exactly the operations whose outcomes differ', () => {
   fc.assert(
     fc.property(historyArbitrary, historyArbitrary, (here, there) => {
       expect(linesOf(differingOperations(here, there))).toEqual(bruteForce(here, there));
@@ -110,7 +110,7 @@ test('the operations whose outcomes differ between two runs match those found by
   expect(linesOf(operations)).toEqual(bruteForce(sides[0]!, sides[1]!));
 });
 
-test('forking a run without changing it reproduces the original run, for 50 random fork times @prove', () => {
+test('forking a run without changing it reproduces the original run, for 50 random fork times', () => {
   const run = runWith('ap');
   const host = new RunHost(checkpointAt(run, 4_500_000), { createSimulation, wallMs: () => 0 });
   host.approach(4_500_000, Infinity);

@@ -26,7 +26,7 @@ function atRest(harness: AppHarness): void {
 }
 
 describe('a run too large for a share link', () => {
-  test('is saved to storage without a notice, and is restored after a reload @prove', () => {
+  test('is saved to storage without a notice, and is restored after a reload', () => {
     const before = freePlay();
     before.app.actions.openFile(JSON.stringify(LARGE));
     before.until((state) => state.scenario.name === 'large');

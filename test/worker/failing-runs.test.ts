@@ -114,7 +114,7 @@ describe('a run that needs the lazy-loaded part of the simulation engine', () =>
     settled(harness);
   };
 
-  test('if the download fails, the app reports it and restores the previous run, and a retry succeeds @prove', async () => {
+  test('if the download fails, the app reports it and restores the previous run, and a retry succeeds', async () => {
     let fetch: () => Promise<typeof createSimulation> = down;
     const harness = freePlay({ loadFullEngine: () => fetch() });
     const { run } = harness.state();

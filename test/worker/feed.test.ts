@@ -75,7 +75,7 @@ test('log events are ordered by start time and numbered consecutively', () => {
   });
 });
 
-test('a full event log keeps only the newest events, and seeking back restores the older ones @prove', () => {
+test('a full event log keeps only the newest events, and seeking back restores the older ones', () => {
   const run: Run = { ...runWith('ap', []), scenario: 'mumbai-island-cut' };
   const host = watched(run);
   const late = feedAt(host, 30_000_000);

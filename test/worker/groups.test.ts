@@ -240,7 +240,7 @@ test('a consistency level determines how many replicas must answer, and in which
   });
 });
 
-test('for every consistency level, the predicted availability of a partition side matches the outcome of simulated payments @prove', () => {
+test('for every consistency level, the predicted availability of a partition side matches the outcome of simulated payments', () => {
   const level = fc.constantFrom<ConsistencyLevelName>(
     'ONE',
     'TWO',

@@ -61,7 +61,7 @@ describe('checking a history file', () => {
     expect((await until(judge, atRest)).histories[0]?.fits).toEqual([]);
   });
 
-  test('counts every verdict in a large file, but keeps details only for the first histories with each verdict @prove', async () => {
+  test('counts every verdict in a large file, but keeps details only for the first histories with each verdict', async () => {
     const harness = openCheckHarness(1);
     const judge = createHistoryCheck(harness.open);
     judge.check(fileOf(`${line('good', 1).repeat(9_999)}${line('the last', 0)}`));
@@ -154,7 +154,7 @@ describe('exporting the current run as a history file', () => {
   });
 
   test.each<WrittenFormat>(['jsonl', 'edn'])(
-    'the %s export matches the CLI’s output and gets the same verdict as the app’s live checker @prove',
+    'the %s export matches the CLI’s output and gets the same verdict as the app’s live checker',
     async (format) => {
       const { app, until: played, state } = openAppHarness();
       app.actions.openFile(JSON.stringify(run));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openAppHarness } from './app-harness.ts';
 
-test('in presenter view, stepping back stops at the run’s start, and stepping forward stops once the replicas converge @prove', () => {
+test('in presenter view, stepping back stops at the run’s start, and stepping forward stops once the replicas converge', () => {
   const harness = openAppHarness();
   const { app, state } = harness;
   const settle = (): void => harness.frames(40);

@@ -79,7 +79,7 @@ test('with reduced motion, every press of Next advances the guided intro, even i
 });
 
 describe('the guided intro, played with its fixed random seed', () => {
-  test('the run does what each step’s caption says @prove', () => {
+  test('the run does what each step’s caption says', () => {
     const harness = openAppHarness();
     const { actions } = harness.app;
     let screen = 0;
@@ -196,7 +196,7 @@ describe('the guided intro, played with its fixed random seed', () => {
     expect(harness.state().run.interventions).toEqual([]);
   });
 
-  test('plays all twelve steps in order and yields the same run at any frame rate @prove', () => {
+  test('plays all twelve steps in order and yields the same run at any frame rate', () => {
     const ends = [
       { frameMs: 7 },
       { frameMs: 16, lookMs: 0.2 },
@@ -257,7 +257,7 @@ describe('user input during the guided intro', () => {
     expect(facts.oneStory).toBe(true);
   });
 
-  test('after 8 s without input, the intro repeats its prompt instead of advancing @prove', () => {
+  test('after 8 s without input, the intro repeats its prompt instead of advancing', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     harness.until((state) => state.nudge, 8100);
@@ -279,7 +279,7 @@ describe('user input during the guided intro', () => {
     harness.until(asks('doors'));
   });
 
-  test('in presenter view nothing advances automatically @prove', () => {
+  test('in presenter view nothing advances automatically', () => {
     const harness = openAppHarness();
     const { app, state, until } = harness;
     const leaveAlone = (): void => harness.frames(1000);
@@ -301,7 +301,7 @@ describe('user input during the guided intro', () => {
     expect(state().openingStep).toBe('settled');
   });
 
-  test('in presenter view, each press of Next advances one caption, and undo goes back one @prove', () => {
+  test('in presenter view, each press of Next advances one caption, and undo goes back one', () => {
     const harness = openAppHarness();
     const { app, state, until } = harness;
     app.store.setState({ led: true });
@@ -330,7 +330,7 @@ describe('user input during the guided intro', () => {
     expect(state().canUndo).toBe(false);
   });
 
-  test('undo returns to the previous prompt @prove', () => {
+  test('undo returns to the previous prompt', () => {
     const harness = openAppHarness();
     playThrough(harness, asks('rule'));
     const { undo, proceed } = harness.app.actions;
@@ -349,7 +349,7 @@ describe('user input during the guided intro', () => {
     expect(playThrough(harness)).toEqual(BEATS.slice(BEATS.indexOf('cut')));
   });
 
-  test('the user can restart, pause and skip the guided intro @prove', () => {
+  test('the user can restart, pause and skip the guided intro', () => {
     const harness = openAppHarness();
     playThrough(harness, asks('rule'));
     harness.app.actions.startAgain();
@@ -367,7 +367,7 @@ describe('user input during the guided intro', () => {
 
 const SEEDS = process.env['PROVE'] ? 50 : 12;
 
-test(`the guided intro shows a CP run without violations and an AP run with a double spend, for ${SEEDS} seeds @prove`, () => {
+test(`the guided intro shows a CP run without violations and an AP run with a double spend, for ${SEEDS} seeds`, () => {
   let exact = 0;
   const harness = openAppHarness({ frameMs: 90 });
   const seeds = new Set<number>();

@@ -69,7 +69,7 @@ describe('the chart line that shows the same run under another consistency mode'
     ['mumbai', 'tunable', 'cp'],
     ['india', 'cp', 'ap'],
   ])(
-    'the line matches the metrics that appear when the user selects that mode (scenario %s, from %s to %s) @prove',
+    'the line matches the metrics that appear when the user selects that mode (scenario %s, from %s to %s)',
     (scenario, mode, other) => {
       const harness = open({
         run: scenario === 'india' ? withClients(12, { scenario }) : { ...RUN, mode },
@@ -91,7 +91,7 @@ describe('the chart line that shows the same run under another consistency mode'
     ['on a single-core device', {}, { device: { hardwareConcurrency: 1 } }],
     ['at ten frames a second', {}, { frameMs: 100 }],
   ])(
-    'the line stays less than one second behind the playback position (%s) @prove',
+    'the line stays less than one second behind the playback position (%s)',
     (_, link, options) => {
       const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
       app.actions.setSpeed(1);
@@ -125,7 +125,7 @@ describe('the chart line that shows the same run under another consistency mode'
     ['a read quorum change', ({ app }) => app.actions.tune([R], 'tunable'), 'cp'],
     ['a restart of the run', ({ app }) => app.actions.startAgain(), 'ap'],
   ])(
-    'after %s, the line is recomputed and never shows data from an outdated run @prove',
+    'after %s, the line is recomputed and never shows data from an outdated run',
     (_, change, mode) => {
       const harness = open({}, { besideFrames: 2 });
       harness.frames(40);
@@ -134,7 +134,7 @@ describe('the chart line that shows the same run under another consistency mode'
     },
   );
 
-  test('the line stays visible while the user repairs faults or changes the mode or quorum @prove', () => {
+  test('the line stays visible while the user repairs faults or changes the mode or quorum', () => {
     const harness = open();
     harness.frames(40);
     const { actions, store } = harness.app;
@@ -151,7 +151,7 @@ describe('the chart line that shows the same run under another consistency mode'
     }
   });
 
-  test('shows AP while the run is in CP mode and CP while it is in AP mode, even across a mid-run switch @prove', () => {
+  test('shows AP while the run is in CP mode and CP while it is in AP mode, even across a mid-run switch', () => {
     const interventions = [{ kind: 'switch', at: ms(3000), service: 'main', mode: 'ap' } as const];
     const harness = open({ run: { ...RUN, interventions } });
     expect(currentMode(harness.state())).toBe('ap');
@@ -170,7 +170,7 @@ describe('the chart line that shows the same run under another consistency mode'
     }
   });
 
-  test('if the line’s worker dies, the line is recomputed and the user sees no error message @prove', () => {
+  test('if the line’s worker dies, the line is recomputed and the user sees no error message', () => {
     const harness = open();
     harness.frames(40);
     harness.breakLine();
@@ -194,7 +194,7 @@ describe('the chart line that shows the same run under another consistency mode'
     expect(harness.state().otherMode).toMatchObject({ mode: 'ap', metrics: { time: AT } });
   });
 
-  test('under heavy traffic, the line is computed only if the device has more than one CPU core @prove', () => {
+  test('under heavy traffic, the line is computed only if the device has more than one CPU core', () => {
     const link = { run: withClients(200), playhead: ms(1500) };
     expectToFollow(open(link), 'ap');
     const single = open(link, { device: { hardwareConcurrency: 1 } });
@@ -220,7 +220,7 @@ describe('the chart line that shows the same run under another consistency mode'
     expect(harness.state().otherMode).toBeNull();
   });
 
-  test('when the line is switched off, its worker is not started @prove', () => {
+  test('when the line is switched off, its worker is not started', () => {
     const harness = open();
     harness.frames(40);
     harness.app.actions.setShowOtherMode(false);
@@ -266,7 +266,7 @@ describe('replacing the displayed run with another one', () => {
     expect(metricsOf(slice)).toEqual(metricsAlone(run, FAR));
   }
 
-  test('the charts update at least five times a second while the new run is replayed from the start @prove', () => {
+  test('the charts update at least five times a second while the new run is replayed from the start', () => {
     const harness = openAppHarness({ fragment: fragmentOf({ run: RUN, playhead: FAR }), ...SLOW });
     expectToFill(harness);
     harness.app.actions.setMode('tunable');
@@ -277,7 +277,7 @@ describe('replacing the displayed run with another one', () => {
     expectToFill(harness);
   });
 
-  test('a replay in progress is abandoned at once when the user chooses another mode @prove', () => {
+  test('a replay in progress is abandoned at once when the user chooses another mode', () => {
     const harness = open({ playhead: FAR }, SLOW);
     harness.app.actions.setMode('ap');
     harness.until(({ replayed }) => replayed !== null);
@@ -299,7 +299,7 @@ describe('replacing the displayed run with another one', () => {
     ['another seed', ({ app }) => app.actions.anotherSeed()],
     ['another traffic level', ({ app }) => app.actions.refit('crowd.size', 4)],
   ])(
-    'the timeline keeps its length when the user seeks back and then reconfigures the run: %s @prove',
+    'the timeline keeps its length when the user seeks back and then reconfigures the run: %s',
     (_, change) => {
       const harness = open();
       harness.app.actions.look(ms(2000));

@@ -101,7 +101,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(state().slice).toBe(slice);
   });
 
-  test('switching to the prefetched mode takes at most 64 ms, even right after another switch @prove', () => {
+  test('switching to the prefetched mode takes at most 64 ms, even right after another switch', () => {
     const { state, rest, choose, begun } = openAtRest();
     for (const mode of ['ap', 'cp', 'tunable', 'ap', 'tunable', 'cp', 'ap'] as const) {
       rest();
@@ -144,7 +144,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expectExact(state());
   });
 
-  test('switching to the prefetched mode shows a run that includes the latest intervention, even if its worker is slow @prove', () => {
+  test('switching to the prefetched mode shows a run that includes the latest intervention, even if its worker is slow', () => {
     // Try several delays, so that at least once the mode changes before the worker has applied the intervention.
     for (let frames = 12; frames < 22; frames++) {
       const harness = openAtRest({ besideFrames: 2 });
@@ -166,7 +166,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(state().feed?.lines).toEqual(simulated({ ...RUN, mode: 'ap' }, AT).chronicle);
   });
 
-  test('switching to the prefetched mode clears the previous mode’s metrics at once @prove', () => {
+  test('switching to the prefetched mode clears the previous mode’s metrics at once', () => {
     const fragment = fragmentOf({ run: runOf({ scenario: 'merging', mode: 'ap' }), playhead: AT });
     const { app, state, rest, choose } = openAtRest({ fragment });
     app.actions.requestTimeline({ kind: 'readings', readings: ['{"measure":"ok"}'], wanted: true });

@@ -88,14 +88,14 @@ test('the search for the next event finds a distant event without blocking the w
   expect(longest).toBeLessThanOrEqual(10 * STRIDE);
 });
 
-test('a search for the next event that finds nothing simulates no stretch of time twice @prove', () => {
+test('a search for the next event that finds nothing simulates no stretch of time twice', () => {
   const run = runWith('ap', [pay(40_000_000, 'ravi', 300)]);
   const { found, total } = searched(run, 1_000_000);
   expect(found).toMatchObject({ kind: 'step', at: null, end: null });
   expect(total).toBeLessThanOrEqual(60_000_000);
 });
 
-test('the search for the next event stops at its time limit, even if an event follows just after it @prove', () => {
+test('the search for the next event stops at its time limit, even if an event follows just after it', () => {
   const scenario = { ...builtIn('mumbai')!, timeline: [pay(61_000_000, 'asha', 300)] };
   const settings = [{ path: 'services.main.write', value: 5 }];
   const run = { ...runWith('tunable', []), scenario, settings };

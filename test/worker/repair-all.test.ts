@@ -40,7 +40,7 @@ function pendingRepairs(harness: AppHarness): UntimedIntervention[] {
   return repairInterventions(simulation);
 }
 
-test('“Repair all” fixes all faults as a single undoable step @prove', () => {
+test('“Repair all” fixes all faults as a single undoable step', () => {
   fc.assert(
     fc.property(fc.shuffledSubarray([...BROKEN], { minLength: 2 }), (faults) => {
       const harness = freePlay();

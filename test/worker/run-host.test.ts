@@ -37,7 +37,7 @@ describe('stepping a run frame by frame', () => {
     }
   }
 
-  test('the trace hash at a given time does not depend on earlier frames or on the computing time allowed per frame @prove', () => {
+  test('the trace hash at a given time does not depend on earlier frames or on the computing time allowed per frame', () => {
     const truth = new Map<number, number>();
     const hashOf = (time: number): number => {
       const known = truth.get(time) ?? simulated(runWith('ap'), time).prefixHash();
@@ -126,7 +126,7 @@ test('seeking back to an earlier time reproduces a bit-identical animation frame
   }
 });
 
-test('resuming from any simulation snapshot (keyframe) reproduces the same trace hash @prove', () => {
+test('resuming from any simulation snapshot (keyframe) reproduces the same trace hash', () => {
   const run: Run = { ...runWith('ap', []), scenario: 'mumbai-island-cut' };
   const host = hostOf(run, clockOf(NERVOUS_MS));
   for (let time = 0; time <= 20_000_000; time += 2_500_000) {
@@ -386,7 +386,7 @@ test('the balance that a client displays changes only when the client receives a
   ]);
 });
 
-test('replacing a run’s interventions in the worker gives the same trace hash as simulating the new run from scratch @prove', () => {
+test('replacing a run’s interventions in the worker gives the same trace hash as simulating the new run from scratch', () => {
   const all = runWith('ap').interventions;
   const kept = fc.subarray([...all]);
   const moment = fc.integer({ min: 0, max: 4_500_000 });

@@ -294,7 +294,7 @@ describe('opening a share link', () => {
   });
 });
 
-test('a share link restores the service and key that its sender was viewing @prove', () => {
+test('a share link restores the service and key that its sender was viewing', () => {
   const run = { scenario: 'merging', settings: [], seed: 7, interventions: [], engineRevision: 1 };
   const seats = { service: 'seats', key: 'seats' };
   const sender = opened({ run, playhead: SECOND });

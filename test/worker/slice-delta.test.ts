@@ -134,7 +134,7 @@ const CROWD = runOf({
   ],
 });
 
-test('the main thread rebuilds the full run summary from the deltas that the worker sends @prove', () => {
+test('the main thread rebuilds the full run summary from the deltas that the worker sends', () => {
   const sender = new SliceSender();
   const receiver = new SliceReceiver();
   let sent = 0;

@@ -27,7 +27,7 @@ function reloaded({ app, saved, tab, address }: AppHarness): AppHarness {
 }
 
 describe('two browser tabs with the app open', () => {
-  test('each tab restores its own run after a reload, even a run that is too large for a share link @prove', () => {
+  test('each tab restores its own run after a reload, even a run that is too large for a share link', () => {
     const saved = new Map<string, string>();
     const [first, second] = [openTab(saved), openTab(saved)];
     first.app.actions.openFile(JSON.stringify({ ...LARGE, name: 'first' }));
@@ -86,7 +86,7 @@ describe('two browser tabs with the app open', () => {
   });
 });
 
-test('if a run does not fit in storage, the next visit does not restore an older one instead @prove', () => {
+test('if a run does not fit in storage, the next visit does not restore an older one instead', () => {
   const saved = new Map<string, string>();
   const harness = openTab(saved);
   harness.app.actions.openFile(JSON.stringify({ ...LARGE, name: 'older' }));

@@ -29,7 +29,7 @@ function partitionedRun(): AppHarness {
   return harness;
 }
 
-test('stepping back along the timeline jumps to the previous violation or fault @prove', () => {
+test('stepping back along the timeline jumps to the previous violation or fault', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const { slice, run } = harness.state();
@@ -49,7 +49,7 @@ test('stepping back along the timeline jumps to the previous violation or fault 
   expect(harness.state().run).toEqual(run);
 });
 
-test('after seeking back into a partition, “Repair all” resumes playback and the replicas converge @prove', () => {
+test('after seeking back into a partition, “Repair all” resumes playback and the replicas converge', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const [cut, , last] = harness.state().run.interventions;
@@ -65,7 +65,7 @@ test('after seeking back into a partition, “Repair all” resumes playback and
   harness.until(({ slice }) => slice.groups.length === 1 && slice.agree);
 });
 
-test('the timeline marks every violation up to the playback position, and no others @prove', () => {
+test('the timeline marks every violation up to the playback position, and no others', () => {
   const harness = openAppHarness();
   const { actions } = harness.app;
   actions.skipOpening();
@@ -82,7 +82,7 @@ test('the timeline marks every violation up to the playback position, and no oth
   expect(timelineResults?.marks?.counts.contradiction).toEqual([slice.violations.length]);
 });
 
-test('an intervention in the past creates a timeline branch, and the original branch can be named and reopened @prove', () => {
+test('an intervention in the past creates a timeline branch, and the original branch can be named and reopened', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const first = harness.state();
@@ -117,7 +117,7 @@ test('an intervention in the past creates a timeline branch, and the original br
   expect(opened.slice.prefixHash).toBe(simulated(opened.run, opened.playhead).prefixHash());
 });
 
-test('a timeline branch keeps its name and number when another branch forks from it @prove', () => {
+test('a timeline branch keeps its name and number when another branch forks from it', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   const summarize = () =>
@@ -172,7 +172,7 @@ test('undoing an intervention made after “Start again” does not bring back t
   expect(kinds()).toEqual([]);
 });
 
-test('undo keeps the previous run as a timeline branch, and an immediate redo removes that branch @prove', () => {
+test('undo keeps the previous run as a timeline branch, and an immediate redo removes that branch', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const before = branchesOf(harness.state()).length;
@@ -203,7 +203,7 @@ test('undo keeps the previous run as a timeline branch, and an immediate redo re
   expect(withAll()).toBe(before);
 });
 
-test('comparing two timeline branches lists the payments whose outcomes differ, as of the playback position @prove', () => {
+test('comparing two timeline branches lists the payments whose outcomes differ, as of the playback position', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   actions.setMode('cp');
@@ -236,7 +236,7 @@ test('comparing two timeline branches lists the payments whose outcomes differ, 
   harness.until(() => apartHere() === false);
 });
 
-test('moving an intervention to an earlier time creates a new branch of the run @prove', () => {
+test('moving an intervention to an earlier time creates a new branch of the run', () => {
   const harness = partitionedRun();
   const { run, playhead } = harness.state();
   const act = run.interventions[0]!;
@@ -311,7 +311,7 @@ function runWithTwoFaults(options: AppHarnessOptions = {}): AppHarness {
   return harness;
 }
 
-test('injecting a fault midway through a shared run keeps the original as a timeline branch @prove', () => {
+test('injecting a fault midway through a shared run keeps the original as a timeline branch', () => {
   const sender = runWithTwoFaults();
   sender.app.actions.look(3_000_000);
   settle(sender);
@@ -330,7 +330,7 @@ test('injecting a fault midway through a shared run keeps the original as a time
   expect(harness.state().run).toEqual(sent);
 });
 
-test('naming a timeline branch before the worker has applied a new intervention does not lose any branch @prove', () => {
+test('naming a timeline branch before the worker has applied a new intervention does not lose any branch', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   actions.look(3_000_000);
@@ -355,7 +355,7 @@ test('naming a timeline branch before the worker has applied a new intervention 
   expect(harness.state().branches).toMatchObject([...named, { id: 3, name: null }]);
 });
 
-test('if the user reschedules an intervention while a new one is still being applied, both changes take effect @prove', () => {
+test('if the user reschedules an intervention while a new one is still being applied, both changes take effect', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   const act = harness.state().run.interventions[0]!;
@@ -416,7 +416,7 @@ test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
   ],
   ['playback', ({ app }) => app.actions.play(true), ({ playing }) => expect(playing).toBe(true)],
 ])(
-  'a search of the timeline for the next fault is cancelled when the user does something else: %s @prove',
+  'a search of the timeline for the next fault is cancelled when the user does something else: %s',
   (_, interrupt, expectInterrupted) => {
     // Slow the worker down, so that its search for the next event takes many frames and can be interrupted.
     const harness = openAppHarness({ lookMs: 3, mailsPerFrame: 8 });

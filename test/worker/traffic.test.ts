@@ -44,7 +44,7 @@ describe('the default background traffic of a newly opened scenario', () => {
     expect(state().run.settings).toEqual([]);
   });
 
-  it('the traffic level is kept when the user presses “Start again” @prove', () => {
+  it('the traffic level is kept when the user presses “Start again”', () => {
     const harness = playground();
     const { app, state, until } = harness;
     app.actions.setTraffic('heavy');
@@ -107,7 +107,7 @@ describe('the background clients’ wallets', () => {
   };
 
   it.each(levels)(
-    'no wallet runs empty during a maximum-length run of %s with %s traffic @prove',
+    'no wallet runs empty during a maximum-length run of %s with %s traffic',
     (scenarioName, level) => {
       const run = runAt(scenarioName, level);
       const resolved = resolveScenario(run);
@@ -129,7 +129,7 @@ describe('the background clients’ wallets', () => {
 
 describe('playback speed with background traffic', () => {
   it.each(['mumbai', 'india'])(
-    'stays at 1× after the network is partitioned (scenario: %s) @prove',
+    'stays at 1× after the network is partitioned (scenario: %s)',
     (scenarioName) => {
       const harness = playground(scenarioName);
       const { app, state } = harness;
@@ -171,7 +171,7 @@ describe('a page that the user leaves idle', () => {
     return harness;
   };
 
-  it('pauses with a notice three minutes after the last action @prove', () => {
+  it('pauses with a notice three minutes after the last action', () => {
     const harness = idle();
     watch(harness, IDLE_PAUSE_MS / 2, STEP_MS);
     harness.app.actions.check('asha');
@@ -181,7 +181,7 @@ describe('a page that the user leaves idle', () => {
     expect(harness.state()).toMatchObject({ playing: false, notice: { key: 'idle' } });
   });
 
-  it('after the automatic pause, playback resumes on Play or a new fault, but not on a seek @prove', () => {
+  it('after the automatic pause, playback resumes on Play or a new fault, but not on a seek', () => {
     const harness = idle();
     const { app, state, frame } = harness;
     watch(harness, IDLE_PAUSE_MS, STEP_MS);
@@ -203,7 +203,7 @@ describe('a page that the user leaves idle', () => {
     expect(state().playing).toBe(false);
   });
 
-  it('keeps playing in presenter view @prove', () => {
+  it('keeps playing in presenter view', () => {
     const harness = idle();
     harness.app.store.setState({ led: true });
     watch(harness, IDLE_PAUSE_MS + 2000, STEP_MS);

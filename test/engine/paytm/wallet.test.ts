@@ -51,7 +51,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
     );
 
   test(
-    'the balance never goes below zero under random faults, even if the mode switches to CP once @prove',
+    'the balance never goes below zero under random faults, even if the mode switches to CP once',
     { timeout: LONG },
     () => {
       expect(belowZero(ledger, IS_PROOF ? 10_000 : 25)).toBeNull();
