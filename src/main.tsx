@@ -10,7 +10,7 @@ import { AppShell } from './ui/shell/app-shell.tsx';
 import { fetchPanels } from './ui/page/panels.tsx';
 import { createScreen } from './ui/base/screen.ts';
 import { attachSounds } from './ui/shell/sound/attach-sounds.ts';
-import { needsHindiFont } from './ui/base/hindi-font.ts';
+import { fontsLoaded } from './ui/base/fonts.ts';
 import { applyEarlyPresses } from './ui/page/top/early-presses.ts';
 import { loadWords } from './i18n/load.ts';
 import { keepOffline } from './worker/base/trusted.ts';
@@ -25,11 +25,7 @@ const page = document.documentElement;
 
 /** Loads messages and font before rendering, so that the page is never half translated. */
 async function applyLanguage(language: Language): Promise<void> {
-  const words = await loadWords(language);
-  if (needsHindiFont(language)) {
-    const { hindiFontLoaded } = await import('./ui/base/hindi-font-face.ts');
-    await hindiFontLoaded(language);
-  }
+  const [words] = await Promise.all([loadWords(language), fontsLoaded(language)]);
   if (app.store.getState().language !== language) return;
   page.lang = language;
   // Render synchronously, so the static placeholders are replaced before the page is unhidden.

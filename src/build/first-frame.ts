@@ -1,4 +1,5 @@
 /** Prerenders the first frame into index.html and inlines the CSS, so the page shows with no script or extra request. */
+import { dirname } from 'node:path/posix';
 import react from '@vitejs/plugin-react';
 import { runnerImport } from 'vite';
 import type { Plugin } from 'vite';
@@ -51,14 +52,15 @@ export function firstFramePlugin(): Plugin {
         let styles = '';
         let page = html;
         for (const file of Object.values(bundle ?? {})) {
-          // Inline only stylesheets that index.html links; the font stylesheet stays a separate file.
+          // Inline only stylesheets that index.html links; the Hindi font's stays a separate file.
           const link = new RegExp(`<link([^>]*href="[./]*${file.fileName}"[^>]*)>`);
           if (file.type !== 'asset' || !file.fileName.endsWith('.css') || !link.test(page))
             continue;
           // Inline the stylesheet but keep its `<link>`, or lazy-loaded chunks would request it again. Disable the link
           // so that the browser does not fetch it.
           page = page.replace(link, '<link disabled$1>');
-          styles += String(file.source);
+          // Its URLs were relative to its own folder.
+          styles += String(file.source).replaceAll('url(./', `url(./${dirname(file.fileName)}/`);
           delete bundle?.[file.fileName];
         }
         const frame = extractInlineStyles(module.firstFrame());

@@ -33,7 +33,6 @@ const UI = [
   'zustand',
   'd3',
   'uqr',
-  '@fontsource-variable',
 ];
 const CLI = [...ENGINE, 'history-io/', 'scenario-io/', 'share/', 'i18n/', 'report/', 'node:'];
 

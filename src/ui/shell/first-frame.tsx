@@ -18,8 +18,8 @@ import { sharePaths } from './shared-paths.ts';
  * the closest match.
  */
 const STILLS = [
-  { id: 'wide-16-9', kind: 'wide', size: { width: 704, height: 624 } },
-  { id: 'wide-16-10', kind: 'wide', size: { width: 792, height: 792 } },
+  { id: 'wide-16-9', kind: 'wide', size: { width: 760, height: 616 } },
+  { id: 'wide-16-10', kind: 'wide', size: { width: 855, height: 783 } },
   { id: 'phone-tall', kind: 'phone', size: { width: 390, height: 603 } },
   { id: 'phone-short', kind: 'phone', size: { width: 360, height: 402 } },
 ] as const;

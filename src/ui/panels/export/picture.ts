@@ -10,7 +10,7 @@ import { personName } from '../../../i18n/names.ts';
 import { captionText, modeWithLevelsText } from '../../text/caption-text.ts';
 import { readPalette } from '../../map/palette.ts';
 import { evidenceContext, violationText, plainHeadline } from '../../text/evidence.ts';
-import { EMBEDDED_FONT_FAMILY, embeddedFontsStyle } from './font.ts';
+import { embeddedFontsStyle } from './font.ts';
 import { svgSnapshot } from './svg-snapshot.ts';
 
 const MARGIN = 20;
@@ -196,7 +196,7 @@ export async function svgPicture(words: Messages, systems: readonly Pictured[]):
   const lead = shared ? block([{ text: title, size: 22, weight: 700 }], 0, width) : null;
   const { markup, bottom } = besideEachOther(words, systems, maps, lead?.bottom ?? 0);
   const fonts = await embeddedFontsStyle(font);
-  const families = escaped(fonts === '' ? font : `${EMBEDDED_FONT_FAMILY}, ${font}`);
+  const families = escaped(font);
   const isBroken = systems.some(({ broken }) => broken !== null);
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${bottom}"` +
