@@ -11,7 +11,7 @@ import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 import { simulated } from '../engine/runs.ts';
 
-const LIGHT = [{ path: 'crowd.size', value: 12 }];
+const LIGHT = [{ path: 'traffic', value: 'light' }];
 
 function playground(
   scenarioName = 'mumbai',
@@ -32,7 +32,7 @@ describe('the default background traffic of a newly opened scenario', () => {
   it.each(['mumbai', 'india'])('the scenario %s starts with light traffic', (scenarioName) => {
     const { state } = playground(scenarioName);
     expect(state().run).toMatchObject({ scenario: scenarioName, settings: LIGHT });
-    expect(state().scenario.crowd?.size).toBe(12);
+    expect(state().scenario.crowd?.size).toBe(15);
   });
 
   it('no traffic is added to the guided intro or to a scenario with scripted clients', () => {
@@ -50,7 +50,7 @@ describe('the default background traffic of a newly opened scenario', () => {
     app.actions.setTraffic('heavy');
     until(({ scenario }) => scenario.crowd?.size === 200);
     app.actions.undo();
-    until(({ scenario }) => scenario.crowd?.size === 12);
+    until(({ scenario }) => scenario.crowd?.size === 15);
     expect(state().notice?.parameters).toEqual({ kind: 'traffic' });
     app.actions.setTraffic('heavy');
     until(({ scenario }) => scenario.crowd?.size === 200);
@@ -112,7 +112,7 @@ describe('the background clients’ wallets', () => {
       const run = runAt(scenarioName, level);
       const resolved = resolveScenario(run);
       if (!resolved.ok) throw new Error('the run does not resolve');
-      // Traffic is steady, so simulate only about 2,000 payments and extrapolate to the full run.
+      // Traffic is steady, so simulate only its beginning and extrapolate to the full run.
       const sampled = level === 'light' ? 130_000_000 : 8_000_000;
       const simulation = simulated(run, resolved.value.crowd!.start + sampled);
       const spent = new Map<string, number>();
@@ -146,7 +146,8 @@ describe('playback speed with background traffic', () => {
         const ofSide = closed.filter(({ client }) =>
           hosts.includes(scenario.clients[client]!.host),
         );
-        expect(ofSide.length).toBeGreaterThanOrEqual(20);
+        // The smallest side has four clients that read about once a second.
+        expect(ofSide.length).toBeGreaterThanOrEqual(16);
       }
       app.actions.setMode('ap');
       watch(harness, 2000);

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright';
 import { builtIn } from '../../engine/index.ts';
 import type { Micros, Mode, Run } from '../../engine/index.ts';
+import { TRAFFIC } from '../../engine/internal.ts';
 import { encodeLink } from '../../share/link.ts';
 import type { LinkContent } from '../../share/link.ts';
 import type { BuiltPage } from './page.ts';
@@ -11,19 +12,11 @@ export const PAGE_TIMEOUT_MS = 900_000;
 /** The simulation counts as finished once no worker has posted a message for this long. */
 const QUIET_MS = 1000;
 
-export const TRAFFIC = {
-  light: [{ path: 'crowd.size', value: 12 }],
-  heavy: [
-    { path: 'crowd.size', value: 200 },
-    { path: 'crowd.balance', value: 500_000 },
-  ],
-} as const;
-
 export type MapName = 'mumbai' | 'india';
 
-export const playground = (scenario: MapName, traffic: keyof typeof TRAFFIC, mode: Mode): Run => ({
+export const playground = (scenario: MapName, traffic: 'light' | 'heavy', mode: Mode): Run => ({
   ...freshRun(scenario, mode),
-  settings: [...TRAFFIC[traffic]],
+  settings: [{ path: TRAFFIC, value: traffic }],
 });
 
 export function partitioned(run: Run, from: Micros, until: Micros): Run {

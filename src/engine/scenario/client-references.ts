@@ -6,7 +6,7 @@ import { checkLatency } from '../validation/latency.ts';
 import { LIMITS } from '../validation/limits.ts';
 import { refused } from '../validation/problem.ts';
 import { checkWorkload } from './key-operations.ts';
-import { crowdService, crowdWallet, walletCount } from './crowd.ts';
+import { crowdService, crowdWallets } from './crowd.ts';
 import type { ScenarioIds } from './names.ts';
 import type { ClientSettings, Crowd, Scenario, ServiceSettings, Workload } from './types.ts';
 
@@ -120,7 +120,22 @@ export function checkCrowd(scenario: Scenario, names: ScenarioIds): ValidationFa
   return (
     checkLatency(crowd.access, 'crowd.access') ??
     checkSchedule(crowd, 'crowd') ??
+    // The limits on operations and messages assume that no client is faster than `gapMin`.
+    ordered(crowd.gapMin, crowd.turns?.gap, 'crowd', ['gapMin', 'turns.gap']) ??
+    checkCrowdKey(crowd, service) ??
     checkCrowdSize(scenario, crowd, service, clients)
+  );
+}
+
+/** Checks that the key that the background clients are given accepts their payments. */
+function checkCrowdKey(crowd: Crowd, service: ServiceSettings): ValidationFailure | null {
+  const { key, turns } = crowd;
+  if (key === undefined) return null;
+  const readShare = turns ? 0 : crowd.readShare;
+  const workload: Workload = { ...crowd, kind: 'open-loop', keys: [key], readShare };
+  return (
+    checkWorkload(service, workload, 'crowd') &&
+    refused('out-of-range', 'crowd.key', { expected: 'wallet', received: key })
   );
 }
 
@@ -133,7 +148,7 @@ function checkCrowdSize(
 ): ValidationFailure | null {
   const room = LIMITS.clients - clients.length;
   if (crowd.size > room) return refused('too-large', 'crowd.size', { limit: room, of: 'here' });
-  const wallets = Array.from({ length: walletCount(crowd) }, (_, index) => crowdWallet(index));
+  const wallets = crowdWallets(crowd);
   const others = Object.keys(initial).filter((key) => !wallets.includes(key)).length;
   if (others + wallets.length > LIMITS.keys) {
     return refused('too-large', 'crowd.keys', { limit: LIMITS.keys - others, of: 'here' });

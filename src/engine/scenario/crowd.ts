@@ -11,12 +11,18 @@ const WEIGHT_FIRST = 1_000_000;
 
 export const crowdClient = (index: number): string => `crowd-${index + 1}`;
 
-export const crowdWallet = (index: number): Key => `family-${index + 1}`;
+const crowdWallet = (index: number): Key => `family-${index + 1}`;
 
 /** The number of wallets that the background clients share: `keys` if set, else one per two clients. */
 export function walletCount({ size, keys }: Pick<Crowd, 'size' | 'keys'>): number {
   return size === 0 ? 0 : (keys ?? Math.ceil(size / 2));
 }
+
+/** The wallets that the background clients share, the most popular first. */
+export const crowdWallets = (crowd: Crowd): Key[] =>
+  Array.from({ length: walletCount(crowd) }, (_, index) =>
+    index === 0 && crowd.key !== undefined ? crowd.key : crowdWallet(index),
+  );
 
 /** Zipf weights: the weight of rank r is proportional to 1 / r^skew. No weight is below 1. */
 export function zipfWeights(count: number, skew: number): number[] {
@@ -42,7 +48,7 @@ export function expandCrowd(scenario: Scenario): Scenario {
   if (crowd === undefined || crowd.size === 0) return scenario;
   const used = crowdService(scenario, crowd);
   const service = scenario.services[used]!;
-  const keys = Array.from({ length: walletCount(crowd) }, (_, index) => crowdWallet(index));
+  const keys = crowdWallets(crowd);
   const absent = keys.filter((key) => !Object.hasOwn(service.initial, key));
   const wallets = Object.fromEntries(absent.map((key) => [key, crowd.balance]));
   const taken = new Set(scenario.clients.map(({ id }) => id));
@@ -75,7 +81,7 @@ function customers(scenario: Scenario, crowd: Crowd, keys: Key[]): ClientSetting
     payMin: crowd.payMin,
     payMax: crowd.payMax,
   };
-  return Array.from({ length: crowd.size }, (_, index) => ({
+  const clients = Array.from({ length: crowd.size }, (_, index) => ({
     id: crowdClient(index),
     ...places[index % places.length]!,
     service,
@@ -83,4 +89,17 @@ function customers(scenario: Scenario, crowd: Crowd, keys: Key[]): ClientSetting
     deadline,
     workload,
   }));
+  if (!crowd.turns) return clients;
+  const { gap, amounts } = crowd.turns;
+  const payers = clients.filter((one) => one === clients.find(({ site }) => site === one.site));
+  const round = payers.length * gap;
+  return clients.map((client) => {
+    const turn = payers.indexOf(client);
+    if (turn < 0) return client;
+    const amount = amounts[turn % amounts.length]!;
+    // Paying in the middle of a turn keeps payments away from faults that are scripted at round times.
+    const timing = { phase: turn * gap + Math.floor(gap / 2), gapMin: round, gapMax: round };
+    const payment = { readShare: 0, payMin: amount, payMax: amount };
+    return { ...client, workload: { ...workload, ...timing, ...payment } };
+  });
 }

@@ -49,7 +49,7 @@ export function applyMode(draft: Scenario, mode: Mode | undefined): void {
   }
 }
 
-function deepCopy(value: unknown): unknown {
+export function deepCopy(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(deepCopy);
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, deepCopy(part)]));

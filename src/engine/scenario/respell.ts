@@ -16,6 +16,7 @@ import type { UnknownFields } from '../validation/spelling.ts';
 import { SERVICE_MODES } from '../protocol/modes.ts';
 import { BUILT_IN, builtIn } from './library/index.ts';
 import { AS_SHIPPED } from './presets.ts';
+import { TRAFFIC } from './traffic.ts';
 import { runSchema, scenarioSchema } from './schema.ts';
 import { STRATEGY } from './strategies.ts';
 
@@ -98,7 +99,7 @@ function respelledSetting(
 ): unknown {
   if (!isFields(setting) || typeof setting['path'] !== 'string' || !('value' in setting))
     return setting;
-  const ofRun = matcher([STRATEGY, AS_SHIPPED])(setting['path']);
+  const ofRun = matcher([STRATEGY, AS_SHIPPED, TRAFFIC])(setting['path']);
   if (ofRun !== undefined) {
     const choices = ofRun === STRATEGY ? v.picklist(namesIn(scenario['strategies'])) : v.boolean();
     return { ...setting, path: ofRun, value: respelled(choices, setting['value']) };

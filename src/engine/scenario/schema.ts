@@ -145,6 +145,10 @@ const crowd = v.strictObject({
   service: v.exactOptional(id),
   at: v.exactOptional(listSchema(v.strictObject({ site: id, host: id }), LIMITS.hosts, 1)),
   keys: v.exactOptional(integer(1, LIMITS.keys)),
+  key: v.exactOptional(key),
+  turns: v.exactOptional(
+    v.strictObject({ gap: timer, amounts: listSchema(integer(0, LIMITS.money), LIMITS.hosts, 1) }),
+  ),
   skew: v.exactOptional(number(0, LIMITS.skew)),
   balance: rupees,
   access: latency,

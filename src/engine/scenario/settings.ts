@@ -7,15 +7,16 @@ import type { ProtocolSettings } from '../protocol/index.ts';
 import { withUpstreamDefaults, ownNumbers } from './as-shipped.ts';
 import type { OwnNumber } from './as-shipped.ts';
 import { assign, valueAt } from './assign.ts';
-import { expandCrowd } from './crowd.ts';
+import { crowdService, expandCrowd } from './crowd.ts';
 import { expandPayees } from './payees.ts';
 import { builtIn } from './library/index.ts';
-import { applyMode, withMode } from './plain.ts';
+import { applyMode, deepCopy, withMode } from './plain.ts';
 import { AS_SHIPPED, isAsShipped } from './presets.ts';
 import { checkRunReferences } from './references.ts';
 import { parseChosen } from './schema.ts';
 import { STRATEGY, dropStrandedMoves, settingsOfStrategy } from './strategies.ts';
-import type { Run, Scenario, Setting } from './types.ts';
+import { TRAFFIC, TRAFFIC_CROWDS, trafficOf } from './traffic.ts';
+import type { Crowd, Run, Scenario, Setting } from './types.ts';
 
 /**
  * Returns the validated scenario, ready to run. Applies the settings, generates the background clients and removes
@@ -61,18 +62,37 @@ function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
       for (const name of Object.keys(PROTOCOLS)) delete service[name as keyof ProtocolSettings];
     }
   }
+  const unfit = applyTraffic(draft, run);
+  if (unfit) return unfit;
   for (const { path, value } of strategy.value) {
     const problem = assign(draft, path, value);
     if (problem) return problem;
   }
   applyMode(draft, run.mode);
   for (const { path, value } of run.settings) {
-    if (path === STRATEGY) continue;
+    if (path === STRATEGY || path === TRAFFIC) continue;
     const problem = path === AS_SHIPPED ? notYesOrNo(value) : assign(draft, path, value);
     if (problem) return problem;
   }
   dropStrandedMoves(base.value, draft);
   return parseChosen(draft);
+}
+
+/** Gives `draft` the run's level of traffic, if it has one. The scenario needs a `crowd` to take the defaults from. */
+function applyTraffic(draft: Scenario, run: Run): ReturnType<typeof refused> | null {
+  const level = trafficOf(run);
+  if (level === undefined) return null;
+  if (level !== 'light' && level !== 'heavy') {
+    const received = JSON.stringify(level);
+    return refused('wrong-type', TRAFFIC, { expected: '("light" | "heavy")', received });
+  }
+  if (!draft.crowd) return refused('missing', 'crowd');
+  const crowd: Crowd = { ...draft.crowd, ...(deepCopy(TRAFFIC_CROWDS[level]) as Partial<Crowd>) };
+  const service = crowdService(draft, crowd);
+  const key = draft.clients.find((one) => one.service === service && one.key !== undefined)?.key;
+  draft.crowd = key === undefined ? crowd : { ...crowd, key };
+  if (key !== undefined) draft.services[service]!.initial[key] = crowd.balance;
+  return null;
 }
 
 const notYesOrNo = (value: unknown): ReturnType<typeof refused> | null =>

@@ -160,6 +160,8 @@ export interface Workload {
   gapMin: Micros;
   gapMax: Micros;
   start: Micros;
+  /** Time from `start` to the first operation. Undefined means a random time of up to `gapMax`. */
+  phase?: Micros;
   /** When the workload stops. Undefined means at the end of the run. */
   end?: Micros;
   keys: Key[];
@@ -195,6 +197,13 @@ export interface Crowd {
   at?: { site: string; host: string }[];
   /** Number of wallets. Defaults to one for every two clients. */
   keys?: number;
+  /** The name of the first and most popular wallet, which may be one that other clients use. Defaults to `family-1`. */
+  key?: Key;
+  /**
+   * Makes the first client at each site a payer. Payers take turns, one payment every `gap`. The i-th always pays
+   * `amounts[i]`; the list repeats if it is too short.
+   */
+  turns?: { gap: Micros; amounts: number[] };
   /** Zipf exponent of wallet popularity. The default, 0, is uniform. */
   skew?: number;
   /** Rupees in each wallet at the start. */

@@ -12,6 +12,7 @@ export const workload = v.strictObject({
   gapMin: timer,
   gapMax: timer,
   start: micros(0, LIMITS.duration),
+  phase: v.exactOptional(micros(0, LIMITS.duration)),
   end: v.exactOptional(micros(0, LIMITS.duration)),
   keys: listSchema(key, LIMITS.keys, 1),
   weights: v.exactOptional(listSchema(integer(1, LIMITS.weight), LIMITS.keys, 1)),

@@ -7,6 +7,7 @@ export interface OpenLoop {
   readonly gapMin: Micros;
   readonly gapMax: Micros;
   readonly start: Micros;
+  readonly phase?: Micros;
   readonly end?: Micros;
   readonly keys: readonly Key[];
   /** Integer weight of each key. Undefined means uniform. */
@@ -31,12 +32,12 @@ export interface OpenLoop {
 
 export type Draw = (purpose: string, client: ClientId, ordinal: number) => number;
 
-/** Time of the first operation: random within `gapMax` of the start, to stagger clients. */
+/** Time of the first operation. Without a `phase` it is random within `gapMax` of the start, to stagger clients. */
 export function firstArrival(workload: OpenLoop, client: ClientId, draw: Draw): Micros {
   return after(
     workload,
     workload.start,
-    uniformInteger(0, workload.gapMax, draw('arrival', client, 0)),
+    workload.phase ?? uniformInteger(0, workload.gapMax, draw('arrival', client, 0)),
   );
 }
 

@@ -1,37 +1,60 @@
 /** Background traffic levels. The level is a run setting, so that share links and saved runs keep it. */
 import type { Run, Scenario } from '../../engine/index.ts';
+import { TRAFFIC, TRAFFIC_CROWDS, trafficOf } from '../../engine/internal.ts';
 import { isPlayground } from '../state/destinations.ts';
 import type { SettingChange, TrafficLevel } from '../state/state.ts';
 
 export const TRAFFIC_LEVELS: readonly TrafficLevel[] = ['off', 'light', 'heavy'];
 
-export const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 12, heavy: 200 };
+/** The number of background clients at each level, in a run that has no `traffic` setting. */
+const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 12, heavy: 200 };
 
 const SIZE = 'crowd.size';
+const BALANCE = 'crowd.balance';
+
+export const isTrafficSetting = ({ path }: SettingChange): boolean =>
+  [TRAFFIC, SIZE, BALANCE].includes(path);
 
 /** The wallets' starting balance under heavy traffic. The default would run out within 100 s, failing all writes. */
 const HEAVY_BALANCE = 500_000;
 
 export function withLightTraffic(run: Run): Run {
   if (!isPlayground(run)) return run;
-  return { ...run, settings: [{ path: SIZE, value: CLIENTS.light }] };
+  return { ...run, settings: [{ path: TRAFFIC, value: 'light' }] };
 }
 
 /**
- * The settings for a level of background traffic. In a built-in scenario, heavy traffic also raises the background
- * clients' starting balance.
+ * The settings for a level of background traffic. In the playground it uses the phones' wallet. Elsewhere it has its own
+ * wallets, whose starting balance a built-in scenario raises for heavy traffic.
  */
-export function trafficChanges({ scenario }: Run, level: TrafficLevel): SettingChange[] {
-  const size = { path: SIZE, value: CLIENTS[level] };
-  if (typeof scenario !== 'string') return [size];
-  return [size, { path: 'crowd.balance', value: level === 'heavy' ? HEAVY_BALANCE : null }];
+export function trafficChanges(run: Run, level: TrafficLevel): SettingChange[] {
+  const isShared = isPlayground(run) && level !== 'off';
+  const changes = [
+    { path: TRAFFIC, value: isShared ? level : null },
+    { path: SIZE, value: isShared ? null : CLIENTS[level] },
+  ];
+  if (typeof run.scenario !== 'string') return changes;
+  const isRaised = level === 'heavy' && !isShared;
+  return [...changes, { path: BALANCE, value: isRaised ? HEAVY_BALANCE : null }];
 }
 
 /** The run's number of background clients, or undefined if it uses the scenario's. */
-export function crowdSize({ settings }: Run): number | undefined {
-  const value = settings.findLast(({ path }) => path === SIZE)?.value;
-  return typeof value === 'number' ? value : undefined;
+export function crowdSize(run: Run): number | undefined {
+  const value = run.settings.findLast(({ path }) => path === SIZE)?.value;
+  if (typeof value === 'number') return value;
+  const level = trafficOf(run);
+  return level === 'light' || level === 'heavy' ? TRAFFIC_CROWDS[level].size : undefined;
 }
+
+/** The level that has `size` background clients, if any. */
+export const levelOfSize = (size: number): TrafficLevel | undefined =>
+  size === TRAFFIC_CROWDS.light.size
+    ? 'light'
+    : TRAFFIC_LEVELS.find((level) => CLIENTS[level] === size);
+
+/** The number of background clients that choosing `level` gives the run. */
+export const clientsAt = (run: Run, level: TrafficLevel): number =>
+  isPlayground(run) && level !== 'off' ? TRAFFIC_CROWDS[level].size : CLIENTS[level];
 
 /** True if some clients have their own workload, and so send requests even with background traffic off. */
 export const hasScriptedClients = ({ clients, crowd }: Scenario): boolean =>

@@ -35,11 +35,29 @@ function amountsOfView({ views = [] }: Screen, scenario: Scenario) {
   return (own.find((view) => view.key === key) ?? own[0])?.amounts;
 }
 
+const sharedAmounts = new WeakMap<Scenario, readonly number[]>();
+
+/**
+ * Background traffic needs a large balance. If it shares the phones' wallet, two large amounts are added, so that the
+ * phones can overspend it together both early and late in a run.
+ */
+function withLargeAmounts(usual: readonly number[], scenario: Scenario): readonly number[] {
+  const { key, settings } = focusOf(scenario);
+  if (scenario.crowd?.key !== key) return usual;
+  if (!sharedAmounts.has(scenario)) {
+    const large = [0.33, 0.6].map((share) =>
+      Number((share * (settings.initial[key] ?? 0)).toPrecision(1)),
+    );
+    sharedAmounts.set(scenario, [...usual, ...large.filter((amount) => amount > usual.at(-1)!)]);
+  }
+  return sharedAmounts.get(scenario)!;
+}
+
 export function amountsFor({ store }: Pick<App, 'store'>, screen: Screen): readonly number[] {
   const { scenario } = store.getState();
   const { kept: valueKind, addsUp } = focusOf(scenario);
   const usual = addsUp && valueKind === 'rupees' ? POSTINGS : (AMOUNTS[valueKind] ?? ONE);
-  return amountsOfView(screen, scenario) ?? usual;
+  return amountsOfView(screen, scenario) ?? withLargeAmounts(usual, scenario);
 }
 
 /**

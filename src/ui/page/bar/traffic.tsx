@@ -1,8 +1,9 @@
 import { useId, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import {
-  CLIENTS,
   TRAFFIC_LEVELS,
+  clientsAt,
+  levelOfSize,
   crowdSize,
   hasScriptedClients,
 } from '../../../store/run/traffic.ts';
@@ -16,6 +17,7 @@ export function TrafficChoice() {
   const id = useId();
   const pointed = useRef(false);
   const room = useScreen((state) => state.room);
+  const shown = useApp((state) => state.run);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
       // Read the number of background clients from `run` first, since `scenario` is stale until the run is replayed.
@@ -24,7 +26,7 @@ export function TrafficChoice() {
     ]),
   );
   if (size === undefined) return null;
-  const now = TRAFFIC_LEVELS.find((level) => CLIENTS[level] === size);
+  const now = levelOfSize(size);
   const name = (level: TrafficLevel) => (level === 'off' && scripted ? text.scripted : text[level]);
   // Presenter view's large font leaves no space for three radio buttons, so use a dropdown.
   if (room) {
@@ -55,7 +57,10 @@ export function TrafficChoice() {
       </span>
       <span className="traffic-levels">
         {TRAFFIC_LEVELS.map((level) => (
-          <label key={level} title={text.clients({ n: CLIENTS[level] })}>
+          <label
+            key={level}
+            title={text.clients({ n: level === now ? size : clientsAt(shown, level) })}
+          >
             <input
               type="radio"
               name={id}
