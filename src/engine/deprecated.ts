@@ -88,7 +88,7 @@ export {
   UPSTREAM_DEFAULTS as ORIGINALS,
 } from './scenario/as-shipped.ts';
 export type { PaymentMethod as Way } from './scenario/balances.ts';
-export type { SimulationOptions as Watching } from './scenario/compose.ts';
+export type { SimulationOptions as Watching } from './scenario/simulation-options.ts';
 export { keyActForms as actsOf, readResultOf as readAs } from './scenario/key-operations.ts';
 export { messagesInFlight as onTheWay } from './scenario/message-name.ts';
 export {

@@ -114,7 +114,7 @@ export { dynamoConfig } from './protocol/dynamo/config.ts';
 export { STORM_BANDWIDTH, STORM_LOSS, STORM_SLOWER } from './network/conditions.ts';
 
 export { composeSimulation } from './scenario/compose.ts';
-export type { SimulationOptions } from './scenario/compose.ts';
+export type { SimulationOptions } from './scenario/simulation-options.ts';
 export { createSimulation } from './scenario/create.ts';
 export { overall, worstPlace } from './measure/availability.ts';
 export type {

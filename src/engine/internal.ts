@@ -106,3 +106,9 @@ export type { TendermintMessage, TendermintTimer } from './protocol/tendermint/m
 export type { TendermintInspection } from './protocol/tendermint/record.ts';
 export type { TendermintConfig } from './protocol/tendermint/state.ts';
 export { SERVICE_MODES } from './protocol/modes.ts';
+export * from './measure/outcomes/types.ts';
+export { countOutcomes } from './scenario/outcomes.ts';
+export type { OutcomeScope, RunOutcomes } from './scenario/outcomes.ts';
+export { listRequests } from './scenario/request-list.ts';
+export type { RequestList, RequestQuery } from './scenario/request-list.ts';
+export { breaches } from './measure/invariants.ts';

@@ -4,9 +4,18 @@ import { en as navigation } from './page/navigation/en.ts';
 import { en as opening } from './page/opening/en.ts';
 import { en as rule } from './page/mode/en.ts';
 import { en as answers } from './page/answers/en.ts';
+import { en as outcomes } from './page/outcomes/en.ts';
 import { en as controls } from './page/controls/en.ts';
 
-export const en = { ...places, ...navigation, ...opening, ...rule, ...answers, ...controls };
+export const en = {
+  ...places,
+  ...navigation,
+  ...opening,
+  ...rule,
+  ...answers,
+  ...outcomes,
+  ...controls,
+};
 
 /** The type of every language's catalogue, so that a missing key or parameter does not compile. */
 export type Messages = typeof en;

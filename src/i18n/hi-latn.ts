@@ -4,6 +4,7 @@ import { hiLatn as navigation } from './page/navigation/hi-latn.ts';
 import { hiLatn as opening } from './page/opening/hi-latn.ts';
 import { hiLatn as rule } from './page/mode/hi-latn.ts';
 import { hiLatn as answers } from './page/answers/hi-latn.ts';
+import { hiLatn as outcomes } from './page/outcomes/hi-latn.ts';
 import { hiLatn as controls } from './page/controls/hi-latn.ts';
 import type { Messages } from './en.ts';
 
@@ -13,5 +14,6 @@ export const hiLatn: Messages = {
   ...opening,
   ...rule,
   ...answers,
+  ...outcomes,
   ...controls,
 };

@@ -4,6 +4,7 @@ import { hi as navigation } from './page/navigation/hi.ts';
 import { hi as opening } from './page/opening/hi.ts';
 import { hi as rule } from './page/mode/hi.ts';
 import { hi as answers } from './page/answers/hi.ts';
+import { hi as outcomes } from './page/outcomes/hi.ts';
 import { hi as controls } from './page/controls/hi.ts';
 import type { Messages } from './en.ts';
 
@@ -13,5 +14,6 @@ export const hi: Messages = {
   ...opening,
   ...rule,
   ...answers,
+  ...outcomes,
   ...controls,
 };

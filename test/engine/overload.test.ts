@@ -4,7 +4,7 @@ import { runOf, SECOND, simulated } from './runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import type { Flight, Observer } from '../../src/engine/kernel/ports.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
-import type { SimulationOptions } from '../../src/engine/scenario/compose.ts';
+import type { SimulationOptions } from '../../src/engine/scenario/simulation-options.ts';
 import { builtIn } from '../../src/engine/scenario/library/index.ts';
 import type { Mode, Run, Scenario } from '../../src/engine/scenario/types.ts';
 

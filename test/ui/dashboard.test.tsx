@@ -9,7 +9,7 @@ import { Alternatives } from '../../src/store/compare/alternatives.ts';
 import { divergenceSteps } from '../../src/ui/text/chart-series.ts';
 import { availabilityText } from '../../src/ui/text/figures.ts';
 import { exactSeconds } from '../../src/i18n/format.ts';
-import { measureMetrics } from '../../src/worker/shared/metrics.ts';
+import { measureMetrics } from '../../src/worker/run/figures.ts';
 import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, ms, pay, runOf } from './runs.ts';

@@ -34,6 +34,22 @@ export class StalenessMeter {
     return staleness(this.writes.get(service, key), record, finishOf(event.version, lookup));
   }
 
+  /** The newest of the acknowledged writes that a stale read missed. */
+  newestMissed(read: OperationRecord, lookup: Lookup): OperationRecord | undefined {
+    const writes = this.writes.get(read.service, read.op.key);
+    if (!writes || !read.seen) return undefined;
+    // Writes are listed in order of completion. Find how many had ended when the read began.
+    let ended = 0;
+    for (let high = writes.length; ended < high;) {
+      const middle = (ended + high) >> 1;
+      if (writes.at(middle)!.finishedIndex < read.invokedIndex) ended = middle + 1;
+      else high = middle;
+    }
+    const finish = finishOf(read.seen.id, lookup);
+    while (ended-- > 0) if (writes.at(ended)!.invokedIndex > finish) return writes.at(ended);
+    return undefined;
+  }
+
   clone(): StalenessMeter {
     const copy = new StalenessMeter();
     copy.writes = this.writes.clone((list) => list.clone());

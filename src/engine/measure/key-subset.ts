@@ -1,6 +1,6 @@
 /** Measures for a subset of one service's keys, recomputed from the history. */
 import type { OperationRecord } from '../history/history.ts';
-import type { Key, Micros, OperationId } from '../model.ts';
+import type { Micros, OperationId } from '../model.ts';
 import { isServed } from './availability.ts';
 import { agree } from './convergence.ts';
 import { divergence, hintsWaiting } from './divergence.ts';
@@ -12,24 +12,8 @@ import type { Availability, LatencySummary, Measures } from './measures.ts';
 import type { Measurer } from './measurer.ts';
 import { subsetSeries } from './series.ts';
 import type { World } from './world.ts';
-
-export interface KeySubset {
-  readonly service: string;
-  readonly has: (key: Key) => boolean;
-  /** If true, also includes operations that reached this service's keys through another service. */
-  readonly hasFrontServices?: boolean;
-  /**
-   * @deprecated Use `hasFrontServices`. This has the same effect, and also adds the deprecated `bill` field to the
-   * measures.
-   */
-  readonly isBilled?: boolean;
-}
-
-const isIn = (
-  { service, has, isBilled = false, hasFrontServices = isBilled }: KeySubset,
-  { op, service: asked }: OperationRecord,
-): boolean =>
-  (asked === service || (hasFrontServices && op.key.startsWith(`${service}:`))) && has(op.key);
+import { isInSubset } from './subset.ts';
+import type { KeySubset } from './subset.ts';
 
 /** Restricts the scenario description (`World`) to the subset's keys, keeping service indices unchanged. */
 const worldOf = (world: World, { service, has }: KeySubset): World => ({
@@ -49,7 +33,7 @@ export function measureKeySubset(measurer: Measurer, now: Micros, part: KeySubse
   const world = worldOf(measurer.world, part);
   const marks: number[] = [];
   const own = history.records.filter((one, at) => {
-    const isOwn = isIn(part, one);
+    const isOwn = isInSubset(part, one);
     if (isOwn) marks.push(all.marks[at]!);
     return isOwn;
   });
@@ -68,7 +52,7 @@ export function measureKeySubset(measurer: Measurer, now: Micros, part: KeySubse
   );
   const concerns = (id: OperationId): boolean => {
     const operation = history.operation(id);
-    return operation !== undefined && isIn(part, operation);
+    return operation !== undefined && isInSubset(part, operation);
   };
   const violations = all.violations.filter(({ blame }) => concerns(blame));
   const since = violations.filter(({ inherited, time }) => !inherited && time >= all.epoch.since);

@@ -124,6 +124,15 @@ export class Measurer implements Observer {
     return this.staleReads.get(read);
   }
 
+  newestMissed(read: OperationRecord): OperationRecord | undefined {
+    return this.stalenessMeter.newestMissed(read, (id) => this.attached().history.operation(id));
+  }
+
+  /** Unlike `foundLostWrites`, includes rolled-back writes, which may return. */
+  get lostWrites(): readonly LostWrite[] {
+    return this.missed?.allLost(this.attached()) ?? NONE_LOST.items;
+  }
+
   session(client: ClientId): SessionStatus {
     return this.sessions.finish().status(client);
   }
@@ -184,7 +193,7 @@ export class Measurer implements Observer {
       divergence: divergence(this.world, watched),
       hints: hintsWaiting(this.world, watched),
       freshness: this.freshness.measure(now),
-      lostWrites: this.missed?.allLost(watched) ?? NONE_LOST.items,
+      lostWrites: this.lostWrites,
       marks: this.marks.bytes,
       samples: this.sampler.samples,
       agree: agree(this.world, watched),

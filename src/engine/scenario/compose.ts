@@ -6,16 +6,13 @@ import type { LogEvent } from '../event-log/happenings.ts';
 import { Moments } from '../event-log/moments.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
-import type { RecordedDraw } from '../kernel/random.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { Flight, Observer, ReplicaView } from '../kernel/ports.ts';
 import type { ResolvedIntervention } from '../kernel/spec.ts';
-import type { Trace } from '../kernel/trace.ts';
 import { votersAmong } from '../measure/voters.ts';
 import { Measurer } from '../measure/measurer.ts';
 import type { Measures } from '../measure/measures.ts';
-import type { KeySubset } from '../measure/key-subset.ts';
-import type { World } from '../measure/world.ts';
+import type { KeySubset } from '../measure/subset.ts';
 import type {
   Content,
   ClientId,
@@ -48,30 +45,9 @@ import { modeAt, resolveServiceInMode } from './presets.ts';
 import { resolveIntervention } from './resolve-intervention.ts';
 import type { Switching } from './resolve-intervention.ts';
 import type { Faults, NoteRecord, InterventionRefusal, Simulation } from './simulation.ts';
+import type { SimulationOptions } from './simulation-options.ts';
 import { drawsOf, buildTopology } from './topology.ts';
 import type { Intervention, Mode, Run, Scenario } from './types.ts';
-
-/** Instrumentation for reports, benchmarks and tests. The web app uses none of it. */
-export interface SimulationOptions {
-  /** Receives every random draw, so tests can compare delays and losses across modes. Clones do not call it. */
-  readonly recorder?: (drawn: RecordedDraw) => void;
-  /** Creates extra observers, such as invariant checkers, with access to the replicas. */
-  readonly observers?: (
-    replicas: () => readonly ReplicaView[],
-    topology: { readonly scenario: Scenario; readonly world: World },
-  ) => readonly Observer[];
-  /** Overrides the scenario's duration. If no fault heals, convergence timing starts 10 s before `end`. */
-  readonly end?: Micros;
-  /** False disables the measures and the event log, to benchmark their cost. */
-  readonly measured?: boolean;
-  /** Replacements for the run's trace and history, used to benchmark what recording them costs. */
-  readonly trace?: Trace;
-  readonly history?: History;
-  /** False disables the event log, which batch runs do not need. */
-  readonly chronicle?: boolean;
-  /** If true, keeps every event that the protocols report, without limit. */
-  readonly notes?: boolean;
-}
 
 class Composed implements Simulation {
   readonly scenario: Scenario;
@@ -133,6 +109,11 @@ class Composed implements Simulation {
     const { room, retrying, skipped } = this.clients;
     const { rate, waiting, clients: waitingClients } = room;
     return { rejections: this.kernel.rejections, rate, waiting, waitingClients, retrying, skipped };
+  }
+  get requests(): Simulation['requests'] {
+    const [{ history, log, room }, measurer] = [this.clients, this.measured()];
+    const queued = room.tickets.filter((ticket) => typeof ticket !== 'number');
+    return { history, log, queued, measurer, lostWrites: measurer.lostWrites };
   }
   firstTry(id: OperationId): OperationId | undefined {
     return this.clients.firstTries.get(id);

@@ -1,5 +1,5 @@
 import { composeSimulation } from './compose.ts';
-import type { SimulationOptions } from './compose.ts';
+import type { SimulationOptions } from './simulation-options.ts';
 import { fullEngineParts } from './parts.ts';
 import { resolveScenario } from './settings.ts';
 import type { Simulation } from './simulation.ts';

@@ -2,7 +2,7 @@ import type { RequestedChange, Kind } from '../datatypes/record.ts';
 import { onSurvivingBranch } from '../measure/branches.ts';
 import type { Measurer } from '../measure/measurer.ts';
 import { measureKeySubset } from '../measure/key-subset.ts';
-import type { KeySubset } from '../measure/key-subset.ts';
+import type { KeySubset } from '../measure/subset.ts';
 import type { Content } from '../model.ts';
 import { releasedBill } from './deprecated-bill.ts';
 import type { PartMeasures } from './deprecated-bill.ts';

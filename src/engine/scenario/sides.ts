@@ -102,7 +102,7 @@ export interface NamedPeriod extends Pick<Period, 'since' | 'until' | 'byPlace'>
 const named = new WeakMap<Period['cut'], readonly (Side & { readonly id: number })[]>();
 
 /** Returns the partition's sides: first those with hosts, in host order, then those with only clients. */
-function sidesWithIds(scenario: Scenario, fibres: Period['cut']): (Side & { id: number })[] {
+export function sidesWithIds(scenario: Scenario, fibres: Period['cut']): (Side & { id: number })[] {
   const cut = fibres.map((fibre) => scenario.fibres[fibre]!.id);
   const component = componentsOf(scenario, new Set(cut));
   const idOf = (site: string): number =>

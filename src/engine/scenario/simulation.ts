@@ -9,7 +9,8 @@ import type { History } from '../history/recorder.ts';
 import type { Rejections } from '../kernel/host-queue.ts';
 import type { Flight, ReplicaView } from '../kernel/ports.ts';
 import type { PartMeasures } from './deprecated-bill.ts';
-import type { KeySubset } from '../measure/key-subset.ts';
+import type { RequestSource } from '../measure/outcomes/judge.ts';
+import type { KeySubset } from '../measure/subset.ts';
 import type { Content, ClientId, Key, Micros, OperationId, ReplicaFacts, Value } from '../model.ts';
 import type { ReplicaBlocks } from '../protocol/blocks.ts';
 import type { ReplicaInspection, ReadWriteAbility } from '../protocol/record.ts';
@@ -167,6 +168,8 @@ export interface Simulation {
   /** Number of inputs queued or in progress at each host; 0 for hosts with no service time. */
   readonly queues: readonly number[];
   readonly congestion: Congestion;
+  /** What `countOutcomes` reads. Valid until the simulation advances. */
+  readonly requests: RequestSource;
   /** The operation id of this request's first attempt; undefined if the request was never retried. */
   firstTry(id: OperationId): OperationId | undefined;
   /** By link: the position of its cut, in thousandths of its length, or -1 if it is intact. */

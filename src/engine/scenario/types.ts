@@ -261,7 +261,7 @@ export interface Scenario {
    * The service and key that the UI displays. Defaults to those of the first user-controlled client, or else to the
    * first key.
    */
-  shown?: ScenarioFocus;
+  shown?: ShownData;
   /**
    * The case study (demos, metrics and text) attached to this scenario. Either a built-in case study's name or an
    * inline definition. A scenario derived from another has `{ variantOf: original }` instead.
@@ -398,4 +398,15 @@ export interface Run {
   seed: number;
   interventions: Intervention[];
   engineRevision: number;
+}
+
+/** Requests belong to a window by when they were due. Without `until` it lasts to the end of the run. */
+export interface NamedWindow {
+  since: Micros;
+  until?: Micros;
+}
+
+export interface ShownData extends ScenarioFocus {
+  /** The time that the figures cover, once it has begun. Defaults to that of the latest fault. */
+  window?: NamedWindow;
 }

@@ -11,6 +11,7 @@ import type {
   Reply,
   Request,
 } from '../model.ts';
+import type { UnsentRequest } from '../history/request-log.ts';
 
 export interface OpenOperation {
   readonly id: OperationId;
@@ -36,7 +37,7 @@ export interface OpenOperation {
 }
 
 /** A request in the admission queue. A manual request is already recorded in the history, so only its id is queued. */
-export type QueuedRequest = Operation | OperationId;
+export type QueuedRequest = UnsentRequest | OperationId;
 
 export const NOTHING_SHOWN: ClientState['shown'] = {};
 

@@ -4,23 +4,16 @@
  */
 import type { ClientOut, ClientPort, Slot } from '../kernel/ports.ts';
 import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
-import type {
-  Change,
-  Content,
-  ClientId,
-  Key,
-  Micros,
-  Operation,
-  OperationId,
-  ReplicaId,
-  Reply,
-  Replacement,
-} from '../model.ts';
+import type { ClientId, Key, Micros, Operation, OperationId, ReplicaId, Reply } from '../model.ts';
 import { ByOperation } from '../history/by-operation.ts';
 import { History } from '../history/recorder.ts';
+import { RequestLog } from '../history/request-log.ts';
+import type { UnsentRequest } from '../history/request-log.ts';
 import { uniformInteger } from '../kernel/random.ts';
 import { ADMIT, ALARMS, NOTHING_SHOWN, advanceSession, asRead, tokenOf } from './client-state.ts';
 import type { ClientState, OpenOperation, QueuedRequest } from './client-state.ts';
+import { contentIn, operationOf } from './operations.ts';
+import type { ManualRequest } from './operations.ts';
 import { withJitter } from './retry.ts';
 import type { RetryPolicy } from './retry.ts';
 import { drawOperation, firstArrival, nextArrival } from './schedule.ts';
@@ -52,20 +45,6 @@ export interface ClientConfig {
   readonly follows?: { readonly client: ClientId; readonly after: Micros };
 }
 
-/** A request made by an intervention. Structurally identical to the scenario's `ClientRequest`. */
-export type ManualRequest =
-  | { readonly kind: 'check'; readonly key: Key }
-  | { readonly kind: 'change'; readonly key: Key; readonly change: Change | Replacement };
-
-function operationOf(manual: ManualRequest): Operation {
-  const { key } = manual;
-  if (manual.kind === 'check') return { f: 'read', key };
-  const { change } = manual;
-  return change.kind === 'set'
-    ? { f: 'write', key, data: change.amount }
-    : { f: 'update', key, change };
-}
-
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
 /**
  * Upper bound on the attempts in one round of retries. It keeps `round * ATTEMPTS + attempt` unique, so that each
@@ -75,15 +54,10 @@ const ATTEMPTS = 128;
 const BACKOFF_MIN: Micros = 20_000;
 const BACKOFF_MAX: Micros = 60_000;
 
-/** The structured content in a reply (the value written or read), or null for a plain number. */
-const contentIn = ({ seen, data, is }: Reply): Content | null => {
-  if (is !== undefined) return { data: data ?? null, is };
-  return seen?.is === undefined ? null : { data: seen.data, is: seen.is };
-};
-
 export class SimulatedClients implements ClientPort {
   readonly configs: readonly ClientConfig[];
   readonly history: History;
+  readonly log: RequestLog;
   readonly room: WaitingRoom<QueuedRequest>;
   /** Maps the operation id of each attempt at a retried request to the id of the first attempt. */
   readonly firstTries: ByOperation<OperationId>;
@@ -100,6 +74,7 @@ export class SimulatedClients implements ClientPort {
   ) {
     this.configs = configs;
     this.history = history;
+    this.log = new RequestLog(original?.log);
     this.room = original?.room.clone() ?? new WaitingRoom();
     this.skipped = original?.skipped ?? 0;
     this.firstTries = original?.firstTries.clone() ?? new ByOperation();
@@ -262,6 +237,7 @@ export class SimulatedClients implements ClientPort {
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void {
     if (!this.acceptsRequest(client)) {
       this.state(client).ordinal++;
+      this.log.skipped.push(this.unsent(now, client, operationOf(act as ManualRequest)));
       return;
     }
     const open = this.record(now, client, operationOf(act as ManualRequest), true);
@@ -286,16 +262,23 @@ export class SimulatedClients implements ClientPort {
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {
     if (this.room.isInUse) {
-      this.room.enter(client, op);
+      this.room.enter(client, this.unsent(now, client, op));
       return this.admit(now, out);
     }
     if (this.config(client).retry?.backoff.length && this.isBusy(client)) {
       this.skipped++;
+      this.log.skipped.push(this.unsent(now, client, op));
       return;
     }
     const { open } = this.state(client);
     if (open) this.close(now, client, open, TIMED_OUT);
     this.startTry(now, client, this.record(now, client, op, false), out);
+  }
+
+  private unsent(dueAt: Micros, client: ClientId, op: Operation): UnsentRequest {
+    const { place, replica } = this.state(client);
+    const { service, deadline } = this.config(client);
+    return { client, service, op, place, replica, dueAt, deadline: dueAt + deadline };
   }
 
   private admit(now: Micros, out: ClientOut): void {
@@ -304,10 +287,13 @@ export class SimulatedClients implements ClientPort {
       (client, ticket) => typeof ticket === 'number' || !this.isBusy(client),
       (client, ticket) => {
         const { open } = this.state(client);
-        if (typeof ticket !== 'number')
-          this.startTry(now, client, this.record(now, client, ticket, false), out);
+        if (typeof ticket !== 'number') {
+          const admitted = this.record(now, client, ticket.op, false);
+          this.log.queuedAt.set(admitted.id, ticket.dueAt);
+          return this.startTry(now, client, admitted, out);
+        }
         // A mode switch may have ended the user's operation while it was queued. If so, do not send it.
-        else if (open?.id === ticket) this.startTry(now, client, open, out);
+        if (open?.id === ticket) this.startTry(now, client, open, out);
       },
     );
     if (at !== null) out.setAlarm(0, at, ADMIT);
@@ -410,6 +396,7 @@ export class SimulatedClients implements ClientPort {
     const state = this.state(client);
     const { retries, retryAfter, linearizableReads } = this.config(client);
     const attempt = open.attempts++;
+    if (attempt + open.round > 0) this.log.retried.set(open.id, true);
     const againAt = retryAfter === undefined || attempt >= retries ? Infinity : now + retryAfter;
     open.againAt = againAt;
     const { id, op, shown } = open;

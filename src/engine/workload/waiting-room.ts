@@ -45,6 +45,14 @@ export class WaitingRoom<T> {
     return this.lines.flatMap(({ front }, client) => (front ? [client] : []));
   }
 
+  /** Every queued request, in no particular order. */
+  get tickets(): T[] {
+    const tickets: T[] = [];
+    for (const list of this.lines.flatMap(({ front, back }) => [front, back]))
+      for (let at = list; at; at = at.next) tickets.push(at.ticket);
+    return tickets;
+  }
+
   enter(client: ClientId, ticket: T): void {
     const { front, back } = this.lines[client] ?? EMPTY;
     this.lines[client] = lineOf(front, { ticket, number: this.issued++, next: back });

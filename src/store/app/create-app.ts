@@ -361,12 +361,14 @@ class Application implements App {
       learnOpening: () => this.startOpening(true),
       anotherSeed: () => this.replays.anotherSeed(),
       openPanel: (panel, operations) => {
-        const show = (): void => this.patch({ panel, listed: operations ?? [] });
+        const show = (): void => this.patch({ panel, listed: operations ?? [], figure: null });
         // Dismiss a notice about an intervention, since it would cover the panel. The toolbar still offers Undo.
         if (panel !== null && this.state.notice?.intervention) this.patch({ notice: null });
         if (panel === 'share') this.features.with(show);
         else show();
       },
+      openRequests: (figure) => this.patch({ panel: 'operations', figure, notice: null }),
+      setShowWholeRun: (showWholeRun) => this.patch({ showWholeRun }),
       cannotOpen: () => this.patch({ panel: null, notice: { key: 'notFetched', parameters: {} } }),
       openLink: (fragment, story, panel) =>
         this.features.with((features) => {

@@ -31,6 +31,7 @@ const OWN = [
   'branches',
   'panel',
   'listed',
+  'figure',
   'feed',
   'inside',
   'inspected',

@@ -189,7 +189,7 @@ export class ComparisonRuns {
     const open = (panel: State['panel'], listed: readonly number[] = []): void => {
       actions.openPanel(isOfOneRun(panel) ? null : panel, listed);
       const own = isOfOneRun(panel) ? panel : null;
-      compared.store.setState({ panel: own, listed });
+      compared.store.setState({ panel: own, listed, figure: null });
     };
     return {
       ...actions,
@@ -206,6 +206,10 @@ export class ComparisonRuns {
         } else this.ports.page.store.setState({ notice: { key: 'locked', parameters: {} } });
       },
       openPanel: open,
+      openRequests: (figure) => {
+        actions.openPanel(null);
+        compared.store.setState({ panel: 'operations', figure });
+      },
       requestTimeline: (trip) =>
         trip.kind === 'readings' ? compared.wanted.change(trip) : actions.requestTimeline(trip),
       cannotOpen: () => {

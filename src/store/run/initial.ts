@@ -1,6 +1,7 @@
 /** The store's state before the worker first replies: an idle scenario with no faults. */
 import { ENGINE_REVISION, mumbai } from '../../engine/index.ts';
 import type { Mode, Run, Scenario, SessionStatus } from '../../engine/index.ts';
+import { NO_COUNTS, WHOLE_RUN } from '../../engine/internal.ts';
 import { groupsOf, mainService } from '../../worker/shared/groups.ts';
 import { phoneKeyOf, focusOf } from '../../worker/shared/focus.ts';
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
@@ -41,6 +42,18 @@ const UNCHECKED: SessionStatus = {
 };
 const NONE = { answered: 0, closed: 0 };
 const NO_TIMES = { count: 0, p50: null, p90: null, p99: null, max: null };
+const NO_OUTCOMES: RunSummary['outcomes'] = {
+  ...NO_COUNTS,
+  window: WHOLE_RUN,
+  verdict: 'noAnswers',
+  availability: NONE,
+  firstTry: null,
+  sides: [],
+  byPlace: [],
+  latency: NO_TIMES,
+  anomalySeries: [0],
+  example: null,
+};
 
 function restingMeters({ sites, hosts }: Scenario): Meters {
   const byPlace = sites.map(() => NONE);
@@ -78,6 +91,10 @@ export function initialSummary(scenario: Scenario): RunSummary {
     epoch: { since: 0, switched: false, verdict: 'ok', violations: 0 },
     periods: [{ since: 0, until: null, sides: [], byPlace: [] }],
     seconds: [],
+    outcomes: NO_OUTCOMES,
+    wholeRun: NO_OUTCOMES,
+    series: [],
+    breaksInvariant: false,
     sold: null,
     cuts: {},
     cutSince: null,
@@ -157,6 +174,8 @@ export function initialState(
     moment: null,
     inspected: null,
     listed: [],
+    figure: null,
+    showWholeRun: false,
     trouble: null,
   };
 }

@@ -1,4 +1,5 @@
 import type { FoundViolation, Micros, OperationRecord } from '../../engine/index.ts';
+import type { RequestFilter } from '../../engine/internal.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Feed, ServiceInspection } from '../../worker/shared/slice-types.ts';
 import type { PanelId } from './panels.ts';
@@ -36,6 +37,10 @@ export interface PageState {
   readonly inspected: string | null;
   /** Ids of the operations to list in the open panel, such as those counted by the metric that the user tapped. */
   readonly listed: readonly number[];
+  /** The figure whose requests the open panel lists, in place of `listed`. */
+  readonly figure: RequestFilter | null;
+  /** True if the figures cover the whole run, not the latest fault. */
+  readonly showWholeRun: boolean;
   readonly notice: Notice | null;
   /** A fatal error, such as the engine failing to start. */
   readonly trouble: Notice | null;
@@ -43,6 +48,9 @@ export interface PageState {
 
 export interface PageActions {
   readonly openPanel: (panel: PageState['panel'], operations?: readonly number[]) => void;
+  /** Lists the requests that one figure counts, in the window on screen. */
+  readonly openRequests: (figure: RequestFilter) => void;
+  readonly setShowWholeRun: (on: boolean) => void;
   /** Call when a panel's code fails to download. Closes the panel and shows a notice. */
   readonly cannotOpen: () => void;
   readonly inspect: (host: string) => void;

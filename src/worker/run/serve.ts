@@ -8,7 +8,7 @@ import type {
   RunId,
   ToWorker,
 } from '../shared/messages.ts';
-import { measureMetrics } from '../shared/metrics.ts';
+import { measureMetrics } from './figures.ts';
 import type { Metrics } from '../shared/metrics.ts';
 import { RunHost } from './run-host.ts';
 import { SliceSender } from '../shared/slice-delta.ts';

@@ -16,7 +16,7 @@ import { congestionOf } from './congestion.ts';
 import { holdingsOf } from './holdings.ts';
 import { isAbout, phoneKeyOf, focusOf, measuredPart } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
-import { shownPeriods } from '../shared/metrics.ts';
+import { figuresOf } from './figures.ts';
 import type { Phone, RunSummary } from '../shared/slice-types.ts';
 import { soldOf } from '../shared/sold.ts';
 import { outOfDate } from './out-of-date.ts';
@@ -159,6 +159,7 @@ const VOLATILE_FIELDS = [
   'traceHash',
   'traffic',
   'samples',
+  'anomalySeries',
   'marks',
   'compared',
   'outOfDateBy',
@@ -166,7 +167,7 @@ const VOLATILE_FIELDS = [
 
 /** Serialises a run summary to detect changes: two summaries with the same string look the same on screen. */
 export function sliceKey(slice: RunSummary): string {
-  const { operations, violations, lostWrites, seconds: _, ...rest } = slice;
+  const { operations, violations, lostWrites, seconds: _, series: _series, ...rest } = slice;
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
   // Comparing lengths is enough: an operation may finish without changing a length, but it changes `rest.meters`.
   const lengths = [operations.length, violations.length, lostWrites.length];
@@ -185,6 +186,7 @@ export function takeSlice(
   const { service } = focus;
   const part = measuredPart(scenario);
   const mode = simulation.mode(service);
+  const measured = simulation.measures(part);
   const {
     verdict,
     violations,
@@ -195,11 +197,11 @@ export function takeSlice(
     formal,
     freshness,
     epoch,
-    periods,
+    periods: _periods,
     seconds,
     underRule: _,
     ...measures
-  } = simulation.measures(part);
+  } = measured;
   const cuts: Record<string, number> = {};
   for (const [index, where] of simulation.cuts.entries()) {
     const fibre = scenario.fibres[index];
@@ -209,7 +211,7 @@ export function takeSlice(
   const operations = part ? simulation.history.filter(isAbout(focus)) : simulation.history;
   const flows = focus.isFlow || focus.isBehindFlows ? simulation.flows?.seen(service) : undefined;
   return {
-    time: simulation.now,
+    ...figuresOf(simulation, scenario, measured),
     prefixHash: simulation.prefixHash(),
     traceHash: simulation.traceHash(),
     operations,
@@ -222,7 +224,6 @@ export function takeSlice(
     formal,
     freshness,
     epoch,
-    periods: shownPeriods(scenario, periods),
     seconds,
     sold: soldOf(scenario, () => simulation.history),
     cuts,

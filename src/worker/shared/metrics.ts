@@ -6,13 +6,11 @@ import type {
   NamedSide,
   Scenario,
   SecondSummary,
-  Simulation,
   Verdict,
 } from '../../engine/index.ts';
+import type { Outcomes, RunOutcomes } from '../../engine/internal.ts';
 import { patternsOf } from './groups.ts';
-import { measuredPart } from './focus.ts';
 import type { Group, RunSummary } from './slice-types.ts';
-import { soldOf } from './sold.ts';
 import type { StockSales } from './sold.ts';
 
 export interface ShownSide extends NamedSide {
@@ -24,10 +22,23 @@ export interface ShownPeriod extends NamedPeriod {
   readonly sides: readonly ShownSide[];
 }
 
-export interface Metrics extends Pick<Measures, 'byPlace' | 'staleReads' | 'agree' | 'samples'> {
+export type ShownOutcomes = Outcomes<ShownSide>;
+
+export interface Figures extends RunOutcomes<ShownSide> {
   readonly time: Micros;
   /** The run so far, divided into periods of unchanged network connectivity. The last period is the current one. */
   readonly periods: readonly ShownPeriod[];
+  readonly breaksInvariant: boolean;
+}
+
+/** The counts of the window that the user has chosen. */
+export const outcomesIn = (
+  figures: Pick<Figures, 'outcomes' | 'wholeRun'>,
+  isWholeRun: boolean,
+): ShownOutcomes => (isWholeRun ? figures.wholeRun : figures.outcomes);
+
+export interface Metrics
+  extends Figures, Pick<Measures, 'byPlace' | 'staleReads' | 'agree' | 'samples'> {
   readonly seconds: readonly SecondSummary[];
   readonly verdict: Verdict;
   readonly violations: number;
@@ -53,16 +64,20 @@ export function shownPeriods(scenario: Scenario, periods: Measures['periods']): 
 
 type Source = Pick<
   RunSummary,
-  'time' | 'periods' | 'seconds' | 'verdict' | 'violations' | 'lostWrites' | 'agree' | 'sold'
+  keyof Figures | 'seconds' | 'verdict' | 'violations' | 'lostWrites' | 'agree' | 'sold'
 >;
 type Meters = Pick<
   Measures,
   'byPlace' | 'staleReads' | 'latency' | 'divergence' | 'samples' | 'belowZero'
 >;
 
-const metricsFrom = (source: Source, meters: Meters): Metrics => ({
+export const metricsFrom = (source: Source, meters: Meters): Metrics => ({
   time: source.time,
   periods: source.periods,
+  outcomes: source.outcomes,
+  wholeRun: source.wholeRun,
+  series: source.series,
+  breaksInvariant: source.breaksInvariant,
   seconds: source.seconds,
   byPlace: meters.byPlace,
   verdict: source.verdict,
@@ -84,12 +99,4 @@ export function metricsOf(slice: RunSummary): Metrics {
   let metrics = known.get(slice);
   if (!metrics) known.set(slice, (metrics = metricsFrom(slice, slice.meters)));
   return metrics;
-}
-
-/** Like `metricsOf`, but computed directly from a simulation. `scenario` says which service and key to measure. */
-export function measureMetrics(simulation: Simulation, scenario = simulation.scenario): Metrics {
-  const measures = simulation.measures(measuredPart(scenario));
-  const periods = shownPeriods(scenario, measures.periods);
-  const sold = soldOf(scenario, () => simulation.history);
-  return metricsFrom({ ...measures, time: simulation.now, periods, sold }, measures);
 }

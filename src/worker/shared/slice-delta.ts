@@ -6,6 +6,7 @@ import type {
   Run,
   SecondSummary,
 } from '../../engine/index.ts';
+import type { OutcomeSecond } from '../../engine/internal.ts';
 import { Packer, Unpacker } from './packed.ts';
 import type { Packed } from './packed.ts';
 import type { RunSummary } from './slice-types.ts';
@@ -19,6 +20,7 @@ export interface SliceDelta extends Omit<RunSummary, keyof Lists> {
   readonly operations: { readonly length: number; readonly changed: Packed };
   readonly violations: ListDelta<FoundViolation>;
   readonly lostWrites: ListDelta<LostWrite>;
+  readonly series: ListDelta<OutcomeSecond>;
   readonly seconds: ListDelta<SecondSummary>;
 }
 
@@ -49,9 +51,9 @@ export function applyListDelta<T>(
 }
 
 /** The run summary's lists that are sent as deltas. The worker and the page each keep the previous version. */
-type Lists = Pick<RunSummary, 'operations' | 'violations' | 'lostWrites' | 'seconds'>;
+type Lists = Pick<RunSummary, 'operations' | 'violations' | 'lostWrites' | 'seconds' | 'series'>;
 
-const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], seconds: [] };
+const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], seconds: [], series: [] };
 
 /** True if two records describe the same operation in the same state, even across simulation clones. */
 const isSameState = (sent: OperationRecord | undefined, now: OperationRecord): boolean =>
@@ -70,14 +72,15 @@ export class SliceSender {
     const isAlike = run && run === this.run ? isSameState : undefined;
     this.run = run;
     const { sent } = this;
-    const { operations, violations, lostWrites, seconds } = slice;
-    this.sent = { operations, violations, lostWrites, seconds };
+    const { operations, violations, lostWrites, seconds, series } = slice;
+    this.sent = { operations, violations, lostWrites, seconds, series };
     const { length, changed } = listDelta(sent.operations, operations, isAlike);
     return {
       ...slice,
       operations: { length, changed: this.packer.pack(changed) },
       violations: listDelta(sent.violations, violations),
       lostWrites: listDelta(sent.lostWrites, lostWrites),
+      series: listDelta(sent.series, series),
       seconds: listDelta(sent.seconds, seconds),
     };
   }
@@ -112,6 +115,7 @@ export class SliceReceiver {
       }),
       violations: applyListDelta(lists.violations, delta.violations),
       lostWrites: applyListDelta(lists.lostWrites, delta.lostWrites),
+      series: applyListDelta(lists.series, delta.series),
       seconds: applyListDelta(lists.seconds, delta.seconds),
     };
     return { ...delta, ...this.lists };

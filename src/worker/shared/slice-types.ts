@@ -21,7 +21,7 @@ import type {
   Verdict,
 } from '../../engine/index.ts';
 import type { FlowsSeen, PolicyChange, ReplicaBlocks } from '../../engine/internal.ts';
-import type { ShownPeriod } from './metrics.ts';
+import type { Figures } from './metrics.ts';
 import type { StockSales } from './sold.ts';
 
 /** A saved alternative run, created when the user intervenes at an earlier time, undoes or changes the mode. */
@@ -93,8 +93,7 @@ export type Meters = Omit<
 };
 
 /** Everything that the UI shows about a run, except the map's animation frames. */
-export interface RunSummary extends Holdings {
-  readonly time: Micros;
+export interface RunSummary extends Holdings, Figures {
   readonly prefixHash: number;
   readonly traceHash: string;
   readonly operations: readonly OperationRecord[];
@@ -113,7 +112,6 @@ export interface RunSummary extends Holdings {
    * replicas converge after a heal.
    */
   readonly epoch: Measures['epoch'];
-  readonly periods: readonly ShownPeriod[];
   readonly seconds: readonly SecondSummary[];
   /** For a stock counter (a CRDT), the amounts sold and available. Otherwise null. */
   readonly sold: StockSales | null;

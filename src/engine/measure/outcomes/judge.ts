@@ -1,0 +1,164 @@
+/** Decides the outcome of a request, from the history and the checkers' reports. */
+import type { OperationRecord } from '../../history/history.ts';
+import type { History } from '../../history/recorder.ts';
+import type { RequestLog, UnsentRequest } from '../../history/request-log.ts';
+import type { Micros, OperationId, VersionId } from '../../model.ts';
+import type { Measurer } from '../measurer.ts';
+import type { FoundViolation, LostWrite } from '../measures.ts';
+import type { JudgedRequest, RequestOutcome } from './types.ts';
+
+export type AnyRequest = OperationRecord | UnsentRequest;
+
+export interface RequestSource {
+  readonly history: History;
+  readonly log: RequestLog;
+  readonly queued: readonly UnsentRequest[];
+  readonly lostWrites: readonly LostWrite[];
+  readonly measurer: Pick<Measurer, 'world' | 'foundViolations' | 'staleness' | 'newestMissed'>;
+}
+
+export interface JudgeSource extends RequestSource {
+  readonly now: Micros;
+  /** True if the host was crashed or paused at any time from `from` to `to`. */
+  readonly wasDown: (host: number, from: Micros, to: Micros) => boolean;
+}
+
+export const isSent = (request: AnyRequest): request is OperationRecord => 'id' in request;
+
+export const isAnomaly = (outcome: JudgedRequest['outcome']): boolean =>
+  outcome === 'staleRead' || outcome === 'lostWrite' || outcome === 'otherAnomaly';
+
+export const isAnswer = (outcome: JudgedRequest['outcome']): boolean =>
+  outcome === 'correct' || outcome === 'unchecked' || isAnomaly(outcome);
+
+export const settledAt = (request: AnyRequest): Micros =>
+  isSent(request) ? request.finishedAt : request.dueAt;
+
+export class RequestJudge {
+  source: JudgeSource;
+  readonly violations = new Map<OperationId, FoundViolation>();
+  readonly losses = new Map<OperationId, LostWrite>();
+  /** For a version, the first violation that missed it for a reason other than replication lag. */
+  readonly withheld = new Map<VersionId, FoundViolation>();
+  private readonly slots: ReadonlyMap<string, readonly { host: number; site: number }[]>;
+
+  constructor(source: JudgeSource) {
+    const { services, slots } = source.measurer.world;
+    this.slots = new Map(services.map((one) => [one.name, one.slots.map((slot) => slots[slot]!)]));
+    this.source = source;
+    this.advance(source);
+  }
+
+  /** Moves on to a later moment of the same run, whose reports must extend those read so far. */
+  advance(source: JudgeSource): void {
+    this.source = source;
+    const { foundViolations } = source.measurer;
+    // A violation blames the operation whose completion revealed it, so no operation is blamed twice.
+    for (let at = this.violations.size; at < foundViolations.length; at++) {
+      const violation = foundViolations.at(at)!;
+      const { kind, missed } = violation.cause;
+      this.violations.set(violation.blame, violation);
+      if (missed !== undefined && kind !== 'lag' && !this.withheld.has(missed))
+        this.withheld.set(missed, violation);
+    }
+    for (const lost of source.lostWrites.slice(this.losses.size))
+      this.losses.set(lost.version, lost);
+  }
+
+  dueAt(request: AnyRequest): Micros {
+    if (!isSent(request)) return request.dueAt;
+    return this.source.log.queuedAt.get(request.id) ?? request.invokedAt;
+  }
+
+  replicaOf({ service, replica }: AnyRequest): { readonly host: number; readonly site: number } {
+    return this.slots.get(service)![replica]!;
+  }
+
+  /** The outcome at the moment the request settled. Only the loss of a write can change it later. */
+  firstOutcome(request: AnyRequest): RequestOutcome {
+    if (!isSent(request)) return 'notSent';
+    const { id, outcome, service, op } = request;
+    const { measurer } = this.source;
+    if (outcome === 'unknown') return 'timedOut';
+    if (measurer.staleness(id)) return 'staleRead';
+    // This includes a refusal of a write that somebody had already read.
+    if (this.violations.has(id)) return 'otherAnomaly';
+    if (outcome === 'failed') return 'refused';
+    return measurer.world.merges?.(service, op.key) ? 'unchecked' : 'correct';
+  }
+
+  outcome(request: AnyRequest): RequestOutcome {
+    const first = this.firstOutcome(request);
+    const isGone = isSent(request) && isAnswer(first) && this.losses.has(request.id);
+    return isGone && !this.isOverwritten(request) ? 'lostWrite' : first;
+  }
+
+  /** True for a blind write that lost to a concurrent blind write, which a single order may place after it. */
+  isOverwritten(write: OperationRecord): boolean {
+    const lost = this.losses.get(write.id);
+    if (write.op.f !== 'write' || lost?.cause !== 'concurrent-lww') return false;
+    const { history } = this.source;
+    let winner = history.operation(lost.replacedBy);
+    // Read the winner as it was at the loss, so that the answer does not depend on when it is asked.
+    const hadEnded = (one: OperationRecord): boolean =>
+      one.outcome === 'ok' && one.finishedAt < lost.at;
+    while (winner && winner.op.f !== 'write')
+      winner = hadEnded(winner) ? this.basisOf(winner) : undefined;
+    if (!winner || this.violations.has(write.id)) return false;
+    return winner.outcome !== 'ok' || winner.finishedIndex > write.invokedIndex;
+  }
+
+  /** The earlier write whose version `record` read. */
+  basisOf({ seen, invokedIndex }: OperationRecord): OperationRecord | undefined {
+    const basis = seen && this.source.history.operation(seen.id);
+    return basis && basis.invokedIndex < invokedIndex ? basis : undefined;
+  }
+
+  isDown(request: AnyRequest, outcome: RequestOutcome): boolean {
+    if (isAnswer(outcome)) return false;
+    const from = isSent(request) ? request.invokedAt : request.dueAt;
+    return this.source.wasDown(this.replicaOf(request).host, from, settledAt(request));
+  }
+
+  isRetried(request: AnyRequest): boolean {
+    return isSent(request) && this.source.log.retried.get(request.id) === true;
+  }
+
+  /** For a request that is still waiting. The deadline runs from when it was due. */
+  isOverdue(request: AnyRequest): boolean {
+    const inQueue = isSent(request) ? request.invokedAt - this.dueAt(request) : 0;
+    return this.source.now > request.deadline - inQueue;
+  }
+
+  /** The write whose value an anomalous request should have seen. */
+  missedBy(record: OperationRecord): OperationRecord | undefined {
+    const { measurer, history } = this.source;
+    if (measurer.staleness(record.id)) return measurer.newestMissed(record);
+    const version = this.violations
+      .get(record.id)
+      ?.versions.find((id) => id !== record.id && id !== record.seen?.id);
+    return version === undefined ? undefined : history.operation(version);
+  }
+
+  describe(request: AnyRequest, isWaiting = false): JudgedRequest {
+    const { client, op } = request;
+    const record = isSent(request) ? request : null;
+    const outcome = isWaiting ? 'waiting' : this.outcome(request);
+    const missed = record && this.missedBy(record);
+    const lost = record && this.losses.get(record.id);
+    const replacedBy = lost && this.source.history.operation(lost.replacedBy);
+    const violation = record && this.violations.get(record.id);
+    return {
+      outcome,
+      client,
+      op,
+      record,
+      dueAt: this.dueAt(request),
+      isDown: outcome !== 'waiting' && this.isDown(request, outcome),
+      ...(missed && { missed }),
+      ...(lost && { lost }),
+      ...(replacedBy && { replacedBy }),
+      ...(violation && { violation }),
+    };
+  }
+}

@@ -1,0 +1,91 @@
+/** Which requests belong to a window: those due in it, and later anomalies that its faults caused. */
+import type { OperationRecord } from '../../history/history.ts';
+import type { Micros } from '../../model.ts';
+import type { CauseKind, FoundViolation, LostWrite } from '../measures.ts';
+import { isAnomaly } from './judge.ts';
+import type { RequestJudge } from './judge.ts';
+import type { FaultKind, OutcomeWindow } from './types.ts';
+
+const SEPARATING: readonly FaultKind[] = ['partition', 'cut', 'block', 'hold', 'crash', 'pause'];
+
+/** The faults that can be behind each cause. The other causes also occur in a healthy system. */
+const FAULTS_BEHIND: Partial<Record<CauseKind | LostWrite['cause'], readonly FaultKind[]>> = {
+  cut: ['partition', 'cut', 'block'],
+  crash: ['crash'],
+  skew: ['skew'],
+  'lost-hint': SEPARATING,
+};
+
+export const isDueIn = ({ since, until }: OutcomeWindow, dueAt: Micros): boolean =>
+  dueAt >= since && (until === null || dueAt < until);
+
+const explains = ({ faults }: OutcomeWindow, cause: keyof typeof FAULTS_BEHIND): boolean =>
+  FAULTS_BEHIND[cause]?.some((kind) => faults.includes(kind)) ?? false;
+
+/**
+ * True if a write made before the repair is an ancestor of one of two versions but not of the other, judging by the
+ * answers given before `knownAt`.
+ */
+function divergedBefore(
+  judge: RequestJudge,
+  repairedAt: Micros,
+  knownAt: Micros,
+  [newer, older]: readonly (OperationRecord | undefined)[],
+): boolean {
+  while (newer !== older) {
+    if (!newer || (older && older.invokedIndex > newer.invokedIndex))
+      [newer, older] = [older!, newer];
+    if (newer.invokedAt < repairedAt) return true;
+    if (!newer.seen || newer.finishedAt >= knownAt) return false;
+    newer = judge.basisOf(newer);
+    if (!newer) return false;
+  }
+  return false;
+}
+
+const isAfterRepair = (
+  window: OutcomeWindow,
+  dueAt: Micros,
+): window is OutcomeWindow & { until: Micros } =>
+  window.kind === 'fault' && window.until !== null && dueAt >= window.until;
+
+/** True if `record` was due after the repair, and its answer was wrong because of the window's faults. */
+export function isLaterAnswer(
+  judge: RequestJudge,
+  window: OutcomeWindow,
+  record: OperationRecord,
+): boolean {
+  if (!isAfterRepair(window, judge.dueAt(record)) || !isAnomaly(judge.firstOutcome(record)))
+    return false;
+  const { id, seen, invokedAt, finishedAt, finishedIndex } = record;
+  const { measurer, history } = judge.source;
+  const stale = measurer.staleness(id);
+  if (stale && invokedAt - stale.t < window.until) return true;
+  const missed = judge.missedBy(record);
+  const blamesFault = (violation?: FoundViolation): boolean =>
+    violation !== undefined &&
+    violation.at <= finishedIndex &&
+    explains(window, violation.cause.kind);
+  if (blamesFault(judge.violations.get(id))) return true;
+  if (!missed) return false;
+  return (
+    blamesFault(judge.withheld.get(missed.id)) ||
+    divergedBefore(judge, window.until, finishedAt, [missed, seen && history.operation(seen.id)])
+  );
+}
+
+/** True if `write` was due after the repair, and was lost because of the window's faults. */
+export function isLaterLoss(
+  judge: RequestJudge,
+  window: OutcomeWindow,
+  write: OperationRecord,
+): boolean {
+  if (!isAfterRepair(window, judge.dueAt(write)) || judge.outcome(write) !== 'lostWrite')
+    return false;
+  const { cause, at, replacedBy } = judge.losses.get(write.id)!;
+  const withheld = judge.withheld.get(write.id);
+  if (explains(window, cause)) return true;
+  if (withheld && withheld.time <= at && explains(window, withheld.cause.kind)) return true;
+  const winner = judge.source.history.operation(replacedBy);
+  return winner !== undefined && divergedBefore(judge, window.until, at + 1, [write, winner]);
+}

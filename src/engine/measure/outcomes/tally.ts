@@ -1,0 +1,152 @@
+/** The running counts of one window. Each call reads only the requests and reports that are new. */
+import type { OperationRecord } from '../../history/history.ts';
+import { SECOND } from '../../model.ts';
+import type { Micros } from '../../model.ts';
+import type { LostWrite } from '../measures.ts';
+import { ExactQuantiles } from '../quantiles.ts';
+import { RequestCursor } from './cursor.ts';
+import { isAnomaly, isAnswer, isSent, settledAt } from './judge.ts';
+import type { AnyRequest, RequestJudge } from './judge.ts';
+import { isDueIn, isLaterAnswer, isLaterLoss } from './membership.ts';
+import { RouteCounts } from './routes.ts';
+import { NO_COUNTS, REQUEST_OUTCOMES } from './types.ts';
+import type { OutcomeVerdict, OutcomeWindow, Outcomes } from './types.ts';
+
+export class WindowTally {
+  readonly routes = new RouteCounts();
+  private readonly judge: RequestJudge;
+  private readonly has: (request: AnyRequest) => boolean;
+  private readonly cursor = new RequestCursor();
+  private readonly counts = { ...NO_COUNTS };
+  private readonly latencies = new ExactQuantiles();
+  /** By second of the run, the anomalies that became known in it. */
+  private readonly found: number[] = [];
+  private lossesRead = 0;
+  private retried = 0;
+  private answeredAtOnce = 0;
+  /** What the whole run has shown, inside or outside the window. */
+  private readonly run = { isViolated: false, hasLostWrite: false };
+  private example: { readonly record: OperationRecord; readonly rank: number } | null = null;
+
+  constructor(judge: RequestJudge, has: (request: AnyRequest) => boolean) {
+    this.judge = judge;
+    this.has = has;
+  }
+
+  /** `window` must be that of the previous call, except that it may have ended since. */
+  read(window: OutcomeWindow): Omit<Outcomes, 'sides'> {
+    const { judge, counts, routes, latencies, example } = this.advance(window);
+    const { now, measurer, queued } = judge.source;
+    const { answered, closed, down } = routes.sum();
+    const waiting = [...this.cursor.open, ...queued].filter(
+      (request) => this.has(request) && isDueIn(window, judge.dueAt(request)),
+    );
+    let known = 0;
+    return {
+      ...counts,
+      requests: REQUEST_OUTCOMES.reduce((sum, outcome) => sum + counts[outcome], 0),
+      down,
+      waiting: waiting.length,
+      overdue: waiting.filter((request) => judge.isOverdue(request)).length,
+      window,
+      verdict: this.verdict(),
+      availability: { answered, closed },
+      firstTry: this.retried > 0 ? { answered: this.answeredAtOnce, closed } : null,
+      byPlace: Array.from({ length: measurer.world.sites }, (_, site) =>
+        routes.sum((place) => place === site),
+      ),
+      latency: {
+        count: latencies.length,
+        p50: latencies.quantile(0.5),
+        p99: latencies.quantile(0.99),
+      },
+      anomalySeries: Array.from(
+        { length: Math.floor(now / SECOND) + 1 },
+        (_, second) => (known += this.found[second] ?? 0),
+      ),
+      example: example && judge.describe(example.record),
+    };
+  }
+
+  private advance(window: OutcomeWindow): this {
+    const { source } = this.judge;
+    this.cursor.advance(source, (request) => this.countSettled(window, request));
+    while (this.lossesRead < source.lostWrites.length)
+      this.countLost(window, source.lostWrites[this.lossesRead++]!);
+    return this;
+  }
+
+  private countSettled(window: OutcomeWindow, request: AnyRequest): void {
+    if (!this.has(request)) return;
+    const { judge, counts } = this;
+    const outcome = judge.firstOutcome(request);
+    const dueAt = judge.dueAt(request);
+    const isDue = isDueIn(window, dueAt);
+    if (isAnomaly(outcome) && isSent(request)) {
+      this.run.isViolated = true;
+      if (!isDue && !isLaterAnswer(judge, window, request)) return;
+      this.countAnomaly(request.finishedAt, isDue);
+      this.offerExample(request, false);
+    } else if (!isDue) return;
+    counts[outcome]++;
+    if (!isDue) return;
+    const isAnswered = isAnswer(outcome);
+    this.routes.add(
+      request.place,
+      judge.replicaOf(request).site,
+      isAnswered,
+      judge.isDown(request, outcome),
+    );
+    if (judge.isRetried(request)) this.retried++;
+    else if (isAnswered) this.answeredAtOnce++;
+    if (isAnswered) this.latencies.add(settledAt(request) - dueAt);
+  }
+
+  private countLost(window: OutcomeWindow, { version, at }: LostWrite): void {
+    const { judge, counts } = this;
+    const write = judge.source.history.operation(version)!;
+    if (!this.has(write)) return;
+    const isDue = isDueIn(window, judge.dueAt(write));
+    if (isDue && judge.isOverwritten(write)) counts.overwritten++;
+    if (judge.outcome(write) !== 'lostWrite') return;
+    this.run.hasLostWrite = true;
+    const before = isDue || isLaterAnswer(judge, window, write) ? judge.firstOutcome(write) : null;
+    if (before) counts[before]--;
+    else if (!isLaterLoss(judge, window, write)) return;
+    counts.lostWrite++;
+    if (!before || !isAnomaly(before)) this.countAnomaly(at, isDue);
+    this.offerExample(write, true);
+  }
+
+  private countAnomaly(foundAt: Micros, isDue: boolean): void {
+    const second = Math.floor(foundAt / SECOND);
+    this.found[second] = (this.found[second] ?? 0) + 1;
+    this.counts.anomalies++;
+    if (!isDue) this.counts.later++;
+  }
+
+  /** Among equals the user's latest request wins, and the background's first, so that the example holds still. */
+  private offerExample(record: OperationRecord, isLost: boolean): void {
+    const cause = this.judge.violations.get(record.id)?.cause;
+    const rank = [
+      true,
+      isLost,
+      cause !== undefined && (cause.kind !== 'lag' || cause.waited !== undefined),
+      this.judge.source.history.hasManualOperations && this.judge.missedBy(record)?.byHand === true,
+      record.byHand,
+      record.byHand && record.op.f !== 'read',
+    ].lastIndexOf(true);
+    const { example } = this;
+    const newer = record.finishedIndex - (example?.record.finishedIndex ?? 0);
+    if (!example || (rank - example.rank || (record.byHand ? newer : -newer)) > 0)
+      this.example = { record, rank };
+  }
+
+  private verdict(): OutcomeVerdict {
+    const { anomalies, correct, unchecked } = this.counts;
+    const { isViolated, hasLostWrite } = this.run;
+    if (anomalies > 0) return isViolated ? 'notLinearizable' : 'lostWrite';
+    if (correct === 0) return unchecked > 0 ? 'unchecked' : 'noAnswers';
+    return isViolated || hasLostWrite ? 'noAnomaly' : 'linearizable';
+  }
+}

@@ -1,0 +1,153 @@
+import type { OperationRecord } from '../../history/history.ts';
+import type { ClientId, Micros, Operation } from '../../model.ts';
+import type { Availability, FoundViolation, LostWrite } from '../measures.ts';
+
+export const ANOMALY_OUTCOMES = ['staleRead', 'lostWrite', 'otherAnomaly'] as const;
+export const UNANSWERED_OUTCOMES = ['refused', 'timedOut', 'notSent'] as const;
+export const REQUEST_OUTCOMES = [
+  'correct',
+  ...ANOMALY_OUTCOMES,
+  'unchecked',
+  ...UNANSWERED_OUTCOMES,
+] as const;
+export type RequestOutcome = (typeof REQUEST_OUTCOMES)[number];
+
+/** A `cut` leaves every site reachable, a `partition` does not. `block` and `hold` act on one direction. */
+export type FaultKind =
+  | 'partition'
+  | 'cut'
+  | 'crash'
+  | 'pause'
+  | 'block'
+  | 'hold'
+  | 'storm'
+  | 'loss'
+  | 'extra'
+  | 'disk'
+  | 'skew';
+
+/** The requests that were due at or after `since` and before `until`. */
+export interface OutcomeWindow {
+  /** `fault`: from a fault that hit a healthy system until all were repaired. `named`: by a system or a lesson. */
+  readonly kind: 'run' | 'fault' | 'named';
+  readonly since: Micros;
+  /** Null until the window has ended. */
+  readonly until: Micros | null;
+  /** The kinds of fault in a `fault` window, in order of first appearance. */
+  readonly faults: readonly FaultKind[];
+}
+
+/**
+ * - `lostWrite`: a write is lost, and no answer has shown it yet.
+ * - `noAnomaly`: the window has none, but the run has some outside it.
+ * - `unchecked`: no checker applies to any of the answers.
+ */
+export type OutcomeVerdict =
+  | 'linearizable'
+  | 'notLinearizable'
+  | 'lostWrite'
+  | 'noAnomaly'
+  | 'unchecked'
+  | 'noAnswers';
+
+/** A request with its outcome, and the evidence if that is an anomaly. */
+export interface JudgedRequest {
+  readonly outcome: RequestOutcome | 'waiting';
+  readonly client: ClientId;
+  readonly dueAt: Micros;
+  readonly op: Operation;
+  /** Null if the request was not sent, or is still queued. */
+  readonly record: OperationRecord | null;
+  readonly isDown: boolean;
+  /** The write whose value the request should have seen. */
+  readonly missed?: OperationRecord;
+  /** Set for a lost write and for an overwritten one. `replacedBy` is the write that took its place. */
+  readonly lost?: LostWrite;
+  readonly replacedBy?: OperationRecord;
+  readonly violation?: FoundViolation;
+}
+
+export interface OutcomeCounts extends Readonly<Record<RequestOutcome, number>> {
+  /** The sum of the eight outcomes. */
+  readonly requests: number;
+  /** `staleRead + lostWrite + otherAnomaly`. */
+  readonly anomalies: number;
+  /** Anomalies that the window's faults caused in requests due after its end. Included in the counts above. */
+  readonly later: number;
+  /** Blind writes that a concurrent write legally overwrote. Included in `correct`. */
+  readonly overwritten: number;
+  /** Unanswered requests whose client's replica was down. Included in the outcomes, but not in availability. */
+  readonly down: number;
+  /** Queued and open requests, outside `requests`. `overdue` of them have waited beyond their client's deadline. */
+  readonly waiting: number;
+  readonly overdue: number;
+}
+
+export interface Outcomes<Side = unknown> extends OutcomeCounts {
+  readonly window: OutcomeWindow;
+  readonly verdict: OutcomeVerdict;
+  /** `closed` is `requests - down - later`. */
+  readonly availability: Availability;
+  /** The same requests, counting only answers to a first try. Null unless one of them was retried. */
+  readonly firstTry: Availability | null;
+  /** `availability` by the sides of the window's latest partition, if it has one. Omits sides without requests. */
+  readonly sides: readonly (Side & Availability & { readonly id: number })[];
+  /** `availability` and `down` by the index of the client's site. */
+  readonly byPlace: readonly (Availability & { readonly down: number })[];
+  /** Of the answers, from when the request was due. */
+  readonly latency: {
+    readonly count: number;
+    readonly p50: Micros | null;
+    readonly p99: Micros | null;
+  };
+  /** For each second of the run, the window's anomalies that were known by its end. The last equals `anomalies`. */
+  readonly anomalySeries: readonly number[];
+  /** The anomaly to quote: the user's own payment, else the user's own read, else the first that a fault caused. */
+  readonly example: JudgedRequest | null;
+}
+
+/** The requests that settled in one second of the run. Availability leaves out `down`. */
+export interface OutcomeSecond extends Availability {
+  readonly at: Micros;
+  readonly down: number;
+  readonly p50: Micros | null;
+  /** By the `id` of the window's sides, also before and after their partition. */
+  readonly sides: Readonly<Record<number, Availability>>;
+}
+
+/** Selects the requests behind one figure of a window. */
+export interface RequestFilter {
+  readonly figure:
+    | RequestOutcome
+    | 'requests'
+    | 'anomalies'
+    | 'overwritten'
+    | 'down'
+    | 'waiting'
+    | 'overdue'
+    | 'availability'
+    | 'firstTry'
+    | 'latency';
+  readonly side?: number;
+  readonly place?: number;
+}
+
+export const WHOLE_RUN: OutcomeWindow = { kind: 'run', since: 0, until: null, faults: [] };
+
+export const NO_COUNTS: OutcomeCounts = {
+  requests: 0,
+  correct: 0,
+  staleRead: 0,
+  lostWrite: 0,
+  otherAnomaly: 0,
+  unchecked: 0,
+  refused: 0,
+  timedOut: 0,
+  notSent: 0,
+  anomalies: 0,
+  later: 0,
+  overwritten: 0,
+  down: 0,
+  waiting: 0,
+  overdue: 0,
+};

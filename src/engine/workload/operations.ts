@@ -1,0 +1,21 @@
+import type { Change, Content, Key, Operation, Replacement, Reply } from '../model.ts';
+
+/** A request made by an intervention. Structurally identical to the scenario's `ClientRequest`. */
+export type ManualRequest =
+  | { readonly kind: 'check'; readonly key: Key }
+  | { readonly kind: 'change'; readonly key: Key; readonly change: Change | Replacement };
+
+export function operationOf(manual: ManualRequest): Operation {
+  const { key } = manual;
+  if (manual.kind === 'check') return { f: 'read', key };
+  const { change } = manual;
+  return change.kind === 'set'
+    ? { f: 'write', key, data: change.amount }
+    : { f: 'update', key, change };
+}
+
+/** The structured content in a reply (the value written or read), or null for a plain number. */
+export const contentIn = ({ seen, data, is }: Reply): Content | null => {
+  if (is !== undefined) return { data: data ?? null, is };
+  return seen?.is === undefined ? null : { data: seen.data, is: seen.is };
+};

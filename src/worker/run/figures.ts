@@ -1,0 +1,59 @@
+/** Takes the figures of the data on display from a simulation. */
+import type { Measures, Scenario, Simulation } from '../../engine/index.ts';
+import { breaches, countOutcomes } from '../../engine/internal.ts';
+import type { OutcomeScope } from '../../engine/internal.ts';
+import { focusOf, measuredPart } from '../shared/focus.ts';
+import { metricsFrom, shownPeriods } from '../shared/metrics.ts';
+import type { Figures, Metrics } from '../shared/metrics.ts';
+import { soldOf } from '../shared/sold.ts';
+
+/** The engine goes on counting only while it is given the same `part` object. */
+const parts = new WeakMap<Scenario['services'], { name: string; part: OutcomeScope['part'] }>();
+
+export function scopeOf(scenario: Scenario): OutcomeScope {
+  const { services, shown } = scenario;
+  const { service, key } = focusOf(scenario);
+  const name = `${service}/${key}`;
+  if (parts.get(services)?.name !== name)
+    parts.set(services, { name, part: measuredPart(scenario) });
+  return { part: parts.get(services)!.part, named: shown?.window };
+}
+
+/** Leaves out violations, which the window's verdict covers, and convergence, which is due only at a run's end. */
+function breaksInvariant(simulation: Simulation, measures: Measures): boolean {
+  return (simulation.scenario.invariants ?? []).some(
+    ({ name }) => breaches(name, { ...measures, violations: [] }, false) > 0,
+  );
+}
+
+export function figuresOf(simulation: Simulation, scenario: Scenario, measures: Measures): Figures {
+  const { outcomes, wholeRun, series } = countOutcomes(simulation, scopeOf(scenario));
+  const periods = shownPeriods(scenario, measures.periods);
+  // Give each side the order and the pattern that it had on the map.
+  const partition = periods.findLast(
+    ({ since, sides }) =>
+      since < (outcomes.window.until ?? Infinity) &&
+      sides.length > 1 &&
+      outcomes.sides.every(({ id, name }) =>
+        sides.some((side) => side.id === id && side.name === name),
+      ),
+  );
+  const sides = (partition?.sides ?? []).flatMap(({ id, pattern }) =>
+    outcomes.sides.filter((side) => side.id === id).map((side) => ({ ...side, pattern })),
+  );
+  return {
+    time: simulation.now,
+    periods,
+    outcomes: { ...outcomes, sides },
+    wholeRun: { ...wholeRun, sides: [] },
+    series,
+    breaksInvariant: breaksInvariant(simulation, measures),
+  };
+}
+
+/** Like `metricsOf`, but computed directly from a simulation. `scenario` says which service and key to measure. */
+export function measureMetrics(simulation: Simulation, scenario = simulation.scenario): Metrics {
+  const measures = simulation.measures(measuredPart(scenario));
+  const sold = soldOf(scenario, () => simulation.history);
+  return metricsFrom({ ...measures, ...figuresOf(simulation, scenario, measures), sold }, measures);
+}
