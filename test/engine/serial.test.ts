@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createSimulation, quorumAnalysisOf, resolveScenario } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { checkRunReferences } from '../../src/engine/scenario/references.ts';
-import { ISLAND, ms, pay, runOf, simulated, switchTo } from './runs.ts';
+import { ISLAND, check, ms, pay, runOf, simulated, switchTo } from './runs.ts';
 
 function serialRun(
   fields: Record<string, string | number | boolean> = {},
@@ -23,7 +23,6 @@ const played = (run: Run) => simulated(run, ms(8000));
 const outcomes = (run: Run) => played(run).history.map(({ outcome }) => outcome);
 
 test.each([
-  [{ read: 'QUORUM' }, 'serial-mixed'],
   [{ write: 2 }, 'serial-mixed'],
   [{ read: 'LOCAL_SERIAL' }, 'serial-mixed'],
   [{ quorum: 'sloppy' }, 'serial-sloppy'],
@@ -35,6 +34,22 @@ test.each([
     expect(resolveScenario(serialRun(fields))).toMatchObject({ problem: { parameters: { how } } });
   },
 );
+
+test.each([
+  ['QUORUM', undefined],
+  ['ONE', 600],
+])('beside conditional writes, a read at %s keeps its own level', (read, inMinority) => {
+  const run = serialRun(
+    { read },
+    { kind: 'cut', at: ms(500), fibres: ISLAND },
+    pay(ms(2000), 'ravi', 100),
+    check(ms(3000), 'ravi'),
+    check(ms(4000), 'asha'),
+  );
+  const [payment, north, south] = played(run).history;
+  expect([payment!.outcome, north!.seen?.data, south!.seen?.data]).toEqual(['ok', 500, inMinority]);
+  expect(north!.finishedAt - north!.invokedAt).toBeLessThan(ms(60));
+});
 
 test('validation rejects SERIAL for a CRDT key', () => {
   const run = serialRun();

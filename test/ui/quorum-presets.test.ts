@@ -1,9 +1,12 @@
 /** Simulates each quorum preset of the Tunable mode and checks that it behaves as its description says. */
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { amountOf, mumbai } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 import { isPresetInForce, presetChanges, presetsFor } from '../../src/store/run/presets.ts';
 import { tunableOf } from '../../src/store/run/tunable.ts';
 import { tuned } from '../../src/store/run/tuning.ts';
+import { blockage, outage, partition } from '../engine/runs.ts';
 import { ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';
 
 const START = runOf({ mode: 'cp' });
@@ -74,4 +77,74 @@ describe.each([1, 2, 3, 4, 5])('the quorum presets, simulated with seed %i', (se
     expect([new Set(outcomes), violations]).toEqual([new Set(['declined', 'ok']), []]);
     expect(play('payments', CUT, ...AT_ONCE).outcomes).toEqual(['failed', 'ok']);
   });
+});
+
+describe('the `payments` preset under light traffic', () => {
+  const preset = runWith('payments');
+  const run = { ...preset, settings: [...preset.settings, { path: 'traffic', value: 'light' }] };
+
+  test('answers at least 95 % of the reads and of the payments with nothing cut', () => {
+    const settled = simulated(run, ms(60_000)).history.filter(({ outcome }) => outcome !== null);
+    for (const f of ['read', 'update']) {
+      const asked = settled.filter(({ op }) => op.f === f);
+      const answered = asked.filter(({ outcome }) => outcome === 'ok');
+      expect(answered.length / asked.length).toBeGreaterThanOrEqual(0.95);
+    }
+  });
+
+  const time = fc.integer({ min: ms(1000), max: ms(6000) });
+  const hosts = fc.shuffledSubarray(
+    mumbai.hosts.map(({ id }) => id),
+    { minLength: 2 },
+  );
+  const links = fc.subarray(
+    mumbai.fibres.map(({ id }) => id),
+    { minLength: 2 },
+  );
+  const fault = fc.tuple(time, time).chain(([from, length]) =>
+    fc.oneof(
+      links.map((fibres) => partition(fibres, from, from + length)),
+      hosts.map(([host]) => outage(host!, from, from + length)),
+      hosts.map(([host, ...rest]) =>
+        blockage(
+          rest.map((to) => [host!, to]),
+          from,
+          from + length,
+        ),
+      ),
+    ),
+  );
+  const race = time.map((at) => [pay(at, 'asha', 400), pay(at, 'ravi', 300)]);
+  const events = fc.tuple(
+    fc.array(fault, { maxLength: 4 }),
+    fc.array(race, { minLength: 1, maxLength: 3 }),
+  );
+  const numRuns = process.env['PROVE'] === '1' ? 1000 : 12;
+
+  test(
+    'loses no payment and reads none stale, whatever the faults and races',
+    { timeout: 600_000 },
+    () => {
+      const property = fc.property(
+        fc.integer({ min: 1, max: 1e6 }),
+        fc.noBias(events),
+        (seed, drawn) => {
+          const interventions = drawn.flat(2).toSorted((a, b) => a.at - b.at);
+          const simulation = simulated({ ...run, seed, interventions }, ms(16_400));
+          expect(simulation.measures()).toMatchObject({ lostWrites: [], staleReads: 0 });
+          const sumOf = (wanted: string): number =>
+            simulation.history
+              .map(({ op, outcome }) =>
+                op.f === 'update' && outcome === wanted ? amountOf(op.change) : 0,
+              )
+              .reduce((sum, amount) => sum + amount);
+          const debited = 9000 - simulation.held(0, 'wallet')!.data!;
+          expect(sumOf('ok')).toBeGreaterThan(0);
+          expect(debited).toBeGreaterThanOrEqual(sumOf('ok'));
+          expect(debited).toBeLessThanOrEqual(sumOf('ok') + sumOf('unknown'));
+        },
+      );
+      fc.assert(property, { numRuns });
+    },
+  );
 });

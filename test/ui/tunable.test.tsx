@@ -84,7 +84,7 @@ describe('the quorum settings panel', () => {
     expect(house.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
   });
 
-  it('choosing SERIAL for writes also sets SERIAL for reads and a strict quorum', async () => {
+  it('choosing SERIAL for writes makes the quorum strict; reads use SERIAL only while writes do', async () => {
     const house = await renderApp({ free: true });
     act(() => house.actions.tune([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'));
     house.settle();
@@ -95,6 +95,12 @@ describe('the quorum settings panel', () => {
         house.state().run.settings.map(({ path, value }) => [path.split('.').at(-1), value]),
       );
     fireEvent.click(writes.getByRole('radio', { name: 'SERIAL' }));
+    house.settle();
+    expect(levels()).toEqual({ write: 'SERIAL', quorum: 'strict' });
+    expect(screen.getByRole('dialog').textContent).toContain('Writes go through Paxos');
+    expect(screen.getByRole('dialog').textContent).not.toContain('SERIAL is linearizable');
+    const reads = within(screen.getByRole('group', { name: 'Read quorum (R)' }));
+    fireEvent.click(reads.getByRole('radio', { name: 'SERIAL' }));
     house.settle();
     expect(levels()).toEqual({ read: 'SERIAL', write: 'SERIAL', quorum: 'strict' });
     expect(screen.getByRole('dialog').textContent).toContain('SERIAL is linearizable');

@@ -164,6 +164,30 @@ describe('playback speed with background traffic', () => {
   });
 });
 
+describe.each(['mumbai', 'india'])(
+  'two phones that overspend the wallet at once on %s',
+  (scenarioName) => {
+    it.each([
+      ['tunable', ['ok', 'ok'], 1],
+      ['cp', ['declined', 'ok'], 0],
+    ] as const)('under %s are told %j, and one Undo takes back both', (mode, told, lost) => {
+      const harness = playground(scenarioName);
+      const { app, state, until } = harness;
+      app.actions.setSpeed(1);
+      app.actions.setMode(mode);
+      until((now) => now.mode === mode && now.playhead > 2_800_000);
+      app.actions.payTogether([5000, 5000]);
+      watch(harness, 1500);
+      const { operations, outcomes } = state().slice;
+      const own = operations.filter(({ byHand }) => byHand).map(({ outcome }) => outcome!);
+      expect(own.toSorted()).toEqual(told);
+      expect(outcomes.lostWrite).toBe(lost);
+      app.actions.undo();
+      until(({ run }) => run.interventions.length === 0);
+    });
+  },
+);
+
 describe('a page that the user leaves idle', () => {
   const STEP_MS = 400;
   const idle = (): AppHarness => {

@@ -137,7 +137,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   initial: 'Balance of every wallet at the start, in rupees.',
   read: 'R, the read quorum: how many replicas a read waits for, as a consistency level or a count; default by mode. Raft ignores it.',
   write:
-    'W, the write quorum: how many replicas a write waits for, as a consistency level or a count; default by mode. SERIAL and LOCAL_SERIAL run Paxos, and need the same level for reads. Raft ignores it.',
+    'W, the write quorum: how many replicas a write waits for, as a consistency level or a count; default by mode. SERIAL and LOCAL_SERIAL run Paxos; reads then have the same level or a plain one. Raft ignores it.',
   quorum:
     'sloppy: other nodes may take a write, as a hint, for replicas that are down. strict: they may not. Default by mode.',
   readRepair:

@@ -126,7 +126,7 @@ export const en = {
     either: (p: { field: string; with: string }) =>
       `${p.field} and ${p.with} exclude each other: write only one.`,
     'serial-mixed': (p: { field: string; with: string }) =>
-      `${p.field} asks for Paxos, so ${p.with} must have the same level: both SERIAL, or both LOCAL_SERIAL. A plain read or write would bypass Paxos.`,
+      `${p.field} asks for Paxos, so ${p.with} must have the same level: both SERIAL, or both LOCAL_SERIAL. A read can use Paxos only if the writes use the same one.`,
     'serial-sloppy': (p: { field: string; with: string }) =>
       `${p.field} asks for Paxos, so ${p.with} must be "strict": two sloppy quorums may not overlap.`,
     'serial-merging': (p: { field: string; with: string }) =>

@@ -112,7 +112,7 @@ export const hiLatn: ProblemMessages = {
     together: (p) => `${p.field} aur ${p.with} saath aate hain: dono likhiye, ya koi nahi.`,
     either: (p) => `${p.field} aur ${p.with} mein se ek hi likhiye.`,
     'serial-mixed': (p) =>
-      `${p.field} Paxos maangta hai, isliye ${p.with} ka level bhi wahi hona chahiye: dono SERIAL, ya dono LOCAL_SERIAL. Saadharan read ya write Paxos se hokar nahi jaata.`,
+      `${p.field} Paxos maangta hai, isliye ${p.with} ka level bhi wahi hona chahiye: dono SERIAL, ya dono LOCAL_SERIAL. Read Paxos se tabhi ja sakta hai jab writes bhi usi Paxos se jaayein.`,
     'serial-sloppy': (p) =>
       `${p.field} Paxos maangta hai, isliye ${p.with} "strict" hona chahiye: do sloppy quorums hamesha overlap nahi karte.`,
     'serial-merging': (p) =>

@@ -106,7 +106,7 @@ export const hi: ProblemMessages = {
     together: (p) => `${p.field} और ${p.with} साथ आते हैं: दोनों लिखिए, या कोई नहीं।`,
     either: (p) => `${p.field} और ${p.with} में से एक ही लिखिए।`,
     'serial-mixed': (p) =>
-      `${p.field} Paxos माँगता है, इसलिए ${p.with} का level भी वही होना चाहिए: दोनों SERIAL, या दोनों LOCAL_SERIAL। साधारण read या write Paxos से होकर नहीं जाता।`,
+      `${p.field} Paxos माँगता है, इसलिए ${p.with} का level भी वही होना चाहिए: दोनों SERIAL, या दोनों LOCAL_SERIAL। Read Paxos से तभी जा सकता है जब write भी उसी Paxos से जाएँ।`,
     'serial-sloppy': (p) =>
       `${p.field} Paxos माँगता है, इसलिए ${p.with} "strict" होना चाहिए: दो sloppy quorum हमेशा overlap नहीं करते।`,
     'serial-merging': (p) =>

@@ -31,7 +31,7 @@ export const en = {
     payments: {
       name: 'Payments',
       guarantee:
-        'Linearizable: no two payments start from the same balance. It is the slowest, a minority refuses, and requests for a busy wallet can time out.',
+        'Conditional writes: no payment is lost, and no two start from the same balance. A read sees every acknowledged payment, but one that timed out may appear later. A minority refuses, and payments from a busy wallet can time out.',
     },
   },
   boxes: 'The replicas',
@@ -69,8 +69,14 @@ export const en = {
       'SERIAL is linearizable: every read and write goes through Paxos, so two payments never start from the same balance.',
     LOCAL_SERIAL:
       'LOCAL_SERIAL runs a separate Paxos in each region. It is linearizable only if one region uses the key: payments in two regions can start from the same balance.',
+    writes: {
+      SERIAL:
+        'Writes go through Paxos, so two payments never start from the same balance. Reads do not use it.',
+      LOCAL_SERIAL:
+        'Writes go through a separate Paxos in each region, so payments in two regions can start from the same balance. Reads do not use it.',
+    },
     rounds:
-      'A write takes four round trips and a read three; one that meets a rival may have to start again. R and W change together.',
+      'A write takes four round trips and a SERIAL read three; one that meets a rival may have to start again. Plain reads take one and do not compete.',
     fixed:
       'Paxos always uses strict quorums, needs no read repair, and takes its timestamps from its ballots.',
   },

@@ -33,7 +33,7 @@ export const hiLatn: TunableMessages = {
     payments: {
       name: 'Payments',
       guarantee:
-        'Linearizable: do payments kabhi ek hi balance se shuru nahi hote. Yeh sabse dheema hai, minority mana karti hai, aur vyast wallet ki requests timeout ho sakti hain.',
+        'Conditional writes: koi payment khota nahi, aur do payments ek hi balance se shuru nahi hote. Read ko har confirm hua payment dikhta hai, par timeout wala payment baad mein aa sakta hai. Minority mana karti hai, aur busy wallet ke payments timeout ho sakte hain.',
     },
   },
   boxes: 'Replicas',
@@ -69,8 +69,14 @@ export const hiLatn: TunableMessages = {
       'SERIAL linearizable hai: har read aur write Paxos se hokar jaata hai, isliye do payments kabhi ek hi balance se shuru nahi hote.',
     LOCAL_SERIAL:
       'LOCAL_SERIAL har region mein alag Paxos chalata hai. Yeh tabhi linearizable hai jab key ko ek hi region istemaal kare: do regions ke payments ek hi balance se shuru ho sakte hain.',
+    writes: {
+      SERIAL:
+        'Writes Paxos se hokar jaate hain, isliye do payments kabhi ek hi balance se shuru nahi hote. Reads mein Paxos nahi lagta.',
+      LOCAL_SERIAL:
+        'Writes har region ke alag Paxos se jaate hain, isliye do regions ke payments ek hi balance se shuru ho sakte hain. Reads mein Paxos nahi lagta.',
+    },
     rounds:
-      'Write mein chaar round trips lagte hain aur read mein teen; doosri request se takrane par phir se shuru karna pad sakta hai. R aur W saath badalte hain.',
+      'Write mein chaar round trips lagte hain aur SERIAL read mein teen; doosri request se takrane par phir se shuru karna pad sakta hai. Saadharan read mein ek hi lagta hai, aur woh kisi se nahi takrata.',
     fixed:
       'Paxos hamesha strict quorum leta hai, usko read repair nahi chahiye, aur uske timestamps ballots se aate hain.',
   },

@@ -30,7 +30,7 @@ export const hi: TunableMessages = {
     payments: {
       name: 'पेमेंट',
       guarantee:
-        'Linearizable: दो पेमेंट कभी एक ही बैलेंस से शुरू नहीं होते। यह सबसे धीमा है, minority मना करती है, और व्यस्त वॉलेट की request timeout हो सकती हैं।',
+        'Conditional write: कोई पेमेंट खोता नहीं, और दो पेमेंट एक ही बैलेंस से शुरू नहीं होते। Read को हर पक्का हुआ पेमेंट दिखता है, पर timeout वाला पेमेंट बाद में आ सकता है। Minority मना करती है, और व्यस्त वॉलेट के पेमेंट timeout हो सकते हैं।',
     },
   },
   boxes: 'सारे replica',
@@ -65,8 +65,14 @@ export const hi: TunableMessages = {
       'SERIAL linearizable है: हर read और write Paxos से होकर जाता है, इसलिए दो पेमेंट कभी एक ही बैलेंस से शुरू नहीं होते।',
     LOCAL_SERIAL:
       'LOCAL_SERIAL हर रीजन में अलग Paxos चलाता है। यह तभी linearizable है जब key को एक ही रीजन इस्तेमाल करे: दो रीजनों के पेमेंट एक ही बैलेंस से शुरू हो सकते हैं।',
+    writes: {
+      SERIAL:
+        'Write Paxos से होकर जाते हैं, इसलिए दो पेमेंट कभी एक ही बैलेंस से शुरू नहीं होते। Read में Paxos नहीं लगता।',
+      LOCAL_SERIAL:
+        'Write हर रीजन के अलग Paxos से जाते हैं, इसलिए दो रीजनों के पेमेंट एक ही बैलेंस से शुरू हो सकते हैं। Read में Paxos नहीं लगता।',
+    },
     rounds:
-      'Write में चार round trip लगते हैं और read में तीन; दूसरी रिक्वेस्ट से टकराने पर फिर से शुरू करना पड़ सकता है। R और W साथ बदलते हैं।',
+      'Write में चार round trip लगते हैं और SERIAL read में तीन; दूसरी रिक्वेस्ट से टकराने पर फिर से शुरू करना पड़ सकता है। साधारण read में एक ही लगता है, और वह किसी से नहीं टकराता।',
     fixed:
       'Paxos हमेशा strict quorum लेता है, उसे read repair नहीं चाहिए, और उसके timestamp ballot से आते हैं।',
   },

@@ -7,6 +7,7 @@ export const CHANGING: ReadonlySet<string> = new Set<keyof Actions>([
   'repairAll',
   'intervene',
   'pay',
+  'payTogether',
   'change',
   'check',
   'setMode',

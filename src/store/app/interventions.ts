@@ -22,6 +22,8 @@ interface Parts {
   readonly beside: () => ComparisonRuns | null;
 }
 
+type Request = Pick<UntimedIntervention & { kind: 'invoke' }, 'client' | 'act'>;
+
 const perMille = (where: number): number => Math.min(1000, Math.max(0, Math.round(where)));
 
 export class InterventionController {
@@ -95,34 +97,52 @@ export class InterventionController {
 
   readonly change = (client: string, change: Asked | Replacement): void => {
     const key = this.keyOf(client);
-    if (key !== undefined) this.invoke(client, { kind: 'change', key, change });
+    if (key !== undefined) this.invoke({ client, act: { kind: 'change', key, change } });
   };
 
   readonly check = (client: string): void => {
     const key = this.keyOf(client);
-    if (key !== undefined) this.invoke(client, { kind: 'check', key });
+    if (key !== undefined) this.invoke({ client, act: { kind: 'check', key } });
   };
 
-  readonly intervene = (intervention: UntimedIntervention): void => {
+  readonly payTogether = (amounts: readonly number[]): void => {
+    const { phones, outcomes } = this.state.slice;
+    const requests = phones.slice(0, amounts.length).map(({ client, key }, index): Request => ({
+      client,
+      act: { kind: 'change', key, change: { kind: 'pay', amount: amounts[index]! } },
+    }));
+    // A fault's window that has ended would leave the result out of the figures.
+    if (this.invoke(...requests) && outcomes.window.until !== null)
+      this.patch({ showWholeRun: true });
+  };
+
+  readonly intervene = (intervention: UntimedIntervention): void => this.submit([intervention]);
+
+  private submit(interventions: readonly UntimedIntervention[]): void {
     if (this.parts.director.playing) return;
 
-    if (!this.mayActNow(() => this.intervene(intervention))) return;
+    if (!this.mayActNow(() => this.submit(interventions))) return;
     // Hide the share link banner and any notice, since a notice's Undo button would now undo the wrong action.
     this.patch({ notice: null, sent: null });
-    if (this.parts.session.intervene([intervention])) this.pending = this.pendingOf(intervention);
-  };
+    if (this.parts.session.intervene(interventions))
+      this.pending = this.pendingOf(interventions[0]!);
+  }
 
-  private invoke(client: string, act: (UntimedIntervention & { kind: 'invoke' })['act']): void {
-    if (this.parts.director.playing) return;
-    const phone = this.state.slice.phones.find((candidate) => candidate.client === client);
-    const systems = this.parts.beside()?.waits(client) ?? '';
-    if (systems !== '' || (phone && isWaiting(phone))) {
-      this.parts.session.say({ key: 'busy', parameters: { client, systems } });
-      return;
+  /** Sends all the requests at one instant or, if one of their clients is busy, none. Returns true if it sent them. */
+  private invoke(...requests: readonly Request[]): boolean {
+    if (this.parts.director.playing || requests.length === 0) return false;
+    for (const { client } of requests) {
+      const phone = this.state.slice.phones.find((candidate) => candidate.client === client);
+      const systems = this.parts.beside()?.waits(client) ?? '';
+      if (systems !== '' || (phone && isWaiting(phone))) {
+        this.parts.session.say({ key: 'busy', parameters: { client, systems } });
+        return false;
+      }
     }
-    this.intervene({ kind: 'invoke', client, act });
-    // Resume playback, or the request would never complete.
+    this.submit(requests.map((request) => ({ kind: 'invoke', ...request })));
+    // Resume playback, or the requests would never complete.
     this.patch({ playing: true });
+    return true;
   }
 
   private keyOf(client: string): string | undefined {
@@ -215,6 +235,7 @@ export class InterventionController {
     heal: this.heal,
     repairAll: this.repairAll,
     pay: this.pay,
+    payTogether: this.payTogether,
     change: this.change,
     check: this.check,
     undo: this.undo,

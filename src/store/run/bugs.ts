@@ -62,7 +62,7 @@ const ofProtocol = (protocol: BugProtocol, scenario: Scenario): readonly Bug[] =
 
 /**
  * Returns the mode and settings needed to turn on Paxos for the injected bug `name`. Null if it is not a Paxos bug, or
- * if Paxos is already on.
+ * if Paxos is already on for reads and writes.
  */
 export function paxosSetupFor(
   run: Run,
@@ -72,7 +72,7 @@ export function paxosSetupFor(
   const resolved = resolveScenario(run);
   if (!bug || !isOfPaxos(bug) || !resolved.ok) return null;
   const { id, settings } = mainServiceOf(resolved.value);
-  if (serialLevelIn(settings) !== null) return null;
+  if (serialLevelIn(settings) !== null && isSerial(settings.read)) return null;
   const changes = Object.entries(bug.profile.service).map(([field, value]) => ({
     path: `services.${id}.${field}`,
     value,

@@ -210,8 +210,8 @@ export function changeOf<F extends ModeField>(
 }
 
 /**
- * The setting changes needed to set the read or write level. If either level is SERIAL (Paxos), both must be, and
- * sloppy quorums are turned off.
+ * The setting changes needed to set the read or write level. Reads can use Paxos (SERIAL) only if writes use the
+ * same level, and Paxos needs strict quorums.
  */
 export function levelChanges(
   tunable: Tunable,
@@ -222,9 +222,9 @@ export function levelChanges(
   const other = field === 'read' ? 'write' : 'read';
   const changes = [changeOf(tunable, field, level)];
   if (isSerial(level)) {
-    changes.push(changeOf(tunable, other, level));
+    if (field === 'read' || isSerial(values.read)) changes.push(changeOf(tunable, other, level));
     if (values.quorum === 'sloppy') changes.push(changeOf(tunable, 'quorum', 'strict'));
-  } else if (isSerial(values[other])) {
+  } else if (field === 'write' && isSerial(values.read)) {
     changes.push(changeOf(tunable, other, values[other] === 'SERIAL' ? 'QUORUM' : 'LOCAL_QUORUM'));
   }
   return changes;

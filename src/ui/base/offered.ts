@@ -129,3 +129,11 @@ export function press(
     if (fields) app.actions.change(client, { kind: 'act', name: 'pay-to', fields });
   } else app.actions.pay(client, offeredAmount(app, screen, client, index));
 }
+
+/** Presses the pay buttons of the first two phones at the same instant. */
+export function pressBoth(app: AppView & Pick<App, 'actions'>, screen: Screen): void {
+  const phones = app.store.getState().slice.phones.slice(0, 2);
+  app.actions.payTogether(
+    phones.map(({ client }, index) => offeredAmount(app, screen, client, index)),
+  );
+}

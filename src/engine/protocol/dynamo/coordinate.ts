@@ -15,7 +15,8 @@ export function onInvoke(step: DynamoStep, request: Request): void {
   const { op } = request;
   // If Paxos is still running for an earlier attempt, its reply will serve the retry too.
   if (step.state.paxos.proposers.has(request.id)) return;
-  if (isSerial(step.config.write)) return startOperation(step, request);
+  if (isSerial(op.f === 'read' ? step.config.read : step.config.write))
+    return startOperation(step, request);
   if (step.config.bug !== 'retry-without-dedupe' && isServed(step, request)) return;
   if (op.f === 'write')
     return startWrite(step, newVersion(step, request, { data: op.data }, null), []);

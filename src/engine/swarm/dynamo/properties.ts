@@ -179,10 +179,11 @@ const repairs = (conditions: SwarmConditions): boolean => {
 };
 
 /**
- * True if all writes to a key go through the same Paxos group. LOCAL_SERIAL runs a separate group in each region, so it
+ * True if all requests for a key go through the same Paxos group. LOCAL_SERIAL runs a separate group in each region, so it
  * qualifies only if clients send requests to a single region.
  */
 function hasOnePaxos({ service, scenario }: SwarmConditions): boolean {
+  if (service.read !== service.write) return false;
   if (service.write !== 'LOCAL_SERIAL') return service.write === 'SERIAL';
   const setup = protocolSetup(service, scenario);
   return new Set(setup.asked().map((replica) => setup.regions()[replica])).size <= 1;

@@ -74,7 +74,7 @@ export const paxos = {
     local:
       'LOCAL_SERIAL: each region runs a Paxos of its own; between regions, the last write wins',
     empty:
-      'A read or a declined payment first finishes any accepted proposal, then proposes an empty one (CASSANDRA-12126)',
+      'A SERIAL read or a declined payment first finishes any accepted proposal, then proposes an empty one (CASSANDRA-12126)',
     durable: 'Ballots, promises and accepted proposals are synced to disk before they are sent',
     backOff: 'A proposer that loses waits a random time, and tries again until the write timeout',
     retries:

@@ -61,7 +61,7 @@ export const paxos: PaxosWords = {
     local:
       'LOCAL_SERIAL: har region apna alag Paxos chalata hai; regions ke beech last write wins chalta hai',
     empty:
-      'Read ya decline hua payment pehle accept ho chuka proposal poora karta hai, phir khaali proposal bhejta hai (CASSANDRA-12126)',
+      'SERIAL read ya decline hua payment pehle accept ho chuka proposal poora karta hai, phir khaali proposal bhejta hai (CASSANDRA-12126)',
     durable:
       'Ballots, promises aur accept kiye hue proposals bhejne se pehle disk par sync hote hain',
     backOff:

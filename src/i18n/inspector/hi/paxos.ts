@@ -59,7 +59,7 @@ export const paxos: PaxosWords = {
       'हर key का अपना Paxos (Lamport, “Paxos Made Simple”), Cassandra के lightweight transaction के चार राउंड में: Prepare, Read, Propose, Commit। हर राउंड majority का इंतज़ार करता है',
     local: 'LOCAL_SERIAL: हर रीजन अपना अलग Paxos चलाता है; रीजनों के बीच last write wins चलता है',
     empty:
-      'Read या decline हुआ पेमेंट पहले accept हो चुका proposal पूरा करता है, फिर ख़ाली proposal भेजता है (CASSANDRA-12126)',
+      'SERIAL read या decline हुआ पेमेंट पहले accept हो चुका proposal पूरा करता है, फिर ख़ाली proposal भेजता है (CASSANDRA-12126)',
     durable: 'Ballot, promise और accept किए हुए proposal भेजने से पहले डिस्क पर sync होते हैं',
     backOff: 'हारने वाला proposer रैंडम देर रुकता है, और write timeout तक कोशिश करता रहता है',
     retries:

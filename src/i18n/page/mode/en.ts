@@ -90,6 +90,8 @@ export const en = {
     },
     overlap: 'R + W > N: quorums overlap',
     paxos: 'Paxos: linearizable',
+    paxosWrites: 'Paxos: no lost update',
+    paxosStaleReads: 'Paxos writes; reads may be stale',
     localPaxos: 'Paxos in each region only',
     mayMiss: 'R + W ≤ N: quorums may miss',
     mayMissAnyway: 'These quorums may miss',

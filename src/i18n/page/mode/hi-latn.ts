@@ -75,6 +75,8 @@ export const hiLatn: ModeMessages = {
     },
     overlap: 'R + W > N: quorums ka overlap pakka',
     paxos: 'Paxos: linearizable',
+    paxosWrites: 'Paxos: lost update nahi hoga',
+    paxosStaleReads: 'Writes Paxos se; stale read mumkin',
     localPaxos: 'Paxos sirf region ke andar',
     mayMiss: 'R + W ≤ N: overlap pakka nahi',
     mayMissAnyway: 'In quorums ka overlap pakka nahi',

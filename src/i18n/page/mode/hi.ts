@@ -69,6 +69,8 @@ export const hi: ModeMessages = {
     },
     overlap: 'R + W > N: quorum का overlap पक्का',
     paxos: 'Paxos: linearizable है',
+    paxosWrites: 'Paxos: lost update नहीं होगा',
+    paxosStaleReads: 'Write Paxos से; stale read संभव',
     localPaxos: 'Paxos सिर्फ़ रीजन के अंदर',
     mayMiss: 'R + W ≤ N: overlap पक्का नहीं',
     mayMissAnyway: 'इन quorum का overlap पक्का नहीं',

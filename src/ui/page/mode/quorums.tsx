@@ -13,8 +13,12 @@ function overlapOf(
   hasBug: boolean,
 ) {
   const { shared, standIns, read, write, copies } = agreement;
-  if (isSerial(values.write) && !hasBug)
+  if (values.write === 'SERIAL' && !isSerial(values.read) && !hasBug)
     return shared > 0
+      ? ({ grade: 'good', text: messages.paxosWrites } as const)
+      : ({ grade: 'partial', text: messages.paxosStaleReads } as const);
+  if (isSerial(values.write) && !hasBug)
+    return shared > 0 && isSerial(values.read)
       ? ({ grade: 'good', text: messages.paxos } as const)
       : ({ grade: 'partial', text: messages.localPaxos } as const);
   if (shared > 0 && !standIns) return { grade: 'good', text: messages.overlap } as const;

@@ -60,30 +60,30 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: Tuner }) {
       {serial ? (
         <p className="second">{text.serial.fixed}</p>
       ) : (
-        <>
-          <Choice
-            tuner={tuner}
-            field="quorum"
-            label={text.stands}
-            term={text.quorumTerm}
-            options={[
-              ['strict', text.strictTerm, text.strict],
-              ['sloppy', text.sloppyTerm, text.sloppy],
-            ]}
-          >
-            {idle && <p className="second">{text.sloppyIdle}</p>}
-          </Choice>
-          <Choice
-            tuner={tuner}
-            field="readRepair"
-            label={text.repair}
-            term={text.repairTerm}
-            options={(['off', 'async', 'blocking'] as const).map((kind) => [
-              kind,
-              text.repairs[kind],
-            ])}
-          />
-        </>
+        <Choice
+          tuner={tuner}
+          field="quorum"
+          label={text.stands}
+          term={text.quorumTerm}
+          options={[
+            ['strict', text.strictTerm, text.strict],
+            ['sloppy', text.sloppyTerm, text.sloppy],
+          ]}
+        >
+          {idle && <p className="second">{text.sloppyIdle}</p>}
+        </Choice>
+      )}
+      {!isSerial(values.read) && (
+        <Choice
+          tuner={tuner}
+          field="readRepair"
+          label={text.repair}
+          term={text.repairTerm}
+          options={(['off', 'async', 'blocking'] as const).map((kind) => [
+            kind,
+            text.repairs[kind],
+          ])}
+        />
       )}
       <AntiEntropyControl tuner={tuner} />
       <Checkbox

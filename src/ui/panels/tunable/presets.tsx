@@ -25,8 +25,7 @@ export function QuorumPresets({ tuner }: { readonly tuner: Tuner }) {
             </ToggleButton>
             <span id={`${id}-${preset.id}`}>
               <b>
-                {preset.read === 'SERIAL' ? preset.read : `R ${preset.read}, W ${preset.write}`},{' '}
-                {text.atMost({ time: preset.deadline })}.
+                {`R ${preset.read}, W ${preset.write}`}, {text.atMost({ time: preset.deadline })}.
               </b>{' '}
               {text.presets[preset.id].guarantee}
             </span>

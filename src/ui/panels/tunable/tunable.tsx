@@ -52,7 +52,8 @@ function Tunable() {
         <ReplicationFactorControl tuner={tuner} />
         <QuorumReplicaTiles copies={agreement.copies} />
         <p className="panel-lead" aria-live="polite">
-          {serial ? text.serial[serial] : quorumOverlapText(text, agreement)}
+          {serial && !isSerial(values.read) && `${text.serial.writes[serial]} `}
+          {isSerial(values.read) ? text.serial[values.read] : quorumOverlapText(text, agreement)}
         </p>
         {adapts && <p className="not-yet">{text.policy}</p>}
         <div className="levels">

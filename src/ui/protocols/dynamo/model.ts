@@ -36,11 +36,11 @@ function dynamoRuns(
   };
 }
 
-/** Lists the features simulated for Dynamo with Paxos, which has no read repair and uses ballots as timestamps. */
+/** Lists the features simulated for Dynamo with Paxos, which uses ballots as timestamps. Only plain reads repair. */
 function paxosRuns({ modelCard, paxos }: InsideMessages, config: DynamoConfig): SimulatedFeatures {
   const { follows, executed, leftOut, leftOutWhen } = modelCard.dynamo;
   const text = paxos.modelCard;
-  const { hintedHandoff } = config;
+  const { hintedHandoff, readRepair } = config;
   const trees = config.antiEntropyInterval > 0;
   return {
     follows,
@@ -52,6 +52,7 @@ function paxosRuns({ modelCard, paxos }: InsideMessages, config: DynamoConfig): 
       text.empty,
       text.durable,
       text.backOff,
+      ...(isSerial(config.read) || readRepair === 'off' ? [] : [executed.repair[readRepair]]),
       ...(hintedHandoff ? [executed.hints] : []),
       ...(trees ? [executed.merkle] : []),
       executed.detector,

@@ -1,4 +1,4 @@
-/** Rejects service settings under which Paxos could not guarantee linearizability. */
+/** Rejects service settings under which Paxos could not order a key's writes. */
 import { fieldConflict } from '../../../validation/checks.ts';
 import type { ValidationFailure } from '../../../validation/checks.ts';
 import { isSerial } from '../../../validation/level.ts';
@@ -10,7 +10,9 @@ export function checkPaxos(setup: ProtocolSetup, path: string): ValidationFailur
   if (!isSerial(read) && !isSerial(write)) return null;
   const [level, other] = isSerial(write) ? ['write', 'read'] : ['read', 'write'];
   const field = `${path}.${level}`;
-  if (read !== write) return fieldConflict(field, 'serial-mixed', `${path}.${other}`);
+  // A plain read only looks at committed versions, but a plain write would bypass Paxos.
+  if (isSerial(read) && read !== write)
+    return fieldConflict(field, 'serial-mixed', `${path}.${other}`);
   if (quorum === 'sloppy') return fieldConflict(field, 'serial-sloppy', `${path}.quorum`);
   if (Object.keys(initial).some((key) => kindOf(key).join))
     return fieldConflict(field, 'serial-merging', `${path}.keys`);
