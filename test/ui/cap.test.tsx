@@ -23,7 +23,7 @@ describe('the UI’s explanation of CAP and the modes', () => {
     await renderApp({ free: true });
     const modes = within(get.group(/^Mode/)).getAllByRole('radio');
     expect(modes.map((one) => one.closest('label')?.textContent)).toEqual([
-      'CP Refuse rather than be wrong',
+      'CP Right, or refuse',
       'AP Always answer',
       'Tunable You choose R and W',
     ]);

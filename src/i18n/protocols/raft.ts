@@ -3,7 +3,7 @@ import type { ModeLabelTable } from './record.ts';
 export const raftNames = {
   cp: {
     en: {
-      name: 'Refuse rather than be wrong',
+      name: 'Right, or refuse',
       term: 'CP',
       system: 'Raft',
       choice: 'CP (Raft)',

@@ -180,7 +180,7 @@ function revealedParts({ openingStep, facts }: State): {
 
 function MainArea({ map }: { readonly map: ReactNode }) {
   const words = useMessages();
-  const { still, wordless } = useShell();
+  const { still, wordless, system } = useShell();
   const beat = useApp((state) => state.openingStep);
   const rewinding = useApp((state) => state.rewinding);
   // While a non-modal panel covers the side column, nothing in that column may take focus.
@@ -210,6 +210,7 @@ function MainArea({ map }: { readonly map: ReactNode }) {
       data-opening={beat === null ? undefined : ''}
       data-beat={beat ?? 'free'}
       data-live={isLive ? '' : undefined}
+      data-playground={isLive && !system && !lesson ? '' : undefined}
       data-awaited={awaited ? '' : undefined}
       data-rewinding={rewinding ? '' : undefined}
       data-blank={replaying === 'blank' || wordless === true ? '' : undefined}

@@ -79,3 +79,11 @@ export function drawnRoute({
 }: Scenario['fibres'][number]): MapAtlas['cables'][number] | undefined {
   return MUMBAI.cables.find((cable) => cable.fibre === id && cable.a === a && cable.b === b);
 }
+
+/** Light in a fibre crosses the city in under a millisecond; the built-in links take 15 ms or more. */
+const STRETCHED_FROM = 10_000;
+
+export const hasStretchedDelays = ({ fibres }: Scenario): boolean =>
+  fibres.some(
+    (fibre) => drawnRoute(fibre) && 'min' in fibre.latency && fibre.latency.min >= STRETCHED_FROM,
+  );

@@ -7,6 +7,7 @@ export const en = {
     pause: 'Pause',
     undo: 'Undo',
     redo: 'Redo',
+    others: 'Other controls',
     repairAll: 'Repair all',
     beside: 'Side by side',
     share: 'Share',

@@ -8,6 +8,7 @@ export const hiLatn: ControlMessages = {
     pause: 'Pause',
     undo: 'Undo',
     redo: 'Redo',
+    others: 'Baaki controls',
     repairAll: 'Sab repair',
     beside: 'Saath-saath',
     share: 'Share',

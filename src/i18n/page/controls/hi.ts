@@ -8,6 +8,7 @@ export const hi: ControlMessages = {
     pause: 'रोकिए',
     undo: 'Undo',
     redo: 'Redo',
+    others: 'बाक़ी कंट्रोल',
     repairAll: 'सब रिपेयर',
     beside: 'साथ-साथ',
     share: 'शेयर',

@@ -175,6 +175,8 @@ export type ToolKind =
   | 'again'
   | 'repair'
   | 'beside'
+  | 'together'
+  | 'end'
   | 'share'
   | 'more'
   | 'close'
@@ -202,6 +204,14 @@ const TOOLS: Readonly<Record<ToolKind, ReactNode>> = {
       <rect x="5.5" y="6.5" width="9" height="7" rx="1.5" />
     </g>
   ),
+  together: (
+    <path
+      d="M1.5 10h6M4.5 6.5L8 10l-3.5 3.5M18.5 10h-6M15.5 6.5L12 10l3.5 3.5"
+      {...line}
+      strokeWidth="2"
+    />
+  ),
+  end: <path d="M16 3v14M3.5 4.5v11L12 10z" {...line} strokeWidth="2" />,
   beside: <path d="M2 4h6v12H2zM12 4h6v12h-6z" {...line} strokeWidth="2" />,
   share: <path d="M10 12V2.8M6.4 6L10 2.5 13.6 6M4 10v7h12v-7" {...line} strokeWidth="2" />,
   more: (

@@ -11,11 +11,15 @@ import { factor } from '../../../i18n/format.ts';
 import { ModeIcon, ToolIcon } from '../../base/icons/icons.tsx';
 import type { ToolKind } from '../../base/icons/icons.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
+import { Dropdown } from '../../base/dropdown.tsx';
+import { useBreakpoint } from '../../base/use-breakpoint.ts';
 import { useLazy } from '../../base/lazy.ts';
 import type { Load } from '../../base/lazy.ts';
 import { toggleSideBySide } from '../../base/side-by-side.ts';
 import { useEverySystem } from '../../base/systems.ts';
 import { PageTools } from '../navigation/page-tools.tsx';
+import { BothPay } from '../phones/both-pay.tsx';
+import { AmountFields } from '../phones/phone-buttons.tsx';
 import { TrafficChoice } from './traffic.tsx';
 import './bar.css';
 
@@ -165,21 +169,17 @@ function FreeBar() {
   const actions = useActions();
   const scrubber = useLazy(loadScrubber);
   const room = useScreen((state) => state.room);
+  const isCompact = useBreakpoint('compact');
   const canUndo = useApp((state) => state.canUndo);
   const broken = useEverySystem(isBroken);
   const { app, system } = useShell();
   const beside = useApp((state) => state.comparedRuns.length > 0);
-  return (
+  const isFolded = isCompact || room;
+  const undo = (
+    <Tool icon="undo" label={words.bar.undo} disabled={!canUndo} onClick={actions.undo} />
+  );
+  const others = (
     <>
-      <PlayTool className="solid" />
-      <SpeedChip />
-      <Tool icon="undo" label={words.bar.undo} disabled={!canUndo} onClick={actions.undo} />
-      <Tool
-        icon="repair"
-        label={words.bar.repairAll}
-        disabled={!broken}
-        onClick={actions.repairAll}
-      />
       <Tool
         icon="beside"
         label={words.bar.beside}
@@ -187,10 +187,42 @@ function FreeBar() {
         onClick={() => toggleSideBySide(app, system)}
       />
       <TrafficChoice />
+      <BothPay />
+    </>
+  );
+  return (
+    <>
+      <PlayTool className="solid" />
+      {!isFolded && <SpeedChip />}
+      <div className="bar-time">{scrubber && createElement(scrubber)}</div>
+      {!isFolded && undo}
+      <Tool
+        icon="repair"
+        label={words.bar.repairAll}
+        disabled={!broken}
+        onClick={actions.repairAll}
+      />
+      {isFolded ? (
+        <Dropdown
+          className="bar-menu"
+          label={
+            <>
+              <ToolIcon kind={room ? 'down' : 'more'} />
+              <span className="sr-only">{words.bar.others}</span>
+            </>
+          }
+        >
+          {undo}
+          {others}
+          <SpeedChip />
+          {isCompact && !beside && <AmountFields />}
+        </Dropdown>
+      ) : (
+        others
+      )}
       {/* Presenter view has no header, so the header's tool buttons go here. */}
       {room && <PageTools />}
       <RunHash />
-      {scrubber && createElement(scrubber)}
     </>
   );
 }
@@ -205,11 +237,12 @@ function SpeedChip({ className = '' }: { readonly className?: string }) {
   return (
     <button
       type="button"
-      className={`speed ${className}`}
+      className={`tool speed ${className}`}
       onClick={() => actions.openPanel('speed')}
     >
       <span className="sr-only">{words.speed.label} </span>
       <b>{waiting ? words.speed.waiting : now}</b>
+      <ToolIcon kind="down" />
     </button>
   );
 }

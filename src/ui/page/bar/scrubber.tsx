@@ -5,13 +5,17 @@ import { useLazy } from '../../base/lazy.ts';
 import { Bands, useBands } from '../../panels/timeline/bands.tsx';
 import { loadCatalogues, useCreateTimelineText } from '../../text/time-kit.ts';
 import type { Catalogues } from '../../text/time-kit.ts';
-import { InThePast } from '../../panels/timeline/past.tsx';
-import { COLUMNS, evenScale, timelineSpan } from '../../panels/timeline/scale.ts';
-import type { Scale } from '../../panels/timeline/scale.ts';
+import { evenScale, timelineSpan } from '../../panels/timeline/scale.ts';
 import { TimeSlider } from '../../panels/timeline/slider.tsx';
 import { useForks } from '../../panels/timeline/use-forks.ts';
-import { useMarksOf } from '../../panels/timeline/use-marks.ts';
+import { Clock } from './clock.tsx';
 import '../../panels/timeline/timeline.css';
+
+/** Faults beyond this many have only their band. */
+const MOST_PINS = 4;
+const SCISSORS =
+  'M7.5 4.5l5.5 9M14.5 4.5L9 13.5M5.5 15a2 2 0 1 0 4 0a2 2 0 1 0-4 0M12.5 15a2 2 0 1 0 4 0a2 2 0 1 0-4 0';
+const BOLT = 'M12 4.5L7.5 11.5h7L10 17.5';
 
 export function Scrubber() {
   const catalogues = useLazy(loadCatalogues);
@@ -34,22 +38,19 @@ function Edge({ says: text }: { readonly says: TimeMessages }) {
     <>
       <TimeSlider says={text} scale={scale} className="time-edge" onTap={() => openPanel('time')}>
         <Bands bands={bands} scale={scale} />
-        <ViolationMarks scale={scale} />
+        {bands.slice(-MOST_PINS).map(({ kind, from }) => (
+          <svg
+            key={`${kind}${from}`}
+            className="time-pin only-wide"
+            viewBox="0 0 22 22"
+            style={{ left: `${scale.x(from)}%` }}
+            aria-hidden="true"
+          >
+            <path d={kind === 'cut' ? SCISSORS : BOLT} />
+          </svg>
+        ))}
       </TimeSlider>
-      <InThePast says={text} />
+      <Clock says={text} />
     </>
-  );
-}
-
-function ViolationMarks({ scale }: { readonly scale: Scale }) {
-  return useMarksOf('contradiction', scale)?.map(
-    (n, column) =>
-      n > 0 && (
-        <span
-          key={column}
-          className="time-clash"
-          style={{ left: `${((column + 0.5) / COLUMNS) * 100}%` }}
-        />
-      ),
   );
 }

@@ -1,23 +1,20 @@
-import { useId, useRef } from 'react';
+import { useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import {
   TRAFFIC_LEVELS,
-  clientsAt,
-  levelOfSize,
   crowdSize,
   hasScriptedClients,
+  levelOfSize,
 } from '../../../store/run/traffic.ts';
 import type { TrafficLevel } from '../../../store/state/state.ts';
-import { useActions, useApp, useScreen, useMessages } from '../../base/context.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
 import './traffic.css';
 
 export function TrafficChoice() {
   const text = useMessages().traffic;
   const { setTraffic } = useActions();
-  const id = useId();
   const pointed = useRef(false);
-  const room = useScreen((state) => state.room);
-  const shown = useApp((state) => state.run);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
       // Read the number of background clients from `run` first, since `scenario` is stale until the run is replayed.
@@ -28,49 +25,40 @@ export function TrafficChoice() {
   if (size === undefined) return null;
   const now = levelOfSize(size);
   const name = (level: TrafficLevel) => (level === 'off' && scripted ? text.scripted : text[level]);
-  // Presenter view's large font leaves no space for three radio buttons, so use a dropdown.
-  if (room) {
-    return (
+  const bars = size === 0 ? 0 : now === 'heavy' ? 3 : 2;
+  return (
+    <label className="tool traffic" title={text.clients({ n: size })}>
+      <svg className="icon" viewBox="0 0 20 20" aria-hidden="true">
+        {['M4 17v-4', 'M10 17V8', 'M16 17V3'].map((d, index) => (
+          <path key={d} d={d} opacity={index < bars ? 1 : 0.25} />
+        ))}
+      </svg>
+      <span aria-hidden="true">
+        {now === 'light' ? text.label : `${text.label}: ${now ? name(now) : size}`}
+      </span>
+      <ToolIcon kind="down" />
       <select
-        className="traffic-menu"
         aria-label={text.label}
         value={now ?? ''}
         onPointerDown={() => (pointed.current = true)}
         onBlur={() => (pointed.current = false)}
         onChange={({ target }) => {
           setTraffic(target.value as TrafficLevel);
-          // Blur after a click or tap, or a presentation remote's keys would change this dropdown's value.
+          // Blur after a click or tap, or shortcuts and a presentation remote would change the value.
           if (pointed.current) target.blur();
         }}
       >
-        {!now && <option value="" disabled>{`${text.label}: ${size}`}</option>}
+        {!now && (
+          <option value="" disabled>
+            {size}
+          </option>
+        )}
         {TRAFFIC_LEVELS.map((level) => (
-          <option key={level} value={level}>{`${text.label}: ${name(level)}`}</option>
+          <option key={level} value={level}>
+            {name(level)}
+          </option>
         ))}
       </select>
-    );
-  }
-  return (
-    <div className="traffic" role="radiogroup" aria-labelledby={id}>
-      <span id={id} className="traffic-label">
-        {now ? text.label : `${text.label}: ${size}`}
-      </span>
-      <span className="traffic-levels">
-        {TRAFFIC_LEVELS.map((level) => (
-          <label
-            key={level}
-            title={text.clients({ n: level === now ? size : clientsAt(shown, level) })}
-          >
-            <input
-              type="radio"
-              name={id}
-              checked={level === now}
-              onChange={() => setTraffic(level)}
-            />
-            <span>{name(level)}</span>
-          </label>
-        ))}
-      </span>
-    </div>
+    </label>
   );
 }

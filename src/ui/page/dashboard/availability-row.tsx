@@ -1,165 +1,25 @@
-import { Fragment } from 'react';
-import type { ReactNode } from 'react';
-import type { Availability, OperationRecord, Scenario } from '../../../engine/index.ts';
-import { latestPartition, worstPlace } from '../../../engine/index.ts';
+import type { CSSProperties } from 'react';
+import type { Availability, Scenario } from '../../../engine/index.ts';
+import { worstPlace } from '../../../engine/index.ts';
 import { focusOf, focusOptions } from '../../../store/run/focus.ts';
-import type { Metrics, ShownPeriod, ShownSide } from '../../../store/state/state.ts';
-import type { Messages } from '../../../i18n/en.ts';
+import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { useApp, useMessages, useShell } from '../../base/context.ts';
+import { useMessages, useShell } from '../../base/context.ts';
 import { systemMessage } from '../../base/controls.ts';
-import { availabilityLines, recentRequests } from '../../text/chart-series.ts';
+import { availabilitySteps, recentRequests } from '../../text/chart-series.ts';
 import {
   COUNTS_BELOW,
   availabilityGrade,
   availabilityText,
-  hasClients,
   sharePercentText,
-  sideColour,
-  sumAvailability,
 } from '../../text/figures.ts';
+import { outcomeGrade } from '../../text/outcomes.ts';
 import { sideName } from '../../text/sides.ts';
-import { askedHost } from '../../text/client-location.ts';
-import { DashboardChart } from './chart.tsx';
-import type { DashboardCurve } from './chart.tsx';
+import { Chart } from './chart.tsx';
 import { GradeMark } from './grade-mark.tsx';
-import { DashboardFigure, OTHER_COLOUR, OtherFigure, DashboardRow } from './parts.tsx';
-import { hasOpenRequest } from './view.ts';
-import type { DashboardView } from './view.ts';
-
-interface Share extends Availability {
-  readonly name: string;
-  readonly colour?: string;
-  readonly recent?: Availability;
-  readonly has: (operation: OperationRecord) => boolean;
-}
-
-/** Partition side names are shown only if they total at most this many characters. */
-const NAMES_THAT_FIT = 12;
-const ALL_COLOUR = 'var(--led-side-2)';
-
-/**
- * The partition side of the replica that an operation was sent to. If the client is cut off from all hosts, returns the
- * client's side.
- */
-function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: OperationRecord) {
-  const place = scenario.sites[operation.place]?.id ?? '';
-  const host = askedHost(scenario, operation);
-  return (
-    sides.find(({ hosts, name }) => hosts.length === 0 && name.split('+').includes(place)) ??
-    sides.find(({ hosts }) => hosts.includes(host))
-  );
-}
-
-/**
- * The label for the clients on one side of a partition: the side's name, or "All clients" if every client is on that
- * side.
- */
-function clientsName(words: Messages, { says, scenario, metrics }: DashboardView, side: ShownSide) {
-  const asked = metrics.periods.at(-1)!.sides.filter((one) => hasClients(scenario, one));
-  return asked.length === 1 && asked[0]!.name === side.name
-    ? says.availability.all
-    : sideName(words, scenario, [side.name]);
-}
-
-function sharesOf(words: Messages, view: DashboardView): Share[] {
-  const { says: messages, scenario, metrics } = view;
-  const period = metrics.periods.at(-1)!;
-  if (period.sides.length > 1) {
-    return period.sides
-      .filter((side) => hasClients(scenario, side))
-      .map((side) => ({
-        ...side,
-        name: clientsName(words, view, side),
-        colour: sideColour(side),
-        recent: recentRequests(metrics, side),
-        has: (operation) => sideOf(scenario, period, operation) === side,
-      }));
-  }
-  const all = {
-    ...sumAvailability(period.byPlace),
-    name: messages.availability.all,
-    recent: recentRequests(metrics, null),
-    has: () => true,
-  };
-  const { place = 0 } = worstPlace(period.byPlace) ?? {};
-  const worst = period.byPlace[place];
-  // Also show the worst site if it is degraded, because the total can hide a site whose replicas are down.
-  if (!worst?.closed || worst.closed === all.closed || availabilityGrade(worst) === 'good')
-    return [all];
-  const name = placeName(words, scenario.sites[place]!.id);
-  return [all, { ...worst, name, has: (operation) => operation.place === place }];
-}
-
-function otherText(words: Messages, { says: messages, scenario, other }: DashboardView): ReactNode {
-  const period = other?.metrics.periods.at(-1);
-  if (!period) return null;
-  if (period.sides.length < 2) return availabilityText(sumAvailability(period.byPlace));
-  const figures = period.sides.map(availabilityText);
-  if (new Set(figures).size > 1) {
-    const names = period.sides.map(({ name }) => sideName(words, scenario, [name]));
-    // If the names of the partition's sides do not fit, list only each side's availability.
-    if (names.join('').length > NAMES_THAT_FIT) return figures.join(' · ');
-    return names.map((name, index) => (
-      <Fragment key={name}>
-        {index > 0 && ' · '}
-        <span>{name} </span>
-        {figures[index]}
-      </Fragment>
-    ));
-  }
-  return (
-    <>
-      {figures[0]} <span>{messages.availability.everySide({ sides: figures.length })}</span>
-    </>
-  );
-}
-
-function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
-  const { metrics, other } = view;
-  const isInForce = (period: number): boolean => period === metrics.periods.length - 1;
-  // Draw the largest partition side's line (`pattern` 2) last. It is thin, so the wider lines would hide it.
-  const rank = (side: ShownSide | null): number => Number(!side || side.pattern === 2);
-  const own = availabilityLines(metrics)
-    .toSorted((a, b) => rank(a.side) - rank(b.side))
-    .map(({ period, side, points }): DashboardCurve => ({
-      points,
-      colour: side ? sideColour(side) : ALL_COLOUR,
-      ...(rank(side) === 0 && { style: 'wide' }),
-      ...(side && isInForce(period) && { label: clientsName(words, view, side) }),
-    }));
-  const dashed = (other ? availabilityLines(other.metrics) : []).map(
-    ({ points }): DashboardCurve => ({
-      points,
-      colour: OTHER_COLOUR,
-      style: 'other',
-    }),
-  );
-  return [...own, ...dashed];
-}
-
-function glossOf({ periods }: Metrics) {
-  const partition = latestPartition(periods);
-  if (partition) return partition.until === null ? 'glossInPartition' : 'glossSinceRepair';
-  // Availability is counted afresh after any link cut, even one that causes no partition. Say "since the cut" then.
-  return periods.length > 1 ? 'glossSinceCut' : 'gloss';
-}
-
-/** Labels availability with a word. Prefers recent requests, so that the label reacts quickly to a crash. */
-function statusOf({ says: { availability: messages }, metrics }: DashboardView, share: Share) {
-  const { recent } = share;
-  const grade = availabilityGrade(recent && recent.closed >= COUNTS_BELOW ? recent : share);
-  if (grade === 'none')
-    return {
-      grade,
-      word: metrics.seconds.length > 0 ? messages.noNewRequests : messages.noRequests,
-    };
-  const word = messages.grades[grade];
-  if (grade !== availabilityGrade(share)) return { grade, word: messages.now({ grade: word }) };
-  // Write "24 % answered, so unavailable", because "24 % unavailable" would read as the share that failed.
-  const isSomePercent = share.closed >= COUNTS_BELOW && 100 * share.answered >= share.closed;
-  return grade === 'bad' && isSomePercent ? { grade, ...messages.fewAnswered } : { grade, word };
-}
+import { Figure, RowHeading } from './parts.tsx';
+import { otherFigure } from './view.ts';
+import type { Counted, ViewProps } from './view.ts';
 
 /** The name of the service whose requests the dashboard counts, or undefined if the page already makes that clear. */
 function useCountedService(scenario: Scenario): string | undefined {
@@ -173,66 +33,126 @@ function useCountedService(scenario: Scenario): string | undefined {
     : undefined;
 }
 
-export function AvailabilityRow({ view }: { readonly view: DashboardView }) {
-  const words = useMessages();
-  const { availability: messages } = view.says;
-  const { since } = view.metrics.periods.at(-1)!;
-  const isWaiting = useApp(hasOpenRequest);
-  const counted = useCountedService(view.scenario);
-  const shares = sharesOf(words, view);
-  const curves = curvesOf(words, view);
-  const chart = (
-    <DashboardChart
-      view={view}
-      label={messages.chart}
-      curves={curves}
-      max={1}
-      topLabel={sharePercentText}
-    />
-  );
+const percentOf = ({ answered, closed }: Availability): string =>
+  sharePercentText(answered / closed);
+
+export function AvailabilityRow({ view }: ViewProps) {
+  const { availability: says } = view.says;
+  const { sides } = view.outcomes;
+  const service = useCountedService(view.scenario);
   return (
-    <DashboardRow
-      name="availability"
-      term={messages.term}
-      gloss={messages[glossOf(view.metrics)]}
-      chart={chart}
-    >
-      <div className="live-shares" data-many={shares.length > 2 || undefined}>
-        {shares.map((share) => {
-          const grade = availabilityGrade(share);
-          const status = statusOf(view, share);
-          return (
-            <DashboardFigure
-              key={share.name}
-              view={view}
-              className="live-share"
-              grade={grade}
-              behind={({ operations }) =>
-                operations.filter(
-                  (one) => one.outcome !== null && one.invokedAt >= since && share.has(one),
-                )
-              }
-            >
-              <b>
-                <GradeMark grade={grade} />
-                {availabilityText(share)}
-              </b>{' '}
-              <span className="live-side" style={{ color: share.colour }}>
-                {share.name}
-              </span>{' '}
-              <small data-grade={status.grade}>
-                {status.grade === 'none' && isWaiting ? messages.waiting : status.word}
-                {'more' in status && <span>{status.more}</span>}
-              </small>
-            </DashboardFigure>
-          );
-        })}
+    <section className="live-row" data-row="availability" aria-label={says.term}>
+      <RowHeading term={says.term} gloss={says.gloss} />
+      <div className="live-lanes" data-sides={sides.length > 2 ? 'many' : sides.length}>
+        {sides.length === 0 && <Lane view={view} />}
+        {sides.toReversed().map((side) => (
+          <Lane key={side.id} view={view} side={side} />
+        ))}
       </div>
-      <OtherFigure
+      <p className="live-notes">
+        <Qualifiers view={view} />
+        {service && <span>{says.only({ service })}</span>}
+      </p>
+    </section>
+  );
+}
+
+/** The figure and the chart of one side of the window's partition, or of all clients. */
+function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides'][number] }) {
+  const words = useMessages();
+  const { says, scenario, metrics, outcomes } = view;
+  const share = side ?? outcomes.availability;
+  const grade = outcomeGrade(outcomes, share);
+  const colour = side ? `var(--group-${side.pattern})` : 'var(--ink2)';
+  const recent = recentRequests(metrics, side?.id);
+  const isNews =
+    recent.closed > 0 && (view.isPast || availabilityGrade(recent) !== availabilityGrade(share));
+  const figureOf = ({ outcomes: { sides, availability } }: Counted) => {
+    const theirs = side ? sides.find(({ id }) => id === side.id) : availability;
+    return theirs?.closed ? otherFigure(view, availabilityText(theirs)) : null;
+  };
+  return (
+    <div className="live-lane" style={{ '--side': colour } as CSSProperties}>
+      {share.closed === 0 ? (
+        <p className="live-none">
+          {
+            says.availability[
+              outcomes.waiting > 0 ? 'waiting' : outcomes.down > 0 ? 'allDown' : 'noRequests'
+            ]
+          }
+        </p>
+      ) : (
+        <Figure
+          view={view}
+          className="live-share"
+          grade={grade}
+          opens={{ figure: 'availability', ...(side && { side: side.id }) }}
+        >
+          <b>
+            <GradeMark grade={grade} />
+            {availabilityText(share)}
+          </b>{' '}
+          <span>
+            {side && <span className="live-side">{sideName(words, scenario, [side.name])} </span>}
+            {share.closed >= COUNTS_BELOW && (
+              <span className="live-of">{says.availability.of(share)}</span>
+            )}
+          </span>
+        </Figure>
+      )}
+      <Chart
         view={view}
-        text={otherText(words, view)}
-        note={counted && messages.only({ service: counted })}
+        label={says.availability.chart}
+        colour={colour}
+        leastMax={1}
+        steps
+        pointsOf={(run) => availabilitySteps(run.metrics, side?.id)}
+        end={isNews ? `${says.axis.now} ${percentOf(recent)}` : null}
+        figureOf={figureOf}
       />
-    </DashboardRow>
+    </div>
+  );
+}
+
+/** What the share of answered requests alone would hide. */
+function Qualifiers({ view }: ViewProps) {
+  const words = useMessages();
+  const { overdue, firstTry, down, sides, byPlace, availability } = view.outcomes;
+  const { availability: says } = view.says;
+  const { place = 0 } = worstPlace(byPlace) ?? {};
+  const worst = byPlace[place];
+  const standsOut =
+    sides.length === 0 &&
+    worst &&
+    worst.closed > 0 &&
+    availabilityGrade(worst) !== availabilityGrade(availability);
+  return (
+    <>
+      {overdue > 0 && (
+        <Figure view={view} grade="partial" opens={{ figure: 'overdue' }}>
+          {words.outcomes.count.overdue({ n: overdue })}
+        </Figure>
+      )}
+      {firstTry && (
+        <Figure view={view} opens={{ figure: 'firstTry' }}>
+          {says.firstTry({ share: availabilityText(firstTry) })}
+        </Figure>
+      )}
+      {down > 0 && (
+        <Figure view={view} opens={{ figure: 'down' }}>
+          {words.outcomes.count.down({ n: down })}
+        </Figure>
+      )}
+      {standsOut && (
+        <Figure
+          view={view}
+          className="live-worst"
+          grade={availabilityGrade(worst)}
+          opens={{ figure: 'availability', place }}
+        >
+          {placeName(words, view.scenario.sites[place]!.id)} {availabilityText(worst)}
+        </Figure>
+      )}
+    </>
   );
 }

@@ -1,103 +1,124 @@
+import { Fragment } from 'react';
 import { focusOf } from '../../../store/run/focus.ts';
-import { markedIds } from '../../../store/run/marked.ts';
-import type { Metrics, RunSummary } from '../../../store/state/state.ts';
+import { hasScriptedClients } from '../../../store/run/traffic.ts';
+import type { Messages } from '../../../i18n/en.ts';
 import { count } from '../../../i18n/format.ts';
-import { divergenceSteps, violationSteps } from '../../text/chart-series.ts';
-import { operationsWithReplies } from '../../text/evidence.ts';
-import { behindLabel, consistencyOf } from '../../text/figures.ts';
-import { DashboardChart, greatest } from './chart.tsx';
-import type { DashboardCurve } from './chart.tsx';
+import { useApp, useMessages } from '../../base/context.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
+import { anomalyPoints, divergenceSteps } from '../../text/chart-series.ts';
+import { behindLabel, isOverdrawn } from '../../text/figures.ts';
+import { anomalyParts, verdictOf } from '../../text/outcomes.ts';
+import { Chart } from './chart.tsx';
 import { GradeMark } from './grade-mark.tsx';
-import { DashboardFigure, OTHER_COLOUR, OtherFigure, DashboardRow } from './parts.tsx';
-import type { DashboardView } from './view.ts';
+import { Figure, RowHeading } from './parts.tsx';
+import { useSeeWhy } from './use-see-why.ts';
+import type { Counted, DashboardView, ViewProps } from './view.ts';
 
-/** Lowest allowed maximum for the y axis, so that a single violation does not fill the chart. */
+/** Lowest allowed maximum for the y axis, so that a single anomaly does not fill the chart. */
 const LEAST_MAX = 4;
 
 const COLOURS = {
-  good: 'var(--led-ok)',
-  partial: 'var(--led-number)',
-  bad: 'var(--led-bad)',
-  none: 'var(--led-dim)',
+  good: 'var(--ok)',
+  partial: 'var(--wait)',
+  bad: 'var(--bad)',
+  none: 'var(--ink2)',
 } as const;
 
-/** The operations that revealed a violation or, if there are none, all checked operations. */
-const judged = ({ violations, operations }: RunSummary) =>
-  violations.length > 0 ? violations.map(({ blame }) => blame) : operationsWithReplies(operations);
-
-function Count({ text }: { readonly text: string }) {
-  const [number, ...name] = text.split(' ');
-  return (
-    <>
-      {number} <span>{name.join(' ')}</span>
-    </>
-  );
+/** The sentence under a verdict that has no anomalies to list. */
+function explanationOf(words: Messages, view: DashboardView, isLesson: boolean): string {
+  const { scenario, metrics, outcomes, isOrdered } = view;
+  const { consistency: says } = view.says;
+  const { merges, isRegister } = focusOf(scenario);
+  if (metrics.oversold) return words.verdict.paidFrom(metrics.oversold);
+  if (isOverdrawn(scenario, metrics)) return says.belowZero;
+  if (merges) return isOrdered ? says.ordered : says.merging;
+  if (!isRegister) return says.unchecked;
+  if (outcomes.verdict === 'linearizable') return says.explained({ answers: outcomes.correct });
+  if (outcomes.verdict === 'noAnomaly') return says.outside;
+  if (outcomes.verdict !== 'noAnswers') return words.verdict.notKnown;
+  if (outcomes.requests > 0) return words.verdict.nobodyAnswered;
+  const isTrafficOff = scenario.crowd?.size === 0 && !hasScriptedClients(scenario);
+  return isTrafficOff && !isLesson && outcomes.waiting === 0 ? says.idle : '';
 }
 
-export function ConsistencyRow({ view }: { readonly view: DashboardView }) {
-  const { scenario, metrics, other } = view;
-  const { consistency: messages } = view.says;
+export function ConsistencyRow({ view }: ViewProps) {
+  const words = useMessages();
+  const { scenario, metrics, outcomes, isOrdered } = view;
+  const { consistency: says } = view.says;
+  const { anomalies, overwritten } = outcomes;
   const { merges, isRegister, service, settings } = focusOf(scenario);
-  const { grade, text } = consistencyOf(view.says, scenario, metrics);
-  const stepsOf = (of: Metrics) => (merges ? divergenceSteps(of, service) : violationSteps(of));
-  // If the checker does not cover this data type, draw no line: zero would suggest that it passed.
-  const isChecked = merges || isRegister;
-  const curves: DashboardCurve[] = isChecked
-    ? [{ points: stepsOf(metrics), colour: COLOURS[merges ? 'partial' : grade], steps: true }]
-    : [];
-  if (other && isChecked)
-    curves.push({
-      points: stepsOf(other.metrics),
-      colour: OTHER_COLOUR,
-      steps: true,
-      style: 'other',
-    });
-  const behind = behindLabel(view.says, scenario);
-  const chart = (
-    <DashboardChart
-      view={view}
-      label={merges ? messages.mergingChart : messages.chart}
-      curves={curves}
-      max={Math.max(LEAST_MAX, greatest(...curves.map(({ points }) => points)))}
-      topLabel={isChecked ? (top) => `${count(top)} ${merges ? behind : messages.perSecond}` : null}
-    />
-  );
+  const { grade, text } = verdictOf(words, scenario, metrics, outcomes);
+  const seeWhy = useSeeWhy(metrics);
+  const isLesson = useApp((state) => state.lesson !== null);
+  // Where no checker applies, a zero would suggest that the run had passed.
+  const isCounted = isRegister || anomalies > 0;
+  const pointsOf = (run: Counted) =>
+    isCounted
+      ? anomalyPoints(run.outcomes.anomalySeries, run.metrics.time)
+      : divergenceSteps(run.metrics, service);
+  const figureOf = (run: Counted): string =>
+    count(isCounted ? run.outcomes.anomalies : pointsOf(run).at(-1)!.value);
+  const registerGloss =
+    isOrdered && settings.raft?.reads === 'local' ? says.localReads : says.gloss;
   return (
-    <DashboardRow
-      name="consistency"
-      term={messages.term}
-      gloss={merges ? messages[view.isOrdered ? 'orderedGloss' : 'mergingGloss'] : messages.gloss}
-      chart={chart}
-    >
-      <DashboardFigure view={view} className="live-main" grade={grade} behind={judged}>
-        <GradeMark grade={grade} />
-        {text}
-      </DashboardFigure>
-      <div className="live-counts">
-        {isRegister && (
-          <DashboardFigure
-            view={view}
-            className="live-count"
-            behind={(slice) => markedIds(slice, 'stale')}
-          >
-            <Count text={messages.staleReads({ n: metrics.staleReads })} />
-          </DashboardFigure>
-        )}
-        {(isRegister || metrics.lostWrites > 0) && (
-          <DashboardFigure
-            view={view}
-            className="live-count"
-            behind={({ lostWrites }) => lostWrites.map(({ version }) => version)}
-          >
-            <Count text={messages.lostWrites({ n: metrics.lostWrites })} />
-          </DashboardFigure>
-        )}
+    <section className="live-row" data-row="consistency" aria-label={says.term}>
+      <div className="live-figures">
+        <RowHeading
+          term={says.term}
+          gloss={merges ? says[isOrdered ? 'orderedGloss' : 'mergingGloss'] : registerGloss}
+        />
+        {/* Divergence changes too often to be announced. */}
+        <p className="live-main" data-grade={grade} aria-live={merges ? 'off' : 'polite'}>
+          <GradeMark grade={grade} />
+          {text}
+        </p>
+        <div className="live-sum">
+          {isCounted && outcomes.verdict !== 'noAnswers' && (
+            <Figure view={view} opens={{ figure: 'anomalies' }}>
+              {words.outcomes.count.anomalies({ n: anomalies })}
+            </Figure>
+          )}
+          {metrics.wholeRun.availability.answered > 0 && (
+            <button type="button" className="live-why" onClick={seeWhy}>
+              {words.verdict.seeWhy}
+              <ToolIcon kind="onward" />
+            </button>
+          )}
+        </div>
       </div>
-      <OtherFigure
-        view={view}
-        text={other && consistencyOf(view.says, scenario, other.metrics).text}
-        note={view.isOrdered && settings.raft?.reads === 'local' ? messages.localReads : undefined}
-      />
-    </DashboardRow>
+      {(isCounted || merges) && (
+        <Chart
+          view={view}
+          label={
+            isCounted ? says.chart : `${says.mergingChart} (${behindLabel(view.says, scenario)})`
+          }
+          colour={COLOURS[isCounted ? grade : 'partial']}
+          leastMax={LEAST_MAX}
+          steps={!isCounted}
+          pointsOf={pointsOf}
+          end={anomalies > 0 ? count(anomalies) : null}
+          figureOf={figureOf}
+        />
+      )}
+      <p className="live-finding">
+        {anomalies === 0 && explanationOf(words, view, isLesson)}
+        {anomalyParts(words, outcomes).map(({ figure, text: part }, index) => (
+          <Fragment key={figure}>
+            {index === 0 ? '= ' : ' + '}
+            <Figure view={view} opens={{ figure }}>
+              {part}
+            </Figure>
+          </Fragment>
+        ))}
+        {overwritten > 0 && (
+          <>
+            {' · '}
+            <Figure view={view} opens={{ figure: 'overwritten' }}>
+              {words.outcomes.count.overwritten({ n: overwritten })}
+            </Figure>
+          </>
+        )}
+      </p>
+    </section>
   );
 }

@@ -1,71 +1,50 @@
-/** Latency of successful writes: p50 and p99 over the whole run, and a chart of p50 per second. */
 import type { Micros } from '../../../engine/index.ts';
-import type { RunSummary } from '../../../store/state/state.ts';
 import { shortTime } from '../../../i18n/format.ts';
 import { latencyPoints, recentSeconds } from '../../text/chart-series.ts';
-import { COUNTS_BELOW, sumAvailability } from '../../text/figures.ts';
-import { DashboardChart, greatest } from './chart.tsx';
-import type { DashboardCurve } from './chart.tsx';
-import { DashboardFigure, OTHER_COLOUR, OtherFigure, DashboardRow } from './parts.tsx';
-import type { DashboardView } from './view.ts';
+import { hasStretchedDelays } from '../../text/map-choice.ts';
+import { Chart } from './chart.tsx';
+import { Figure, RowHeading } from './parts.tsx';
+import { otherFigure } from './view.ts';
+import type { ViewProps } from './view.ts';
 
 const LEAST_MAX: Micros = 10_000;
+/** Of fewer answers than this, the 99th percentile is just the slowest. */
+const LEAST_FOR_P99 = 100;
 
-const slowerThan =
-  (least: Micros) =>
-  ({ operations }: RunSummary) =>
-    operations.filter(
-      ({ outcome, op, invokedAt, finishedAt }) =>
-        outcome === 'ok' && op.f !== 'read' && finishedAt - invokedAt >= least,
-    );
-
-export function LatencyRow({ view }: { readonly view: DashboardView }) {
-  const { metrics, other } = view;
-  const { latency: text } = view.says;
-  const { p50, p99 } = metrics.writeLatency;
-  // Detect separately that writes have stopped succeeding, since whole-run quantiles would hide it.
-  const recent = recentSeconds(metrics);
-  const isBusy = sumAvailability(recent.flatMap(({ requests }) => requests)).closed >= COUNTS_BELOW;
-  const isPast = p50 !== null && isBusy && recent.every(({ writeP50 }) => writeP50 === null);
-  const { answered, closed } = sumAvailability(metrics.byPlace);
-  const otherP50 = other?.metrics.writeLatency.p50 ?? null;
-  const curves: DashboardCurve[] = [
-    { points: latencyPoints(metrics), colour: 'var(--led-number)' },
-  ];
-  if (other)
-    curves.push({ points: latencyPoints(other.metrics), colour: OTHER_COLOUR, style: 'other' });
-  // Add 30% headroom, so that the line stays below the axis label at the top.
-  const max = Math.max(LEAST_MAX, 1.3 * greatest(...curves.map(({ points }) => points)));
-  const chart = (
-    <DashboardChart view={view} label={text.chart} curves={curves} max={max} topLabel={shortTime} />
-  );
+export function LatencyRow({ view }: ViewProps) {
+  const { latency: says, axis } = view.says;
+  const { count, p50, p99 } = view.outcomes.latency;
+  const now = recentSeconds(view.metrics).at(-1)?.p50 ?? null;
   return (
-    <DashboardRow
-      name="latency"
-      term={text.term}
-      gloss={isPast ? text.noRecentWrites : text.gloss}
-      chart={chart}
-    >
-      <div className="live-latencies">
+    <section className="live-row" data-row="latency" aria-label={says.term}>
+      <div className="live-figures">
+        <RowHeading term={says.term} gloss={says.gloss} />
         {p50 === null || p99 === null ? (
-          <p>{answered < closed ? text.noneInTime : text.noWrites}</p>
+          <p className="live-none">{says.noAnswers}</p>
         ) : (
-          <>
-            <DashboardFigure
-              view={view}
-              className="live-main"
-              {...(isPast && { grade: 'none' })}
-              behind={slowerThan(p50)}
-            >
-              {shortTime(p50)} <small>{text.p50}</small>
-            </DashboardFigure>
-            <DashboardFigure view={view} className="live-count" behind={slowerThan(p99)}>
-              {text.p99} {shortTime(p99)}
-            </DashboardFigure>
-          </>
+          <Figure view={view} className="live-main" opens={{ figure: 'latency' }}>
+            {shortTime(p50)}
+            {count >= LEAST_FOR_P99 && (
+              <small>
+                {' '}
+                {says.p99} {shortTime(p99)}
+              </small>
+            )}
+          </Figure>
         )}
+        {hasStretchedDelays(view.scenario) && <p className="live-stretched">{says.stretched}</p>}
       </div>
-      <OtherFigure view={view} text={otherP50 === null ? null : shortTime(otherP50)} />
-    </DashboardRow>
+      <Chart
+        view={view}
+        label={says.chart}
+        colour="var(--ink2)"
+        leastMax={LEAST_MAX}
+        pointsOf={({ metrics }) => latencyPoints(metrics)}
+        end={view.isPast && now !== null ? `${axis.now} ${shortTime(now)}` : null}
+        figureOf={({ outcomes: { latency } }) =>
+          latency.p50 === null ? null : otherFigure(view, shortTime(latency.p50))
+        }
+      />
+    </section>
   );
 }

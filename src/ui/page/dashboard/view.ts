@@ -1,33 +1,79 @@
+import { scaleLinear } from 'd3';
 import type { ScaleLinear } from 'd3';
-import type { Scenario } from '../../../engine/index.ts';
-import type { Metrics } from '../../../store/state/state.ts';
-import { LIMITS } from '../../../engine/index.ts';
+import { useMemo } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { Micros, Scenario } from '../../../engine/index.ts';
 import { SECOND } from '../../../engine/internal.ts';
-import type { State } from '../../../store/state/state.ts';
 import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
+import { currentMode, isVoted } from '../../../store/run/main-service.ts';
+import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
+import type { Metrics, ShownOutcomes } from '../../../worker/shared/metrics.ts';
+import { useApp } from '../../base/context.ts';
+import { useModeName } from '../../base/controls.ts';
 
-export interface DashboardView {
+/** Minimum span of the time axis, so that a new run fills the charts from the left. */
+const LEAST_SPAN: Micros = 10 * SECOND;
+/** How far the displayed run and the other mode may drift apart in playback time and still count as in sync. */
+const LAG_ALLOWED: Micros = 1.5 * SECOND;
+
+export interface Counted {
+  readonly metrics: Metrics;
+  /** The counts in the window that the user has chosen. */
+  readonly outcomes: ShownOutcomes;
+}
+
+export interface DashboardView extends Counted {
   readonly says: DashboardMessages;
   readonly scenario: Scenario;
-  readonly metrics: Metrics;
   /** True under a consensus mode, where even a CRDT's writes are applied in one order. */
   readonly isOrdered: boolean;
-  readonly other: {
-    readonly name: string;
-    readonly metrics: Metrics;
-    /**
-     * True while the comparison run (simulated in another mode) lags behind playback. Its chart lines are then
-     * incomplete and its totals are out of date.
-     */
-    readonly isBehind: boolean;
-  } | null;
+  /** True if the window has ended or began before the latest fault, so that its figures are not those of now. */
+  readonly isPast: boolean;
+  /** The same run under the other mode. While it lags behind playback, its figures are out of date. */
+  readonly other: (Counted & { readonly name: string; readonly isBehind: boolean }) | null;
   /** Maps simulated time to percent of a chart's width. Shared by all charts. */
   readonly x: ScaleLinear<number, number>;
 }
 
-/** True if a recent request has been pending for at least a second. */
-export function hasOpenRequest({ slice: { operations, time } }: State): boolean {
-  return operations
-    .slice(-LIMITS.clients)
-    .some(({ outcome, invokedAt }) => outcome === null && time - invokedAt >= SECOND);
+export interface ViewProps {
+  readonly view: DashboardView;
 }
+
+export function useView(says: DashboardMessages): DashboardView {
+  const [scenario, metrics, other, frontier, speed, isOrdered, isWholeRun] = useApp(
+    useShallow((state) => [
+      (state.replayed ?? state).scenario,
+      state.replayed?.metrics ?? metricsOf(state.slice),
+      state.showOtherMode && !state.replayed && state.slice.outcomes.window.kind !== 'run'
+        ? state.otherMode
+        : null,
+      state.frontier,
+      state.speed.factor,
+      isVoted(currentMode(state)),
+      state.showWholeRun,
+    ]),
+  );
+  const name = useModeName(other?.mode) ?? '';
+  return useMemo(() => {
+    const counted = (of: Metrics): Counted => ({
+      metrics: of,
+      outcomes: outcomesIn(of, isWholeRun),
+    });
+    const { kind, since, until } = metrics.outcomes.window;
+    const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
+    const isBehind = lead < -LAG_ALLOWED || other?.metrics.outcomes.window.since !== since;
+    return {
+      says,
+      scenario,
+      ...counted(metrics),
+      isOrdered,
+      isPast: kind !== 'run' && (isWholeRun || until !== null),
+      other: other && lead <= LAG_ALLOWED ? { name, ...counted(other.metrics), isBehind } : null,
+      x: scaleLinear([0, Math.max(LEAST_SPAN, frontier, metrics.time)], [0, 100]).clamp(true),
+    };
+  }, [says, scenario, metrics, other, frontier, speed, isOrdered, isWholeRun, name]);
+}
+
+/** Puts the other mode's figure in the past once the window has ended, because its line has moved on. */
+export const otherFigure = ({ says, outcomes }: DashboardView, figure: string): string =>
+  outcomes.window.until === null ? figure : `${says.axis.was} ${figure}`;

@@ -9,7 +9,6 @@ import {
   isTuned,
   currentMode,
 } from '../../../store/run/main-service.ts';
-import type { State } from '../../../store/state/state.ts';
 import { upperFirst } from '../../../i18n/datatypes/record.ts';
 import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
@@ -59,31 +58,15 @@ function Overridden() {
   );
 }
 
-/** True if the user's last action was a mode change that replayed the run's interventions. */
-function isReplayed({ changes, run }: State): boolean {
-  const last = changes.done.at(-1);
-  const interventionCount = run.interventions.length;
-  return (
-    interventionCount > 0 &&
-    last?.kind === 'rule' &&
-    last.after.run.interventions.length === interventionCount
-  );
-}
-
 function ModeHeader() {
-  const { rule, free } = useMessages();
   const several = useApp(({ scenario }) => focusOptions(scenario).length > 1);
   const Selector = useLazy(several ? loadFocusSelector : null);
-  const replayed = useApp(isReplayed);
   return (
-    <div className="mode-beside" data-several={several || undefined}>
-      {several ? (
-        Selector && createElement(Selector)
-      ) : (
-        <p>{replayed ? free.replaying : rule.askShort}</p>
-      )}
-      <ModeLinks />
-    </div>
+    several && (
+      <div className="mode-beside" data-several>
+        {Selector && createElement(Selector)}
+      </div>
+    )
   );
 }
 

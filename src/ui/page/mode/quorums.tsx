@@ -3,6 +3,8 @@ import { enabledBugs } from '../../../store/run/fault-status.ts';
 import type { Tunable } from '../../../store/run/tunable.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { useBreakpoint } from '../../base/use-breakpoint.ts';
+import { BothPay } from '../phones/both-pay.tsx';
 import { useTuner } from '../../panels/tunable/use-tunable.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
 
@@ -35,6 +37,8 @@ export function Quorums() {
   const { openPanel } = useActions();
   const tuner = useTuner();
   const hasBug = useApp(({ scenario }) => enabledBugs(scenario).length > 0);
+  // On a phone the bar folds this button away, but a quorum's lost update should take one press.
+  const isCompact = useBreakpoint('compact');
   if (!tuner) return null;
   const { tunable: messages } = words;
   const { agreement, values, levels } = tuner.tunable;
@@ -78,6 +82,7 @@ export function Quorums() {
         </span>{' '}
         <span className="quorums-more">{messages.open}</span>
       </button>
+      {isCompact && <BothPay />}
     </>
   );
 }

@@ -6,6 +6,9 @@ import { useActions, useApp, useScreen, useShell, useMessages } from '../../base
 import { useLazy } from '../../base/lazy.ts';
 import type { Load } from '../../base/lazy.ts';
 import { amountsFor, offeredAmount, isReadOnlyClient } from '../../base/offered.ts';
+import { shownPhones } from '../../base/screen.ts';
+import { personName } from '../../../i18n/names.ts';
+import { useCards } from './phone-parts.tsx';
 
 interface PhoneOwnerProps {
   readonly client: string;
@@ -47,15 +50,20 @@ export function PhoneButtons(props: PhoneOwnerProps & { readonly index: number }
   );
 }
 
-function Pay(props: PhoneOwnerProps & { readonly index: number }) {
+type PayerProps = PhoneOwnerProps & { readonly index: number };
+
+function useAmounts({ client, index }: PayerProps) {
+  const { app } = useShell();
+  const chosen = useScreen((state) => state);
+  const amount = useApp(() => offeredAmount(app, chosen, client, index));
+  const amounts = useApp(() => amountsFor(app, chosen));
+  return { amount, amounts };
+}
+
+function Pay(props: PayerProps) {
   const words = useMessages();
   const actions = useActions();
-  const { app, screen } = useShell();
-  const chosen = useScreen((state) => state);
-  const amount = useApp(() => offeredAmount(app, chosen, props.client, props.index));
-  const amounts = useApp(() => amountsFor(app, chosen));
-  const choose = (next: number) =>
-    screen.setState((now) => ({ amounts: { ...now.amounts, [props.client]: next } }));
+  const { amount, amounts } = useAmounts(props);
   return (
     <span className={amounts.length > 1 ? 'pay' : 'pay pay-one'}>
       <button
@@ -66,19 +74,48 @@ function Pay(props: PhoneOwnerProps & { readonly index: number }) {
       >
         {words.buttons.payAmount({ amount })}
       </button>
-      {amounts.length > 1 && (
-        <select
-          aria-label={`${props.name}: ${words.phone.amount}`}
-          value={amount}
-          onChange={(event) => choose(Number(event.target.value))}
-        >
-          {amounts.map((each) => (
-            <option key={each} value={each}>
-              {words.outcome.sees({ sees: each })}
-            </option>
-          ))}
-        </select>
-      )}
+      {amounts.length > 1 && <AmountSelect {...props} />}
     </span>
+  );
+}
+
+function AmountSelect(props: PayerProps) {
+  const { words, screen } = useShell();
+  const { amount, amounts } = useAmounts(props);
+  const choose = (next: number) =>
+    screen.setState((now) => ({ amounts: { ...now.amounts, [props.client]: next } }));
+  return (
+    <select
+      aria-label={`${props.name}: ${words.phone.amount}`}
+      value={amount}
+      onChange={(event) => choose(Number(event.target.value))}
+    >
+      {amounts.map((each) => (
+        <option key={each} value={each}>
+          {words.outcome.sees({ sees: each })}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** The amounts that the phones pay, for a small screen, where their cards have no room for the choice. */
+export function AmountFields() {
+  const words = useMessages();
+  const screen = useScreen((state) => state);
+  const clients = useApp(
+    useShallow(({ slice }) => shownPhones(screen, slice.phones).map(({ client }) => client)),
+  );
+  return (
+    useCards() &&
+    clients.map((client, index) => {
+      const name = personName(words, client);
+      return (
+        <label key={client} className="amount-field">
+          {name}: {words.phone.amount}
+          <AmountSelect client={client} index={index} name={name} />
+        </label>
+      );
+    })
   );
 }

@@ -3,6 +3,8 @@ import { useShallow } from 'zustand/shallow';
 import type { Phone as PhoneState, State } from '../../../store/state/state.ts';
 import { personInitial, personName } from '../../../i18n/names.ts';
 import { useApp, useShell, useMessages } from '../../base/context.ts';
+import { useBreakpoint } from '../../base/use-breakpoint.ts';
+import { hasFlows } from '../trail/trail-place.tsx';
 import { displayValueText, signText } from '../../base/value-text.ts';
 import { ticketText } from '../../text/phone-text.ts';
 import type { Ticket } from '../../text/phone-text.ts';
@@ -25,18 +27,38 @@ export function useTicket({ last, shown }: PhoneState): Ticket | null {
   return last && ticketText(words, last, host, shown);
 }
 
+/** True if the phones are cards side by side. Other data than a wallet needs the width of a row. */
+export function useCards(): boolean {
+  const { system, kept = 'rupees' } = useShell();
+  const isCompact = useBreakpoint('compact');
+  // A lesson's bar has no menu in which to choose the amounts.
+  const needsRows = useApp((state) => hasFlows(state) || (isCompact && state.lesson !== null));
+  return !system && kept === 'rupees' && !needsRows;
+}
+
+/** The side of the partition that a client's replica is on, if there is a partition. */
+function sideOf({ scenario, slice }: State, client: string) {
+  const host =
+    slice.faults.moved[client] ?? scenario.clients.find(({ id }) => id === client)?.host ?? '';
+  return slice.groups.length > 1
+    ? slice.groups.find(({ hosts }) => hosts.includes(host))
+    : undefined;
+}
+
 export function usePhone(phone: PhoneState) {
   const words = useMessages();
-  const [place, seconds] = useApp(
+  const [place, pattern, seconds] = useApp(
     useShallow((state) => [
       whereIs(words, state, phone.client).place,
+      sideOf(state, phone.client)?.pattern,
       // Round to whole seconds, so that the client's panel re-renders once a second, not on every frame.
       Math.floor((state.playhead - (phone.asOf ?? phone.toldAt ?? 0)) / 1_000_000),
     ]),
   );
   const name = personName(words, phone.client);
   const ticket = useTicket(phone);
-  return { name, place, seconds, ticket, label: words.phone.of({ name, place }) };
+  const style = (pattern && { '--side': `var(--group-${pattern})` }) as CSSProperties | undefined;
+  return { name, place, style, seconds, ticket, label: words.phone.of({ name, place }) };
 }
 
 export function ClientBadge({ client }: { readonly client: string }) {

@@ -43,10 +43,16 @@ export function FlowRow({ phone, index, followed }: PhoneProps & { readonly foll
 export function PhoneRow({ phone, index }: PhoneProps) {
   const words = useMessages();
   const { openPanel } = useActions();
-  const { name, place, seconds, ticket, label } = usePhone(phone);
+  const { name, place, style, seconds, ticket, label } = usePhone(phone);
   const { client, last, outOfDateBy } = phone;
   return (
-    <section className="phone-row" data-client={client} aria-label={label}>
+    <section
+      className="phone-row"
+      style={style}
+      data-result={ticket?.mark}
+      data-client={client}
+      aria-label={label}
+    >
       <ClientBadge client={client} />
       <div className="row-who">
         <Owner client={client} name={name} index={index} />

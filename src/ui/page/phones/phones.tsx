@@ -6,22 +6,24 @@ import { shownPhones } from '../../base/screen.ts';
 import { followedIn } from '../../text/use-flows.ts';
 import { TrackPlace } from '../track/track-place.tsx';
 import { TrailPlace, hasFlows } from '../trail/trail-place.tsx';
-import { ValueAge, ClientBadge, Balance, usePhone } from './phone-parts.tsx';
+import { ValueAge, ClientBadge, Balance, useCards, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 import { FlowRow, PhoneRow } from './phone-row.tsx';
 import './phones.css';
 import './phones-narrow.css';
 import './phone-row.css';
+import './phone-cards.css';
 
 export function Phones() {
   const phones = useApp((state) => state.slice.phones);
   const opening = useApp((state) => state.openingStep !== null);
   const screen = useScreen((state) => state);
   const isFlow = useApp(hasFlows);
+  const cards = useCards();
   if (isFlow) return <FlowPhones />;
   const Phone = opening ? PhoneCard : PhoneRow;
   return (
-    <div className={opening ? 'phones' : 'phone-rows'}>
+    <div className={opening ? 'phones' : cards ? 'phone-rows phone-cards' : 'phone-rows'}>
       {shownPhones(screen, phones).map((phone, index) => (
         <Phone key={index} phone={phone} index={index} />
       ))}
@@ -58,9 +60,9 @@ function PhoneCard({ phone, index }: PhoneProps) {
   const words = useMessages();
   const actions = useActions();
   const asked = useApp((state) => state.asked === 'pay' && index === 0);
-  const { name, place, seconds, ticket, label } = usePhone(phone);
+  const { name, place, style, seconds, ticket, label } = usePhone(phone);
   return (
-    <section className="phone" data-client={phone.client} aria-label={label}>
+    <section className="phone" style={style} data-client={phone.client} aria-label={label}>
       <div className="phone-who">
         <ClientBadge client={phone.client} />
         <b>{name}</b>

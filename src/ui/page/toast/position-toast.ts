@@ -45,7 +45,7 @@ export function toastOffset(
 
 export function positionToast(toast: HTMLElement): void {
   toast.style.translate = '';
-  // Narrow screens: the toast is over the caption, not the map, so it does not need to avoid map labels.
+  if (getComputedStyle(toast.parentElement!).position === 'static') return;
   if (!matchMedia(BREAKPOINTS.wide).matches) {
     // Keep the toast from covering a lesson's caption or the button in the share link's banner.
     const above = [...document.querySelectorAll('.lent, .lesson-said')];
@@ -56,7 +56,7 @@ export function positionToast(toast: HTMLElement): void {
   }
   const place = toast.parentElement!.getBoundingClientRect();
   const mapBounds = document.querySelector('.map, .lanes')?.getBoundingClientRect();
-  const obstacles = document.querySelectorAll('.map text, .map button');
+  const obstacles = document.querySelectorAll('.map text, .map button, .map a, .map-snip');
   const area = { left: place.left + STEP, right: place.right - STEP, bottom: place.bottom };
   const [x, up] = toastOffset(
     toast.getBoundingClientRect(),

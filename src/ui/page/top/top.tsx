@@ -1,8 +1,8 @@
-import { useEffect, useRef, useState } from 'react';
-import type { RefObject } from 'react';
+import { useRef, useState } from 'react';
 import { DrawnText } from '../../base/icons/drawn.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
 import { EarlyPress, LanguageChips } from '../../base/language-chips.tsx';
+import { useCloseOutside } from '../../base/use-close-outside.ts';
 import './top.css';
 
 export function SkipButton() {
@@ -71,32 +71,4 @@ export function LanguageMenu() {
       <LanguageChips onChoose={close} />
     </details>
   );
-}
-
-function useCloseOutside(
-  menu: RefObject<HTMLDetailsElement | null>,
-  open: boolean,
-  close: () => void,
-): void {
-  useEffect(() => {
-    if (!open) return undefined;
-    const onPointerDown = (event: PointerEvent): void => {
-      if (event.target instanceof Node && menu.current?.contains(event.target)) return;
-      close();
-    };
-    const onKeyDown = (event: KeyboardEvent): void => {
-      if (event.key !== 'Escape') return;
-      // Stop this Escape from also closing an open panel.
-      event.preventDefault();
-      close();
-      menu.current?.querySelector('summary')?.focus();
-    };
-    // Use the capture phase, because the map stops the propagation of its pointer events.
-    document.addEventListener('pointerdown', onPointerDown, true);
-    document.addEventListener('keydown', onKeyDown, true);
-    return () => {
-      document.removeEventListener('pointerdown', onPointerDown, true);
-      document.removeEventListener('keydown', onKeyDown, true);
-    };
-  });
 }

@@ -1,0 +1,42 @@
+import { useRef, useState } from 'react';
+import type { ReactNode } from 'react';
+import { useCloseOutside } from './use-close-outside.ts';
+import './dropdown.css';
+
+/** A button that reveals further controls. Pressing a button among them closes it; changing a field does not. */
+export function Dropdown(props: {
+  readonly className: string;
+  readonly label: ReactNode;
+  readonly children: ReactNode;
+}) {
+  const [open, setOpen] = useState(false);
+  const root = useRef<HTMLDivElement>(null);
+  const button = useRef<HTMLButtonElement>(null);
+  useCloseOutside(root, open, () => setOpen(false));
+  return (
+    <div
+      ref={root}
+      className={`dropdown ${props.className}`}
+      onBlur={({ currentTarget, relatedTarget }) => {
+        if (relatedTarget && !currentTarget.contains(relatedTarget)) setOpen(false);
+      }}
+    >
+      <button ref={button} type="button" aria-expanded={open} onClick={() => setOpen(!open)}>
+        {props.label}
+      </button>
+      {open && (
+        <div
+          className="dropdown-list"
+          role="presentation"
+          onClick={({ target }) => {
+            if (!(target instanceof Element && target.closest('button'))) return;
+            button.current?.focus();
+            setOpen(false);
+          }}
+        >
+          {props.children}
+        </div>
+      )}
+    </div>
+  );
+}
