@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test';
 import type { Mode } from '../../src/engine/index.ts';
-import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { expectHash, openRun, replayed, runOf, readShareLink } from './run-by-link.ts';
 import { dashboard } from './steps/dashboard.ts';
 import { expect, test } from './steps/test.ts';
@@ -48,7 +47,7 @@ test('the browser’s trace hash matches Node’s at 30, 60 and 144 Hz, and with
       await page.getByRole('button', { name: 'Play', exact: true }).click();
       // Disable this assertion's timeout, leaving only the test's. It is slow because four pages share the CPU and one
       // of them is throttled.
-      await expect(dashboard({ page })).toContainText(live.availability.glossSinceRepair, {
+      await expect(dashboard({ page })).toContainText(/, ended/, {
         timeout: 0,
       });
       await page.getByRole('button', { name: 'Pause' }).click();

@@ -83,6 +83,14 @@ describe('the guided intro, played with its fixed random seed', () => {
     const harness = openAppHarness();
     const { actions } = harness.app;
     let screen = 0;
+    /** A key sentence stays, however long the user takes, until Next is pressed. */
+    const readOn = (openingStep: OpeningStepId): void => {
+      screen += harness.until(asks('next'));
+      harness.frames(500);
+      expect(harness.state()).toMatchObject({ openingStep, asked: 'next' });
+      actions.proceed();
+      screen += harness.until(({ asked }) => asked !== 'next');
+    };
 
     expect(harness.state()).toMatchObject({ openingStep: 'hello', asked: null, mode: 'cp' });
     screen += harness.until(atStep('agree'));
@@ -134,6 +142,9 @@ describe('the guided intro, played with its fixed random seed', () => {
     });
     expect(balances(harness.state())).toEqual({ asha: 500, ravi: 500 });
 
+    readOn('refused');
+    expect(factsOf(harness.state()).ravi?.outcome ?? null).toBeNull();
+    readOn('refused');
     screen += harness.until(asks('rule'));
     expect(factsOf(harness.state())).toMatchObject({
       ravi: { amount: 300, outcome: 'ok', left: 200 },
@@ -167,6 +178,7 @@ describe('the guided intro, played with its fixed random seed', () => {
       cause: { kind: 'cut' },
     });
 
+    readOn('verdict');
     screen += harness.until(asks('repair'));
     actions.proceed();
     screen += harness.until(atStep('settled'));

@@ -41,6 +41,8 @@ export const en = {
         ? 'The one answer is consistent.'
         : `One order explains all ${count(p.answers)} answers.`,
     outside: 'The run has anomalies outside this window.',
+    lostUnseen: (p: { answers: number }) =>
+      `No answer reveals the lost writes: one order explains all ${count(p.answers)}.`,
     localReads: 'Local reads may be stale',
     idle: 'Switch traffic on, or use a phone.',
     merging: 'Replicas may differ for a while; their changes merge.',

@@ -41,6 +41,8 @@ export const hiLatn: DashboardMessages = {
         ? 'Ek hi jawab aaya hai, aur woh sahi hai.'
         : `Saare ${count(p.answers)} jawab ek order mein sahi baithte hain.`,
     outside: 'Is window ke bahar run mein anomalies hain.',
+    lostUnseen: (p) =>
+      `Lost writes kisi jawab mein nahi dikhte: saare ${count(p.answers)} ek order mein baithte hain.`,
     localReads: 'Local read: stale mumkin',
     idle: 'Traffic chalu kijiye, ya phone se kuch kijiye.',
     merging: 'Replicas kuch der alag reh sakte hain; unke changes merge ho jaate hain.',

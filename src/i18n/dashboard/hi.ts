@@ -41,6 +41,7 @@ export const hi: DashboardMessages = {
         ? 'एक ही जवाब आया है, और वह सही है।'
         : `सारे ${count(p.answers)} जवाब एक क्रम में सही बैठते हैं।`,
     outside: 'इस अवधि के बाहर रन में anomalies हैं।',
+    lostUnseen: (p) => `Lost write किसी जवाब में नहीं दिखते: सारे ${count(p.answers)} एक क्रम में बैठते हैं।`,
     localReads: 'Local read: stale संभव',
     idle: 'ट्रैफ़िक चालू कीजिए, या फ़ोन से कुछ कीजिए।',
     merging: 'Replica कुछ देर अलग रह सकते हैं; उनके बदलाव मर्ज हो जाते हैं।',

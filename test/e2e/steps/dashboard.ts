@@ -22,10 +22,10 @@ export const row = (on: On, name: (typeof ROWS)[number]): Locator =>
 export const availability = (on: On, side: string): Locator =>
   row(on, 'availability').getByRole('button').filter({ hasText: side });
 
-/** Locates the current mode's verdict: "Linearizable", or the number of violations. */
-export const consistency = (on: On): Locator => row(on, 'consistency').getByRole('button').first();
+/** Locates the verdict, such as "Linearizable". */
+export const consistency = (on: On): Locator => row(on, 'consistency').locator('.live-main');
 
-export const finding = (on: On): Locator => dashboard(on).locator('.live-finding p');
+export const finding = (on: On): Locator => dashboard(on).locator('.live-finding');
 
 export const quorum = ({ page }: On, letter: 'N' | 'R' | 'W'): Locator =>
   page.getByRole('combobox', { name: new RegExp(`^${letter}\\s?:`) });

@@ -45,6 +45,13 @@ async function reach(
   }).toPass({ timeout: 30_000, intervals: [0] });
 }
 
+/** Presses Next at a key sentence. With reduced motion, `reach` does that. */
+async function readOn({ visit, hands }: OpeningContext): Promise<void> {
+  if (hands.next !== null) return;
+  await expect(on.button(visit, visit.words.buttons.next)).toBeVisible();
+  await hands.end();
+}
+
 const expectCaption = (context: OpeningContext, sentence: string): Promise<void> =>
   reach(
     context,
@@ -177,6 +184,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     await expectSideLabel(context, 'south', 2, 'cannot-decide');
     await expectSideLabel(context, 'north', 3, null);
     await actions.saw?.('refused');
+    await readOn(context);
     await expectShown(context, 'ravi', words.outcome.paid, words.outcome.left({ left: 200 }));
     // Check the consistency verdict first, because on a small screen the mode selector soon takes its place.
     await expect(on.verdict(visit)).toContainText(words.verdict.fits);
@@ -193,6 +201,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     await expect(on.phone(visit, 'asha')).not.toContainText(rupees(200));
     await signsShow(context, NORTH, (host) => ({ rupees: 200, leads: host === LEADER }));
     await signsShow(context, SOUTH, () => ({ rupees: 500, stale: true, refusing: true }));
+    await readOn(context);
   });
 }
 
@@ -228,6 +237,7 @@ async function answeredBeats(context: OpeningContext): Promise<void> {
       await expectSideLabel(context, group, group === 'south' ? 2 : 3, 'answers-alone');
     }
     await actions.saw?.('verdict');
+    await readOn(context);
   });
 }
 

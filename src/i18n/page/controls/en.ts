@@ -8,6 +8,7 @@ export const en = {
     undo: 'Undo',
     redo: 'Redo',
     others: 'Other controls',
+    bothPay: 'Both pay at once',
     repairAll: 'Repair all',
     beside: 'Side by side',
     share: 'Share',

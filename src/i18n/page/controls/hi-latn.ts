@@ -9,6 +9,7 @@ export const hiLatn: ControlMessages = {
     undo: 'Undo',
     redo: 'Redo',
     others: 'Baaki controls',
+    bothPay: 'Dono saath pay karein',
     repairAll: 'Sab repair',
     beside: 'Saath-saath',
     share: 'Share',

@@ -9,6 +9,7 @@ export const hi: ControlMessages = {
     undo: 'Undo',
     redo: 'Redo',
     others: 'बाक़ी कंट्रोल',
+    bothPay: 'दोनों साथ पेमेंट करें',
     repairAll: 'सब रिपेयर',
     beside: 'साथ-साथ',
     share: 'शेयर',

@@ -1,14 +1,22 @@
+import { playgroundOf } from '../../../store/state/destinations.ts';
 import { ToolButton } from '../../base/buttons.tsx';
+import { useApp, useShell } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
-import { useBothPay } from '../../base/use-both-pay.ts';
+import { press } from '../../base/offered.ts';
+import { shownPhones } from '../../base/screen.ts';
 
 export function BothPay() {
-  const both = useBothPay();
+  const { app, screen, words } = useShell();
+  const isOffered = useApp((state) => playgroundOf(state) !== null);
+  const pay = () =>
+    shownPhones(screen.getState(), app.store.getState().slice.phones).forEach(({ client }, index) =>
+      press(app, screen.getState(), client, index),
+    );
   return (
-    both && (
-      <ToolButton className="both-pay" onClick={both.press}>
+    isOffered && (
+      <ToolButton className="both-pay" onClick={pay}>
         <ToolIcon kind="together" />
-        {both.label}
+        {words.bar.bothPay}
       </ToolButton>
     )
   );

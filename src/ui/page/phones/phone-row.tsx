@@ -45,6 +45,7 @@ export function PhoneRow({ phone, index }: PhoneProps) {
   const { openPanel } = useActions();
   const { name, place, style, seconds, ticket, label } = usePhone(phone);
   const { client, last, outOfDateBy } = phone;
+  const isOld = outOfDateBy !== null && outOfDateBy >= MIN_STALENESS_SHOWN;
   return (
     <section
       className="phone-row"
@@ -58,15 +59,15 @@ export function PhoneRow({ phone, index }: PhoneProps) {
         <Owner client={client} name={name} index={index} />
         <small>{place}</small>
       </div>
-      <div className="row-balance">
+      <div
+        className="row-balance"
+        data-old={isOld || undefined}
+        title={isOld ? words.phone.outOfDate({ behind: outOfDateBy }) : undefined}
+      >
         <Balance phone={phone} name={name} />
-        {outOfDateBy !== null && outOfDateBy >= MIN_STALENESS_SHOWN ? (
-          <small className="row-stale">{words.phone.outOfDate({ behind: outOfDateBy })}</small>
-        ) : (
-          <small>
-            <ValueAge toldAt={phone.toldAt} seconds={seconds} short />
-          </small>
-        )}
+        <small>
+          <ValueAge toldAt={phone.toldAt} seconds={seconds} short />
+        </small>
       </div>
       <div className="row-result">
         {ticket && last && (
