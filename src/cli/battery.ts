@@ -9,7 +9,7 @@ import { RUN_OPTIONS, RUN_USAGE, optionsFrom, parsed } from './options.ts';
 import { runTasks } from './tasks.ts';
 import { NPM_RUN, UsageError, forTerminal } from './usage.ts';
 import type { CommandPrefix, CommandResult } from './usage.ts';
-import { inMs } from './report.ts';
+import { inMs } from './milliseconds.ts';
 
 export const batteryUsage = (invocation: CommandPrefix): string =>
   `${invocation('battery')} <name | file.json | link> ${RUN_USAGE} [--seed N] ` +

@@ -10,7 +10,7 @@ import type { parsed } from './options.ts';
 import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
-import { inMs } from './report.ts';
+import { inMs } from './milliseconds.ts';
 
 export const breakUsage = `--scenario <name | file.json | link> [--goal ${GOALS.join('|')}] ${RUN_USAGE}`;
 

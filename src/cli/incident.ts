@@ -13,7 +13,7 @@ import { plainTextOf } from '../report/plain-text.ts';
 import { linkTo } from '../share/link-to.ts';
 import type { ChosenRun } from './chosen-run.ts';
 import type { SimulateOptions } from './options.ts';
-import { inMs } from './report.ts';
+import { inMs } from './milliseconds.ts';
 import type { RunReport } from './report.ts';
 import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';

@@ -30,6 +30,9 @@ import type { ChromeTrace } from '../history-io/chrome-trace.ts';
 import { encodeLink } from '../share/link.ts';
 import { FindingsCollector } from './findings.ts';
 import type { Findings } from './findings.ts';
+import { inMs } from './milliseconds.ts';
+import { outcomesJson } from './outcomes.ts';
+import type { OutcomesJson } from './outcomes.ts';
 
 export interface RunReport extends Findings {
   readonly scenario: string;
@@ -41,6 +44,8 @@ export interface RunReport extends Findings {
   readonly events: number;
   readonly traceHash: string;
   readonly operations: Measures['operations'];
+  /** One outcome for each request, as the page counts them. `availability` and `consistency` may differ. */
+  readonly outcomes: OutcomesJson;
   readonly availability: {
     readonly overall: number | null;
     readonly worstPlace: number | null;
@@ -108,8 +113,6 @@ const CAUSES: readonly CauseKind[] = [
   'rollback',
   'bug',
 ];
-export const inMs = (micros: Micros | null): number | null =>
-  micros === null ? null : micros / 1000;
 
 export function simulateRun(
   run: Run,
@@ -152,6 +155,7 @@ function reportOf(
     events: simulation.events,
     traceHash: simulation.traceHash(),
     operations: measures.operations,
+    outcomes: outcomesJson(simulation),
     availability: availabilityOf(simulation, measures),
     consistency: consistencyOf(simulation, measures, end),
     latencyMs: latencyOf(simulation),

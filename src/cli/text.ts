@@ -1,8 +1,11 @@
+import { overall } from '../engine/index.ts';
 import type { Scenario } from '../engine/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
+import { availabilityNotes, outcomeSum, windowName } from '../report/outcomes.ts';
 import { differenceRows, findingRows, truncatedList, reasonRows } from './findings-text.ts';
 import type { BatchReport } from './batch.ts';
 import type { RunReport } from './report.ts';
+import type { OutcomesJson } from './outcomes.ts';
 
 const whole = new Intl.NumberFormat('en-IN', { maximumFractionDigits: 0 });
 const count = (value: number): string => whole.format(value);
@@ -31,12 +34,8 @@ export function listText(scenarios: readonly Scenario[], words: CliWords): strin
 }
 
 export function reportText(report: RunReport, words: CliWords): string {
-  const { operations, availability, consistency, messages } = report;
+  const { operations, outcomes, consistency, messages } = report;
   const say = words.report;
-  const share = (value: number | null): string => percent(value) ?? say.nothingAsked;
-  const places = Object.entries(availability.byPlace)
-    .map(([place, value]) => `${place} ${share(value)}`)
-    .join(', ');
   return lines([
     [say.run, say.runIs({ ...report, seed: String(report.seed) })],
     ...defaults(report, words),
@@ -57,21 +56,11 @@ export function reportText(report: RunReport, words: CliWords): string {
       }),
     ],
     ...reasonRows(report, words),
-    [
-      say.answered,
-      availability.overall === null
-        ? say.nothingAsked
-        : `${share(availability.overall)}; ${places}`,
-    ],
+    [say.outcomes, outcomeSum(words, outcomes)],
+    [say.answered, availabilityText(outcomes, outcomes.byPlace, words)],
     [say.story, linearizabilityText(report, words)],
     ...uncheckedRows(report, words),
-    [
-      say.stale,
-      say.staleAre({
-        reads: isAllUnchecked(report) ? say.unchecked : count(consistency.staleReads),
-        lost: count(consistency.lostWrites),
-      }),
-    ],
+    ...latestFaultRows(report, words),
     [say.agree, caughtUp(consistency, words)],
     ...findingRows(report, words),
     ...(['read', 'write'] as const).map((kind): [string, string] => {
@@ -88,6 +77,33 @@ export function reportText(report: RunReport, words: CliWords): string {
     ],
     [say.link, report.link ?? say.noLink],
   ]);
+}
+
+function availabilityText(
+  outcomes: NonNullable<OutcomesJson['latestFault']>,
+  parts: OutcomesJson['bySide'],
+  words: CliWords,
+): string {
+  const shares = Object.entries(parts).flatMap(([name, part]) =>
+    part.closed > 0 ? `${name} ${percent(overall([part]))}` : [],
+  );
+  const all = percent(overall([outcomes.availability])) ?? words.report.nothingAsked;
+  return [all, shares.join(', '), ...availabilityNotes(words, outcomes)].filter(Boolean).join('; ');
+}
+
+function latestFaultRows(
+  { outcomes: { latestFault }, simulatedMs }: RunReport,
+  words: CliWords,
+): [string, string][] {
+  if (!latestFault) return [];
+  const { sinceMs, untilMs, faults, bySide } = latestFault;
+  const [since, until] = [Math.round(sinceMs * 1000), untilMs && Math.round(untilMs * 1000)];
+  const name = windowName(words, { kind: 'fault', since, until, faults }, simulatedMs * 1000);
+  return [
+    [words.report.latestFault, name.replaceAll('\u00a0', ' ')],
+    ['', outcomeSum(words, latestFault)],
+    ['', `${words.report.answered} ${availabilityText(latestFault, bySide, words)}`],
+  ];
 }
 
 function defaults(
@@ -124,23 +140,29 @@ function uncheckedRows(
 }
 
 function linearizabilityText(report: RunReport, words: CliWords): string {
-  const { consistency, operations } = report;
-  const { none, noRegisters, okInPart, violated, unknown } = words.report.verdicts;
+  const { consistency, operations, outcomes } = report;
+  const { none, noRegisters, okInPart, violated, lostWrite } = words.report.verdicts;
   if (operations.invoked === 0) return none;
   if (isAllUnchecked(report)) return noRegisters;
   const { unchecked } = consistency;
   const ok = unchecked
     ? okInPart({ n: count(operations.invoked - unchecked.operations) })
     : words.report.verdicts.ok;
-  const verdict = { ok, violated: violated({ count: count(consistency.violations) }), unknown };
+  if (outcomes.anomalies === 0) return ok;
+  if (outcomes.verdict === 'lostWrite') return lostWrite;
   const causes = Object.entries(consistency.violationsByCause)
     .filter(([, number]) => number > 0)
-    .map(([kind, number]) => `${kind} ${count(number)}`);
-  const text = verdict[consistency.linearizable];
-  return causes.length === 0 ? text : `${text} (${causes.join(', ')})`;
+    .sort(([, a], [, b]) => b - a)
+    .map(([kind]) => kind);
+  return violated({
+    anomalies: words.outcomes.count.anomalies({ n: outcomes.anomalies }),
+    causes: causes.join(', '),
+  });
 }
 
 const SHOWN = [
+  'outcomes.requests',
+  'outcomes.anomalies',
   'availability.overall',
   'availability.worstPlace',
   'consistency.violated',

@@ -1,6 +1,7 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { Content, Micros, Outcome } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
+import { countOutcomes } from '../scenario/outcomes.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { paidBy } from '../reading/debits.ts';
 import { displayedAt, runningReplicas, sidesNow } from '../reading/replica-view.ts';
@@ -45,7 +46,11 @@ export type FigureData =
   | { readonly as: 'grid'; readonly hosts: readonly string[]; readonly rows: readonly QuorumRow[] }
   | {
       readonly as: 'bars';
-      readonly rows: readonly { readonly p50: Micros; readonly violations: number }[];
+      readonly rows: readonly {
+        readonly p50: Micros;
+        readonly violations: number;
+        readonly anomalies: number;
+      }[];
     };
 
 const hostsOf = ({ simulation, service }: Observed) => simulation.scenario.services[service]!.hosts;
@@ -233,9 +238,10 @@ function paths(runs: readonly Observed[]): FigureData {
 
 const latency = (runs: readonly Observed[]): FigureData => ({
   as: 'bars',
-  rows: runs.map(({ measures }) => ({
+  rows: runs.map(({ measures, simulation }) => ({
     p50: measures.latency.write.p50 ?? 0,
     violations: measures.violations.length,
+    anomalies: countOutcomes(simulation).outcomes.anomalies,
   })),
 });
 

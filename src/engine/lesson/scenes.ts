@@ -1,13 +1,13 @@
 import type { Micros } from '../model.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
-import type { Intervention, ScenarioFocus, Run } from '../scenario/types.ts';
+import type { Intervention, ShownData, Run } from '../scenario/types.ts';
 import type { Lesson, LessonRun, LessonStep } from './types.ts';
 
 /** A run, a time in it, and the service and key being displayed (null for the scenario's default). */
 export interface RunMoment {
   readonly run: Run;
   readonly until: Micros;
-  readonly shown: ScenarioFocus | null;
+  readonly shown: ShownData | null;
 }
 
 export type LessonPart = 'see' | 'bet' | 'do' | 'say';

@@ -1,18 +1,11 @@
 /** Validates an untrusted lesson: shape, limits and references. Never throws. */
 import * as v from 'valibot';
-import {
-  id,
-  integer,
-  key,
-  listSchema,
-  micros,
-  shortTextSchema,
-  word,
-} from '../validation/fields.ts';
+import { id, integer, listSchema, micros, shortTextSchema, word } from '../validation/fields.ts';
 import { LIMITS } from '../validation/limits.ts';
 import { passed, refused } from '../validation/problem.ts';
 import type { Parsed, Problem } from '../validation/problem.ts';
 import { parseShape } from '../validation/shape.ts';
+import { shownData } from '../validation/shown.ts';
 import { intervention, mode, parseScenario, setting, interventions } from '../scenario/schema.ts';
 import { resolveScenario } from '../scenario/settings.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';
@@ -25,7 +18,7 @@ import type { Scene } from './scenes.ts';
 import { FIGURES, LESSON_LIMITS as MOST } from './types.ts';
 import type { Lesson, LessonStep } from './types.ts';
 import { findProofRequests } from './cap-proof.ts';
-import { unknown } from '../validation/checks.ts';
+import { ordered, unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 
 /** The intervention kinds that an exercise can allow. Client requests are allowed separately, per client. */
@@ -103,7 +96,7 @@ const step = v.strictObject({
   again: may(v.literal(true)),
   run: may(v.strictObject({ ...run, scenario: may(run.scenario), seed: may(run.seed) })),
   starts: may(time),
-  shown: may(v.strictObject({ service: id, key })),
+  shown: may(shownData),
   gate: may(v.literal('hand')),
   acts: may(listSchema(v.looseObject({ after: time }), MOST.acts)),
   plays: may(time),
@@ -188,6 +181,11 @@ function checkNames(
     return unknown('service', shown.service, 'shown');
   if (shown && !Object.hasOwn(scenario.services[shown.service]!.initial, shown.key))
     return unknown('key', shown.key, 'shown');
+  const window = ordered(shown?.window?.since, shown?.window?.until, 'shown.window', [
+    'since',
+    'until',
+  ]);
+  if (window) return window;
   const unread = readingsIn(conditionsOf(step)).find((name) => {
     const reading = readingOf(name);
     return !reading || !isReadable(reading, scenario);

@@ -1,7 +1,7 @@
 /** The lesson format: a run, steps and texts. Correct answers to predictions are not stored, but found by simulation. */
 import type { Micros } from '../model.ts';
 import type { Condition, ReadingValue, ReadingValues } from '../reading/conditions.ts';
-import type { Intervention, ScenarioFocus, Run } from '../scenario/types.ts';
+import type { Intervention, ShownData, Run } from '../scenario/types.ts';
 
 export type { Condition, ReadingValue };
 
@@ -89,7 +89,7 @@ export interface LessonStep {
   /** This step's simulated start time. Default: the previous step's end, or the lesson's start if `again` is set. */
   readonly starts?: Micros;
   /** The service and key to display and measure from this lesson step on. */
-  readonly shown?: ScenarioFocus;
+  readonly shown?: ShownData;
   /** Pauses the simulation until the learner triggers the step's first intervention. */
   readonly gate?: 'hand';
   readonly acts?: readonly TimedLessonIntervention[];

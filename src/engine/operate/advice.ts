@@ -15,6 +15,8 @@ export type Harm = 'unanswered' | 'inconsistent';
 
 export interface Advice extends Rerun, Readonly<Record<Harm, number>> {
   readonly helps: Harm;
+  /** The same two totals as the report shows them, by the rerun's outcomes. */
+  readonly counted: Readonly<Record<Harm, number>>;
 }
 
 const LEVELS = ['LOCAL_QUORUM', 'QUORUM', 'SERIAL'];
@@ -86,11 +88,12 @@ export function adviceOf(
         ({ result }) => incident[helps] > 0 && result[helps] <= (1 - MARGIN) * incident[helps],
       )
       .sort((a, b) => a.result[helps] - b.result[helps] || a.result.wrong - b.result.wrong)
-      .map(({ alternative, result: { unanswered, inconsistent } }) => ({
+      .map(({ alternative, result: { unanswered, inconsistent, counted } }) => ({
         ...alternative,
         helps,
         unanswered,
         inconsistent,
+        counted: { unanswered: counted.unanswered, inconsistent: counted.inconsistent },
       }))
       .filter((one, at, all) => !all.slice(0, at).some((better) => isAsGood(better, one)))
       .slice(0, PER_HARM),

@@ -1,11 +1,13 @@
 /** Finds the inconsistent replies in a run, and whether each violates a guarantee of the run's configuration. */
 import { MARK } from '../measure/measures.ts';
 import type { Measures } from '../measure/measures.ts';
+import type { RequestOutcome } from '../measure/outcomes/types.ts';
 import type { OperationId } from '../model.ts';
 import { unbalanced } from '../reading/cases.ts';
 import { discrepancies } from '../reading/measures.ts';
 import { invariantsOf } from '../scenario/invariants-of.ts';
 import type { InvariantResult } from '../scenario/invariants-of.ts';
+import { OutcomeCounter } from '../scenario/outcomes.ts';
 import { resolveService } from '../scenario/presets.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { SWARM_PROPERTIES } from '../swarm/properties.ts';
@@ -18,6 +20,12 @@ export interface WrongAnswer {
   readonly breaks: string | null;
 }
 
+const ANOMALY_OF: Partial<Record<RequestOutcome, AnswerAnomaly>> = {
+  staleRead: 'stale-read',
+  lostWrite: 'lost-write',
+  otherAnomaly: 'violation',
+};
+
 /** True if the service's protocol guarantees `property` under this run's settings and faults. */
 function declares({ scenario, run }: Simulation, id: string, property: string): boolean {
   const { protocol, given } = SWARM_PROPERTIES.find(({ name }) => name === property)!;
@@ -25,6 +33,18 @@ function declares({ scenario, run }: Simulation, id: string, property: string): 
   const faults = new Set([...scenario.timeline, ...run.interventions].map(({ kind }) => kind));
   const isUnchanged = !faults.has('switch') && !faults.has('answer') && !service.settings.policy;
   return protocol === service.protocol && isUnchanged && given({ scenario, service, faults });
+}
+
+/** Names each anomaly after its outcome. Keeps what audits found in answers that no checker covers. */
+export function byOutcome(simulation: Simulation, wrong: ReadonlyMap<OperationId, WrongAnswer>) {
+  const { judge } = new OutcomeCounter(simulation);
+  const counted = new Map<OperationId, WrongAnswer>();
+  for (const [id, found] of wrong) {
+    const anomaly = ANOMALY_OF[judge.outcome(simulation.operation(id)!)];
+    if (anomaly) counted.set(id, { ...found, anomaly });
+    else if (found.anomaly === 'overdraft' || found.anomaly === 'money') counted.set(id, found);
+  }
+  return counted;
 }
 
 export function anomaliesOf({ simulation, audit }: Watch, measures: Measures) {

@@ -4,12 +4,14 @@ import type { Measures } from '../measure/measures.ts';
 import { longestOutageOf } from '../measure/outages.ts';
 import type { Micros, OperationId } from '../model.ts';
 import type { InvariantResult } from '../scenario/invariants-of.ts';
+import { reportedOutcomes } from '../scenario/outcomes.ts';
+import type { ReportedOutcomes } from '../scenario/outcomes.ts';
 import { resolveScenario } from '../scenario/settings.ts';
 import { skippedIn } from '../scenario/skipped.ts';
 import type { Intervention, Run } from '../scenario/types.ts';
 import { alertsOf } from './alerts.ts';
 import type { Alert } from './alerts.ts';
-import { anomaliesOf } from './anomalies.ts';
+import { anomaliesOf, byOutcome } from './anomalies.ts';
 import type { WrongAnswer } from './anomalies.ts';
 import { INCIDENT_CLASSES, UNANSWERED, beginsFault, repairsFault } from './classes.ts';
 import type { AnswerAnomaly, IncidentClass, UnansweredReason } from './classes.ts';
@@ -51,7 +53,20 @@ export interface HostSuspicion {
   readonly faultSince: Micros | null;
 }
 
+type Impact = Pick<
+  Incident,
+  'requests' | 'wrong' | 'unanswered' | 'inconsistent' | 'classes' | 'causes' | 'sites'
+>;
+
+/** An incident's totals by the run's outcomes: unsent requests are unanswered, and overwritten writes are not lost. */
+export interface CountedImpact extends Impact, Pick<Incident, 'kpis'> {
+  readonly sites: readonly (SiteImpact & { readonly notSent: number })[];
+}
+
 export interface Incident {
+  readonly outcomes: ReportedOutcomes;
+  /** What reports show. The fields of the same names below are those of `--json`, and decide the battery's verdicts. */
+  readonly counted: CountedImpact;
   readonly at: Micros;
   /** Counts of finished requests. `wrong` counts those that were `unanswered` or `inconsistent`. */
   readonly requests: number;
@@ -73,7 +88,6 @@ export interface Incident {
   readonly breached: readonly InvariantResult[];
   /** The number of consistency violations. The same request may also count as a stale read or a lost write. */
   readonly violations: number;
-  readonly staleReads: number;
   /** The first consistency violation: when it was detected, and the clients whose replies prove it. */
   readonly firstViolation: { at: Micros; isRace: boolean; clients: readonly string[] } | null;
   /** Faults, repairs and other interventions, except requests. `noticedAt` is when a fault was first detected. */
@@ -177,12 +191,12 @@ function causesOf(
   return [...causes.values()].sort((a, b) => b.operations.length - a.operations.length);
 }
 
-export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): Incident {
-  const { simulation, outOfReach } = watch;
-  const { scenario, now } = simulation;
-  const measures = simulation.measures();
-  const finished = simulation.history.filter(({ outcome }) => outcome !== null);
-  const { wrong, breached } = anomaliesOf(watch, measures);
+function impactOf(
+  watch: Watch,
+  finished: readonly OperationRecord[],
+  wrong: ReadonlyMap<number, WrongAnswer>,
+): Impact {
+  const { scenario } = watch.simulation;
   const causes = causesOf(watch, finished, wrong);
   const countOf = (kind: IncidentClass): number =>
     causes.reduce((sum, one) => sum + (one.class === kind ? one.operations.length : 0), 0);
@@ -192,35 +206,83 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
     inconsistent: records.filter((one) => isServed(one) && wrong.has(one.id)).map(({ id }) => id),
     longestOutage: longestOutageOf(records).length,
   });
-  const { longestOutage, requests, ...all } = impactOn(finished);
-  const [unanswered, inconsistent] = [all.unanswered.length, all.inconsistent.length];
+  const unanswered = finished.filter((one) => !isServed(one)).length;
+  const inconsistent = finished.filter((one) => isServed(one) && wrong.has(one.id)).length;
+  return {
+    requests: finished.length,
+    unanswered,
+    inconsistent,
+    wrong: unanswered + inconsistent,
+    classes: Object.fromEntries(INCIDENT_CLASSES.map((kind) => [kind, countOf(kind)])) as never,
+    causes,
+    sites: scenario.sites.map(({ id }, at) => ({
+      site: id,
+      ...impactOn(finished.filter(({ place }) => place === at)),
+    })),
+  };
+}
+
+function countedOf(impact: Impact, { wholeRun }: ReportedOutcomes, kpis: Kpis): CountedImpact {
+  const { requests, notSent, lostWrite, availability, byPlace } = wholeRun;
+  const { answered, closed } = availability;
+  return {
+    ...impact,
+    requests,
+    unanswered: impact.unanswered + notSent,
+    wrong: impact.wrong + notSent,
+    sites: impact.sites.flatMap((site, place) => {
+      const due = byPlace[place]!.closed + byPlace[place]!.down;
+      return due > 0 ? { ...site, requests: due, notSent: due - site.requests } : [];
+    }),
+    kpis: {
+      ...kpis,
+      availability: closed > 0 ? answered / closed : null,
+      consistentAnswers: answered > 0 ? 1 - impact.inconsistent / answered : null,
+      lostWrites: lostWrite,
+    },
+  };
+}
+
+export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): Incident {
+  const { simulation, outOfReach } = watch;
+  const { scenario, now } = simulation;
+  const measures = simulation.measures();
+  const finished = simulation.history.filter(({ outcome }) => outcome !== null);
+  const { wrong, breached } = anomaliesOf(watch, measures);
+  const impact = impactOf(watch, finished, wrong);
+  const outcomes = reportedOutcomes(simulation);
+  const { requests, unanswered, inconsistent } = impact;
   const answered = requests - unanswered;
   const alerts = alertsOf(watch, measures, thresholds);
   const events = eventsOf(watch, measures, alerts, thresholds.window);
   const delays = events.flatMap(({ what, noticedAt }) => (noticedAt ? [noticedAt - what.at] : []));
   const repairedAt = events.findLast(({ what }) => repairsFault(what) && what.kind !== 'set')?.what
     .at;
-  const { convergedAt, lostWrites, violations, latency } = measures;
+  const { convergedAt, lostWrites, latency } = measures;
   const leaders = watch.leadership
     .until(now)
     .filter(({ service }) => scenario.services[service]!.hosts.length > 1);
   const latencies = [latency.read.p99, latency.write.p99].filter((time) => time !== null);
+  const kpis: Kpis = {
+    availability: requests > 0 ? answered / requests : null,
+    consistentAnswers: answered > 0 ? 1 - inconsistent / answered : null,
+    timeToDetect: delays.length > 0 ? greatest(delays) : null,
+    longestOutage: longestOutageOf(finished).length,
+    lostWrites: lostWrites.length,
+    timeToConverge: repairedAt && convergedAt ? Math.max(0, convergedAt - repairedAt) : null,
+    leaderChanges: leaders.length > 0 ? leaders.reduce((n, { changes }) => n + changes, 0) : null,
+    falseAlarms: alerts.filter(({ isTrue }) => !isTrue).length,
+  };
+  const counted = wrong.size > 0 ? impactOf(watch, finished, byOutcome(simulation, wrong)) : impact;
   return {
     at: now,
-    requests,
-    unanswered,
-    inconsistent,
-    wrong: unanswered + inconsistent,
+    ...impact,
+    sites: impact.sites.filter((site) => site.requests > 0),
+    outcomes,
+    counted: countedOf(counted, outcomes, kpis),
+    kpis,
     waiting: simulation.congestion.waiting,
     skipped: simulation.congestion.skipped + skippedIn(simulation).length,
-    classes: Object.fromEntries(INCIDENT_CLASSES.map((kind) => [kind, countOf(kind)])) as never,
-    causes,
-    sites: scenario.sites
-      .map(({ id }, at) => ({
-        site: id,
-        ...impactOn(finished.filter(({ place }) => place === at)),
-      }))
-      .filter((site) => site.requests > 0),
     broken: [
       ...new Set([
         ...breached.flatMap(({ name, promised }) => (promised ? [name] : [])),
@@ -228,22 +290,11 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
       ]),
     ],
     breached,
-    violations: violations.length,
-    staleReads: measures.staleReads,
+    violations: measures.violations.length,
     firstViolation: firstViolationOf(watch, measures),
     events,
     suspicions: suspicionsOf(watch),
     alerts,
-    kpis: {
-      availability: requests > 0 ? answered / requests : null,
-      consistentAnswers: answered > 0 ? 1 - inconsistent / answered : null,
-      timeToDetect: delays.length > 0 ? greatest(delays) : null,
-      longestOutage,
-      lostWrites: lostWrites.length,
-      timeToConverge: repairedAt && convergedAt ? Math.max(0, convergedAt - repairedAt) : null,
-      leaderChanges: leaders.length > 0 ? leaders.reduce((n, { changes }) => n + changes, 0) : null,
-      falseAlarms: alerts.filter(({ isTrue }) => !isTrue).length,
-    },
     lostInCrashes: lostWrites.filter(({ cause }) => cause === 'crash').length,
     longestLeaderless: leaders.length > 0 ? greatest(leaders.map(({ longest }) => longest)) : null,
     longestAvoidableOutage: longestOutageOf(

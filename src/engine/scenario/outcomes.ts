@@ -109,3 +109,22 @@ export function countOutcomes(
     counters.set(world, new OutcomeCounter(simulation, part));
   return counters.get(world)!.read(named);
 }
+
+export interface ReportedOutcomes {
+  readonly wholeRun: Outcomes<Side>;
+  readonly latestFault: Outcomes<Side> | null;
+  /** Of the window that the scenario names, once it has begun. */
+  readonly named: Outcomes<Side> | null;
+}
+
+/** The outcomes of all services, in each window that a report lists. */
+export function reportedOutcomes(simulation: Simulation): ReportedOutcomes {
+  const { outcomes, wholeRun } = countOutcomes(simulation);
+  const named = simulation.scenario.shown?.window;
+  const own = named && countOutcomes(simulation, { named }).outcomes;
+  return {
+    wholeRun,
+    latestFault: outcomes.window.kind === 'fault' ? outcomes : null,
+    named: own?.window.kind === 'named' ? own : null,
+  };
+}

@@ -1,6 +1,6 @@
 /** Validation beyond the schema: ids exist and are unique, ranges are ordered, and hosts are connected. */
 import { SECOND } from '../model.ts';
-import { checkIds, fieldConflict, unknown } from '../validation/checks.ts';
+import { ordered, checkIds, fieldConflict, unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { checkLatency } from '../validation/latency.ts';
 import { LIMITS } from '../validation/limits.ts';
@@ -123,7 +123,9 @@ function checkShown({ shown, services }: Scenario): ValidationFailure | null {
   if (!shown) return null;
   const service = Object.hasOwn(services, shown.service) ? services[shown.service] : undefined;
   if (!service) return unknown('service', shown.service, 'shown.service');
-  return Object.hasOwn(service.initial, shown.key) ? null : unknown('key', shown.key, 'shown.key');
+  return Object.hasOwn(service.initial, shown.key)
+    ? ordered(shown.window?.since, shown.window?.until, 'shown.window', ['since', 'until'])
+    : unknown('key', shown.key, 'shown.key');
 }
 
 function checkHosts(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {

@@ -7,7 +7,6 @@ import type { OutcomeScope } from './outcomes.ts';
 import type { Simulation } from './simulation.ts';
 
 export interface RequestQuery extends RequestFilter {
-  readonly wholeRun?: boolean;
   /** The most requests to describe. */
   readonly limit?: number;
 }

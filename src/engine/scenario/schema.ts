@@ -15,6 +15,7 @@ import {
   levelName,
   levelOrCount,
 } from '../validation/fields.ts';
+import { shownData } from '../validation/shown.ts';
 import { latency } from '../validation/latency.ts';
 import { LIMITS } from '../validation/limits.ts';
 import { passed, refused } from '../validation/problem.ts';
@@ -288,7 +289,7 @@ export const scenarioSchema = v.strictObject({
       v.maxEntries(LIMITS.strategies),
     ),
   ),
-  shown: v.exactOptional(v.strictObject({ service: id, key })),
+  shown: v.exactOptional(shownData),
   system: v.exactOptional(v.union([word, v.record(v.string(), v.unknown())])),
 });
 

@@ -27,7 +27,7 @@ export const en = {
       ? 'yes, the one answer is consistent.'
       : `yes, one order explains all ${count(p.of)} answers.`,
   contradict: (p: { bad: number; of: number }) =>
-    `no, ${plural(p.bad, 'violation')} in ${count(p.of)} answers.`,
+    `no, ${plural(p.bad, 'anomaly', 'anomalies')} in ${count(p.of)} answers.`,
   notAsked: 'no requests yet.',
   answered: (p: { of: number }) => `yes, ${plural(p.of, 'request', 'requests')}, each answered.`,
   unanswered: (p: { n: number; of: number }) =>

@@ -22,7 +22,7 @@ export const hiLatn: CapMessages = {
   noAnswers: 'abhi koi jawab nahi.',
   notKnown: 'abhi pata nahi.',
   fits: (p) => `haan, sabke jawab mel khaate hain (${count(p.of)}).`,
-  contradict: (p) => `nahi, ${count(p.of)} jawabon mein ${plural(p.bad, 'violation')}.`,
+  contradict: (p) => `nahi, ${count(p.of)} jawabon mein ${plural(p.bad, 'anomaly', 'anomalies')}.`,
   notAsked: 'abhi koi request nahi aayi.',
   answered: (p) => `haan, har request ka jawab mila (${count(p.of)}).`,
   unanswered: (p) => `nahi, ${count(p.of)} mein se ${count(p.n)} request ka jawab nahi mila.`,

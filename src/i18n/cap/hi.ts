@@ -22,7 +22,7 @@ export const hi: CapMessages = {
   noAnswers: 'अभी कोई जवाब नहीं।',
   notKnown: 'अभी पता नहीं।',
   fits: (p) => `हाँ, सबके जवाब मेल खाते हैं (${count(p.of)})।`,
-  contradict: (p) => `नहीं, ${count(p.of)} जवाबों में ${plural(p.bad, 'violation')}।`,
+  contradict: (p) => `नहीं, ${count(p.of)} जवाबों में ${plural(p.bad, 'anomaly', 'anomalies')}।`,
   notAsked: 'अभी कोई रिक्वेस्ट नहीं आई।',
   answered: (p) => `हाँ, हर रिक्वेस्ट का जवाब मिला (${count(p.of)})।`,
   unanswered: (p) => `नहीं, ${count(p.of)} में से ${count(p.n)} रिक्वेस्ट का जवाब नहीं मिला।`,

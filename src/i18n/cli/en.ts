@@ -178,15 +178,15 @@ export const en = {
       noRegisters: 'not checked for linearizability: no operation was on a register',
       ok: 'linearizable (as if there were one copy)',
       okInPart: (p: { n: string }) => `linearizable on the registers only (operations: ${p.n})`,
-      violated: (p: { count: string }) =>
-        `not linearizable: ${p.count} ${p.count === '1' ? 'violation' : 'violations'}`,
-      unknown: 'undecided',
+      violated: (p: { anomalies: string; causes: string }) =>
+        `not linearizable: ${p.anomalies} (caused by ${p.causes})`,
+      lostWrite: 'a write is lost, and no answer has shown it yet',
     },
     unchecked: 'not checked',
     uncheckedAre: (p: { n: string; keys: string }) =>
       `${p.n} ${p.n === '1' ? 'operation' : 'operations'} on CRDTs or payments, which are not registers (${p.keys})`,
-    stale: 'stale reads',
-    staleAre: (p: { reads: string; lost: string }) => `${p.reads}; lost writes: ${p.lost}`,
+    outcomes: 'outcomes',
+    latestFault: 'latest fault',
     agree: 'convergence',
     agreeAfter: (p: { millis: string }) => `replicas converged ${p.millis} ms after the repair`,
     agreeSince: (p: { seconds: string }) => `replicas agree on all writes up to ${p.seconds} s`,

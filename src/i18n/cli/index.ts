@@ -4,6 +4,10 @@ import { en as mistakes } from '../bugs/en.ts';
 import type { BugMessages } from '../bugs/en.ts';
 import { hiLatn as mistakesHiLatn } from '../bugs/hi-latn.ts';
 import { hi as mistakesHi } from '../bugs/hi.ts';
+import { en as outcomes } from '../page/outcomes/en.ts';
+import type { OutcomeMessages } from '../page/outcomes/en.ts';
+import { hiLatn as outcomesHiLatn } from '../page/outcomes/hi-latn.ts';
+import { hi as outcomesHi } from '../page/outcomes/hi.ts';
 import { en as problems } from '../problems/en.ts';
 import type { ProblemMessages } from '../problems/en.ts';
 import { hiLatn as problemsHiLatn } from '../problems/hi-latn.ts';
@@ -13,17 +17,19 @@ import type { CliMessages } from './en.ts';
 import { hiLatn } from './hi-latn.ts';
 import { hi } from './hi.ts';
 
-export type CliWords = CliMessages & {
-  readonly problems: ProblemMessages;
-  readonly mistakes: Pick<BugMessages, 'list' | 'promises'>;
-};
+export type CliWords = CliMessages &
+  OutcomeMessages & {
+    readonly problems: ProblemMessages;
+    readonly mistakes: Pick<BugMessages, 'list' | 'promises'>;
+  };
 
 export const CLI_WORDS: Readonly<Record<Language, CliWords>> = {
-  en: { ...en, problems, mistakes },
+  en: { ...en, ...outcomes, problems, mistakes },
   'hi-Latn': {
     ...hiLatn,
+    ...outcomesHiLatn,
     problems: problemsHiLatn,
     mistakes: mistakesHiLatn,
   },
-  hi: { ...hi, problems: problemsHi, mistakes: mistakesHi },
+  hi: { ...hi, ...outcomesHi, problems: problemsHi, mistakes: mistakesHi },
 };

@@ -317,6 +317,11 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   balance: 'Rupees in each wallet at the start.',
   system:
     'The system that the scenario belongs to: the name of a built-in one, or the other fields of a system file. The page writes it into links and saved runs.',
+  'shown.window':
+    'The time that the figures cover once it has begun, in place of that of the latest fault.',
+  'shown.window.since': 'Requests that were due from this time on are counted.',
+  'shown.window.until':
+    'Requests that were due from this time on are not. Without it, the window stays open.',
   shown:
     'What the page looks at: a service, and one of its keys; absent: the first phone’s, else the first.',
   cuts: 'Named network partitions, on the keys 1 2 3.',

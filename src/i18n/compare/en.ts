@@ -47,8 +47,7 @@ const written = (it: ValueNounsEn) => ({
     fastest: 'Fastest',
     none: 'none',
   },
-  /** Row label for the availability since the partition ended, across all clients. */
-  afterwards: 'Afterwards',
+  anomalies: 'anomalies',
   hands: 'Each press acts on all',
   ends: 'Results',
   broke: 'This system broke the engine and cannot be shown. Choose another mode.',

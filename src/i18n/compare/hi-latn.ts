@@ -34,7 +34,7 @@ const written = (it: ValueNounsHi): CompareMessages => ({
     fastest: 'Sabse tez',
     none: 'koi nahi',
   },
-  afterwards: 'Uske baad',
+  anomalies: 'anomalies',
   hands: 'Ek tap, sab mein',
   ends: 'Nateeja kya raha',
   broke: 'Is system se engine ruk gaya, isko dikhaya nahi ja sakta. Doosra mode chuniye.',

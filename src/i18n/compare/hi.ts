@@ -34,7 +34,7 @@ const written = (it: ValueNounsHi): CompareMessages => ({
     fastest: 'सबसे तेज़',
     none: 'कोई नहीं',
   },
-  afterwards: 'उसके बाद',
+  anomalies: 'anomalies',
   hands: 'एक टैप, सब में',
   ends: 'नतीजा क्या रहा',
   broke: 'इस सिस्टम से इंजन रुक गया, इसे दिखाया नहीं जा सकता। दूसरा mode चुनिए।',

@@ -1,5 +1,4 @@
 /** Texts of the built-in lessons. `{metric}` is replaced with that metric's value in the run. */
-import { plural } from '../format.ts';
 
 export const en = {
   refuse: {
@@ -345,7 +344,6 @@ export const figures = {
     `${p.name} reaches ${p.have}, needs ${p.need}`,
   read: (p: Named & { value: string }) => `${p.name} reads ${p.value}`,
   wrote: (p: Named & { value: string }) => `${p.name} writes ${p.value}`,
-  violations: (p: { n: number }) => plural(p.n, 'violation', 'violations'),
   /** Letters between asterisks are highlighted. */
   pacelc: 'If *P*artition: *A*vailability or *C*onsistency. *E*lse: *L*atency or *C*onsistency.',
   unread: 'No violation: no read has returned the stale value.',

@@ -1,4 +1,3 @@
-import { plural } from '../format.ts';
 import type { FigureMessages, LessonMessages } from './en.ts';
 
 export const hiLatn: LessonMessages = {
@@ -357,7 +356,6 @@ export const figures: FigureMessages = {
   reached: (p) => `${p.name} ki pahunch ${p.have} tak, chahiye ${p.need}`,
   read: (p) => `${p.name}: read ${p.value}`,
   wrote: (p) => `${p.name}: write ${p.value}`,
-  violations: (p) => plural(p.n, 'violation', 'violations'),
   pacelc:
     'Agar *P*artition: *A*vailability ya *C*onsistency. Warna (*E*lse): *L*atency ya *C*onsistency.',
   unread: 'Stale value kisi ne padhi nahi, toh violation nahi hua.',

@@ -1,4 +1,3 @@
-import { plural } from '../format.ts';
 import type { FigureMessages, LessonMessages } from './en.ts';
 
 export const hi: LessonMessages = {
@@ -322,7 +321,6 @@ export const figures: FigureMessages = {
   reached: (p) => `${p.name} की पहुँच ${p.have} तक, चाहिए ${p.need}`,
   read: (p) => `${p.name}: read ${p.value}`,
   wrote: (p) => `${p.name}: write ${p.value}`,
-  violations: (p) => plural(p.n, 'violation', 'violations'),
   pacelc:
     'अगर *P*artition: *A*vailability या *C*onsistency। वरना (*E*lse): *L*atency या *C*onsistency।',
   unread: 'Stale वैल्यू किसी ने पढ़ी नहीं, इसलिए violation नहीं हुआ।',

@@ -9,8 +9,6 @@ const written = (it: ValueNounsEn) => ({
   answeredTerm: 'Availability',
   answeredMeans:
     'Available means that every request to a running replica gets an answer. “Declined” is an answer; “Failed” and “Pending” are not.',
-  byPlace: (p: { cut: boolean }): string =>
-    p.cut ? 'by place, since the sides last changed' : 'by place, since the start',
   row: (p: { place: string; answered: number; of: number }) =>
     `${p.place}: ${count(p.answered)} of ${count(p.of)} answered. Show these operations.`,
   formal: 'By definition, since the start',

@@ -10,8 +10,6 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   answeredTerm: 'Availability',
   answeredMeans:
     'Available ka matlab hai ki chalu replica ko bheji har request ka jawab mile. “Declined” jawab hai; “Failed” aur “Pending” jawab nahi hain.',
-  byPlace: (p) =>
-    p.cut ? 'jagah ke hisaab se, jab se sides badli' : 'jagah ke hisaab se, shuru se',
   row: (p) =>
     `${p.place}: ${count(p.of)} mein se ${count(p.answered)} ko jawab mila. Yeh operations dikhaiye.`,
   formal: 'Definition ke hisaab se, shuru se',

@@ -10,7 +10,6 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   answeredTerm: 'Availability',
   answeredMeans:
     'Available का मतलब है कि चालू replica को भेजी हर रिक्वेस्ट का जवाब मिले। “डिक्लाइन” जवाब है; “फ़ेल” और “पेंडिंग” जवाब नहीं हैं।',
-  byPlace: (p) => (p.cut ? 'जगह के हिसाब से, जब से हिस्से बदले' : 'जगह के हिसाब से, शुरू से'),
   row: (p) => `${p.place}: ${count(p.of)} में से ${count(p.answered)} को जवाब मिला। ये ऑपरेशन दिखाइए।`,
   formal: 'परिभाषा के हिसाब से, शुरू से',
   definitions: {

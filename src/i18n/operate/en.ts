@@ -1,6 +1,8 @@
 import { count, plural } from '../format.ts';
+import { en as outcomes } from '../page/outcomes/en.ts';
 
 export const en = {
+  ...outcomes,
   title: 'Operate',
   views: { monitor: 'Monitor', incident: 'Incident', battery: 'Battery', break: 'Break it' },
   measuring: 'Measuring this run…',
@@ -61,10 +63,9 @@ export const en = {
     subtitle: (p: { system: string; setup: string; seed: number; at: string }) =>
       `${p.system} · ${p.setup} · seed ${p.seed} · the first ${p.at}`,
     print: 'Print or save as PDF',
-    waiting: (p: { n: number }) =>
-      `Still in the waiting room: ${plural(p.n, 'request')}. Availability and the other figures count only those let in.`,
-    skipped: (p: { n: number }) =>
-      `Never sent, because the client was still waiting or retrying: ${plural(p.n, 'request')}. The other figures leave these out.`,
+    overdue: (p: { n: number }) => `Still waiting past the deadline: ${plural(p.n, 'request')}.`,
+    notSent: 'Not sent',
+    notSentMeans: 'The client was still waiting or retrying.',
     noRequests: 'No request has finished yet.',
     fine: (p: { n: number }) => `Nothing went wrong in ${plural(p.n, 'request')}.`,
     wrong: (p: { n: number; of: number }) =>
@@ -76,8 +77,8 @@ export const en = {
     broken: (p: { names: string }) => `Guarantee broken: ${p.names}.`,
     notPromised: (p: { names: string }) =>
       `Did not hold, and this mode does not promise it: ${p.names}.`,
-    overlap: (p: { violations: number; staleReads: number; lostWrites: number }) =>
-      `In all, the run has ${plural(p.violations, 'violation')}, ${plural(p.staleReads, 'stale read')} and ${plural(p.lostWrites, 'lost write')}. One request can be several of these. The table counts it once: as a lost write or a stale read before a violation.`,
+    audited: (p: { n: number }) =>
+      `${count(p.n)} of the inconsistent answers come from the audit of the money. Their order is not checked.`,
     why: 'Why',
     whyHeads: ['Class', 'Requests', 'Evidence'],
     total: 'All',

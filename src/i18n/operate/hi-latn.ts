@@ -1,8 +1,10 @@
 import { count } from '../format.ts';
 import { en } from './en.ts';
 import type { OperateMessages } from './en.ts';
+import { hiLatn as outcomes } from '../page/outcomes/hi-latn.ts';
 
 export const hiLatn: OperateMessages = {
+  ...outcomes,
   title: 'Operate',
   views: { monitor: 'Monitor', incident: 'Incident', battery: 'Tests', break: 'Todiye' },
   measuring: 'Yeh run naapa ja raha hai…',
@@ -61,10 +63,9 @@ export const hiLatn: OperateMessages = {
     title: 'Incident report',
     subtitle: (p) => `${p.system} · ${p.setup} · seed ${p.seed} · shuru ke ${p.at}`,
     print: 'Print kijiye ya PDF banaiye',
-    waiting: (p) =>
-      `Waiting room mein abhi ${count(p.n)} request baaki. Availability aur doosre numbers mein sirf wahi gini hain jo andar aa chuki hain.`,
-    skipped: (p) =>
-      `Client pichhle jawab ka wait ya retry kar raha tha, isliye ${count(p.n)} request nahi gayi. Baaki numbers mein inki ginti nahi hai.`,
+    overdue: (p) => `${count(p.n)} request deadline ke baad bhi intezaar mein.`,
+    notSent: 'Bheji nahi gayi',
+    notSentMeans: 'Client pichhle jawab ka wait ya retry kar raha tha.',
     noRequests: 'Abhi koi request poori nahi hui hai.',
     fine: (p) => `${count(p.n)} mein se kisi request mein gadbad nahi hui.`,
     wrong: (p) => `${count(p.of)} mein se ${count(p.n)} requests mein gadbad hui.`,
@@ -72,8 +73,8 @@ export const hiLatn: OperateMessages = {
     mostly: (p) => `Sabse badi wajah “${p.kind}” hai. ${p.means}`,
     broken: (p) => `Yeh guarantee tooti: ${p.names}.`,
     notPromised: (p) => `Yeh nahi nibha, aur yeh mode iska vaada bhi nahi karta: ${p.names}.`,
-    overlap: (p) =>
-      `Poore run mein ${count(p.violations)} violation, ${count(p.staleReads)} stale read aur ${count(p.lostWrites)} lost write hain. Ek hi request inmein se kai mein aa sakti hai. Table usko ek hi baar ginta hai: pehle lost write ya stale read mein, warna violation mein.`,
+    audited: (p) =>
+      `Inconsistent jawabon mein se ${count(p.n)} paison ke audit mein mile. Unka order check nahi hota.`,
     why: 'Kyon hua',
     whyHeads: ['Wajah', 'Requests', 'Saboot'],
     total: 'Kul',

@@ -1,8 +1,10 @@
 import { count } from '../format.ts';
 import { en } from './en.ts';
 import type { OperateMessages } from './en.ts';
+import { hi as outcomes } from '../page/outcomes/hi.ts';
 
 export const hi: OperateMessages = {
+  ...outcomes,
   title: 'संचालन',
   views: { monitor: 'निगरानी', incident: 'रिपोर्ट', battery: 'टेस्ट', break: 'तोड़िए' },
   measuring: 'यह रन नापा जा रहा है…',
@@ -61,10 +63,9 @@ export const hi: OperateMessages = {
     title: 'घटना की रिपोर्ट',
     subtitle: (p) => `${p.system} · ${p.setup} · seed ${p.seed} · शुरू के ${p.at}`,
     print: 'प्रिंट कीजिए या PDF बनाइए',
-    waiting: (p) =>
-      `वेटिंग रूम में अभी ${count(p.n)} रिक्वेस्ट बाकी। Availability और दूसरे आँकड़ों में सिर्फ़ वही गिनी गई हैं जो अंदर आ चुकी हैं।`,
-    skipped: (p) =>
-      `क्लाइंट पिछले जवाब का इंतज़ार या दोबारा कोशिश कर रहा था, इसलिए ${count(p.n)} रिक्वेस्ट नहीं गईं। बाकी आँकड़ों में इनकी गिनती नहीं है।`,
+    overdue: (p) => `${count(p.n)} रिक्वेस्ट डेडलाइन के बाद भी इंतज़ार में।`,
+    notSent: 'भेजी नहीं गई',
+    notSentMeans: 'क्लाइंट पिछले जवाब का इंतज़ार या दोबारा कोशिश कर रहा था।',
     noRequests: 'अभी कोई रिक्वेस्ट पूरी नहीं हुई है।',
     fine: (p) => `${count(p.n)} में से किसी रिक्वेस्ट में गड़बड़ नहीं हुई।`,
     wrong: (p) => `${count(p.of)} में से ${count(p.n)} रिक्वेस्ट में गड़बड़ हुई।`,
@@ -72,8 +73,8 @@ export const hi: OperateMessages = {
     mostly: (p) => `सबसे बड़ी वजह “${p.kind}” है। ${p.means}`,
     broken: (p) => `यह गारंटी टूटी: ${p.names}।`,
     notPromised: (p) => `यह नहीं निभा, और यह mode इसका वादा भी नहीं करता: ${p.names}।`,
-    overlap: (p) =>
-      `पूरे रन में ${count(p.violations)} violation, ${count(p.staleReads)} stale read और ${count(p.lostWrites)} खोए हुए write हैं। एक ही रिक्वेस्ट इनमें से कई में आ सकती है। टेबल उसे एक ही बार गिनती है: पहले खोए हुए write या stale read में, वरना violation में।`,
+    audited: (p) =>
+      `Inconsistent जवाबों में से ${count(p.n)} पैसों के ऑडिट में मिले। उनका क्रम जाँचा नहीं जाता।`,
     why: 'क्यों हुआ',
     whyHeads: ['वजह', 'रिक्वेस्ट', 'सबूत'],
     total: 'कुल',

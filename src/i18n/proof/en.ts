@@ -4,6 +4,7 @@ import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 import type { ByChange } from '../datatypes/record.ts';
 import { lostCause } from '../inspector/lost-cause/en.ts';
+import { requests } from './requests/en.ts';
 
 type Change = keyof ByChange<unknown>;
 
@@ -228,10 +229,8 @@ const written = (it: ValueNounsEn) => ({
     versions: 'Checked from the clients’ answers, with each version’s identity.',
     state: 'Checked with the replicas’ own state as well.',
   },
-  list: (p: { n: number; of: number }) =>
-    p.n === p.of
-      ? `The ${plural(p.of, 'violation', 'violations')} of this run`
-      : `The first ${count(p.n)} of ${plural(p.of, 'violation', 'violations')}`,
+  requests,
+  list: 'Violations, each with its proof',
   lost: 'Lost writes: confirmed, then lost',
   lostFirst: (p: { n: number; of: number }) =>
     `Lost writes: the first ${count(p.n)} of ${count(p.of)}`,

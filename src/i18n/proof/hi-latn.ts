@@ -4,6 +4,7 @@ import { lostCause } from '../inspector/lost-cause/hi-latn.ts';
 import { valueNouns, money } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
+import { requests } from './requests/hi-latn.ts';
 
 /**
  * Names an operation in Hinglish, e.g. "Asha ka payment". `of` is the possessive particle: pass `ke` if "ke", "ko" or
@@ -177,10 +178,8 @@ const written = (it: ValueNounsHi): ProofMessages => {
       versions: 'Clients ko mile jawabon se jaancha gaya, har version ki pehchaan ke saath.',
       state: 'Replicas ka apna state bhi dekhkar jaancha gaya.',
     },
-    list: (p) =>
-      p.n === p.of
-        ? `Is run ke violations: ${count(p.of)}`
-        : `${count(p.of)} violations mein se pehle ${count(p.n)}`,
+    requests,
+    list: 'Violations, har ek ke saboot ke saath',
     lost: 'Lost writes: confirm hue, phir kho gaye',
     lostFirst: (p) => `Lost writes: ${count(p.of)} mein se pehle ${count(p.n)}`,
     why: {

@@ -4,6 +4,7 @@ import { lostCause } from '../inspector/lost-cause/hi.ts';
 import { valueNouns, money } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
+import { requests } from './requests/hi.ts';
 
 /**
  * Names an operation in Hindi, as in "Asha's payment". `of` is the possessive particle: normally का, but के if the
@@ -168,10 +169,8 @@ const written = (it: ValueNounsHi): ProofMessages => {
       versions: 'क्लाइंट को मिले जवाबों से जाँचा गया, हर वर्ज़न की पहचान के साथ।',
       state: 'Replica का अपना state भी देखकर जाँचा गया।',
     },
-    list: (p) =>
-      p.n === p.of
-        ? `इस रन के violations: ${count(p.of)}`
-        : `${count(p.of)} violations में से पहले ${count(p.n)}`,
+    requests,
+    list: 'Violations, हर एक के सबूत के साथ',
     lost: 'Lost writes: कन्फ़र्म हुए, फिर खो गए',
     lostFirst: (p) => `Lost writes: ${count(p.of)} में से पहले ${count(p.n)}`,
     why: {

@@ -124,7 +124,7 @@ const written = (it: ValueNounsEn) => ({
       absent: 'never asked',
     } satisfies Record<FateWord, string>,
     contradictions: (p: { here: number; there: number }) =>
-      `Violations: ${count(p.here)} here, ${count(p.there)} there.`,
+      `Anomalies in the whole run: ${count(p.here)} here, ${count(p.there)} there.`,
     more: (p: { n: number }) => `and ${count(p.n)} more`,
     end: 'End comparison',
     endShort: 'End',

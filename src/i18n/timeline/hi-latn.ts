@@ -117,7 +117,8 @@ const written = (it: ValueNounsHi): TimeMessages => ({
       open: 'jawab abhi nahi',
       absent: 'poocha hi nahi',
     },
-    contradictions: (p) => `Violations: yahan ${count(p.here)}, wahan ${count(p.there)}.`,
+    contradictions: (p) =>
+      `Poore run ki anomalies: yahan ${count(p.here)}, wahan ${count(p.there)}.`,
     more: (p) => `aur ${count(p.n)}`,
     end: 'Compare band kijiye',
     endShort: 'Band kijiye',

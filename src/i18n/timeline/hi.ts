@@ -113,7 +113,7 @@ const written = (it: ValueNounsHi): TimeMessages => ({
       open: 'जवाब अभी नहीं',
       absent: 'पूछा ही नहीं',
     },
-    contradictions: (p) => `Violations: यहाँ ${count(p.here)}, वहाँ ${count(p.there)}।`,
+    contradictions: (p) => `पूरे रन की anomalies: यहाँ ${count(p.here)}, वहाँ ${count(p.there)}।`,
     more: (p) => `और ${count(p.n)}`,
     end: 'तुलना बंद कीजिए',
     endShort: 'बंद कीजिए',

@@ -2,6 +2,7 @@
 import { INCIDENT_CLASSES, KPIS, beginsFault, meetsTarget } from '../../engine/internal.ts';
 import type { Advice, Incident, KpiName, Targets } from '../../engine/internal.ts';
 import { count, duration, moment } from '../../i18n/format.ts';
+import { availabilityNotes, outcomeSum, windowName } from '../outcomes.ts';
 import { bullets, el, section, table } from '../report.ts';
 import type { Report, ReportElement } from '../report.ts';
 import { adviceText, eventOf, guaranteeLines, kpiText, namesOf, someOf } from './wording.ts';
@@ -9,23 +10,42 @@ import type { Wording } from './wording.ts';
 
 const unbroken = (text: string): string => text.replaceAll(' ', '\u00a0');
 
+function headlineOf(
+  { says: { report } }: Wording,
+  { counted: { requests, wrong }, outcomes }: Incident,
+): string {
+  const { overdue } = outcomes.wholeRun;
+  const waiting = overdue > 0 ? report.overdue({ n: overdue }) : '';
+  if (wrong > 0) return `${report.wrong({ n: wrong, of: requests })} ${waiting}`.trim();
+  return waiting || (requests > 0 ? report.fine({ n: requests }) : report.noRequests);
+}
+
+/** A line for each window, with the counts that the dashboard shows for it. */
+function windowLines(
+  { says }: Wording,
+  { outcomes: { wholeRun, latestFault, named }, at }: Incident,
+) {
+  return [wholeRun, named ?? latestFault].map((one) => {
+    if (!one || one.requests + one.overdue === 0) return null;
+    const parts = [
+      outcomeSum(says, one),
+      says.outcomes.answered(one.availability),
+      ...availabilityNotes(says, one),
+    ];
+    return el('p', el('b', windowName(says, one.window, at, true)), ` · ${parts.join(' · ')}`);
+  });
+}
+
 export function summaryOf(w: Wording, incident: Incident): ReportElement {
   const { report, classes } = w.says;
-  const { requests, wrong } = incident;
-  const [largest] = INCIDENT_CLASSES.toSorted((a, b) => incident.classes[b] - incident.classes[a]);
-  const headline =
-    wrong > 0
-      ? report.wrong({ n: wrong, of: requests })
-      : requests > 0
-        ? report.fine({ n: requests })
-        : report.noRequests;
+  const { classes: sizes, causes } = incident.counted;
+  const [largest] = INCIDENT_CLASSES.toSorted((a, b) => sizes[b] - sizes[a]);
   const { name, means } = classes[largest!];
   return el(
     'div.lead',
-    el('p', el('strong', headline)),
-    wrong > 0 && el('p', report.mostly({ kind: name, means })),
-    incident.waiting > 0 && el('p', el('strong', report.waiting({ n: incident.waiting }))),
-    incident.skipped > 0 && el('p', report.skipped({ n: incident.skipped })),
+    el('p', el('strong', headlineOf(w, incident))),
+    causes.length > 0 && el('p', report.mostly({ kind: name, means })),
+    windowLines(w, incident),
     guaranteeLines(w, incident).map((line) => el('p', line)),
   );
 }
@@ -40,9 +60,10 @@ const counted = (
 
 export function causesOf(w: Wording, incident: Incident): ReportElement {
   const { report, classes, reasons } = w.says;
-  const { causes, violations, staleReads, kpis } = incident;
+  const { causes, classes: sizes, wrong, inconsistent } = incident.counted;
+  const { notSent, anomalies } = incident.outcomes.wholeRun;
   const sumOf = (some: typeof causes) => counted(some.flatMap(({ operations }) => operations));
-  const rows = INCIDENT_CLASSES.filter((kind) => incident.classes[kind] > 0).map((kind) => {
+  const rows = INCIDENT_CLASSES.filter((kind) => sizes[kind] > 0).map((kind) => {
     const own = causes.filter((cause) => cause.class === kind);
     const evidence = own.map(({ reason, operations, first, last, sites }) => {
       const span = report.span({ from: moment(first), to: moment(last) });
@@ -56,19 +77,31 @@ export function causesOf(w: Wording, incident: Incident): ReportElement {
     });
     return [el('b', classes[kind].name), sumOf(own), evidence];
   });
-  const total = [el('b', report.total), sumOf(causes), report.harm(incident)];
-  const overlapping = { violations, staleReads, lostWrites: kpis.lostWrites! };
+  const unsent =
+    notSent > 0 ? [[el('b', report.notSent), count(notSent), report.notSentMeans]] : [];
+  const total = [
+    el('b', report.total),
+    notSent > 0 ? count(wrong) : sumOf(causes),
+    report.harm(incident.counted),
+  ];
   return section(
     report.why,
-    table(report.whyHeads, [...rows, total]),
-    Math.max(...Object.values(overlapping)) > 0 && el('p.note', report.overlap(overlapping)),
+    table(report.whyHeads, [...rows, ...unsent, total]),
+    inconsistent > anomalies && el('p.note', report.audited({ n: inconsistent - anomalies })),
   );
 }
 
-export function impactOf(w: Wording, { sites }: Incident): ReportElement {
-  const rows = sites.map(({ site, requests, unanswered, inconsistent, longestOutage }) => [
+export function impactOf(w: Wording, { counted: { sites } }: Incident): ReportElement {
+  const cell = (ids: readonly number[], n = 0) =>
+    el(
+      ids.length + n > 0 ? 'td.bad' : 'td',
+      counted(ids),
+      n > 0 && el('small', ` + ${w.says.outcomes.count.notSent({ n })}`),
+    );
+  const rows = sites.map(({ site, requests, unanswered, notSent, inconsistent, longestOutage }) => [
     [w.name('place', site), el('small', ` ${unbroken(w.says.report.requests({ n: requests }))}`)],
-    ...[unanswered, inconsistent].map((ids) => el(ids.length > 0 ? 'td.bad' : 'td', counted(ids))),
+    cell(unanswered, notSent),
+    cell(inconsistent),
     longestOutage > 0 ? duration(longestOutage) : '—',
   ]);
   return section(w.says.report.who, table(w.says.report.whoHeads, rows));
@@ -77,7 +110,10 @@ export function impactOf(w: Wording, { sites }: Incident): ReportElement {
 /** The most rows in an incident's timeline. Alerts are dropped first, as a lossy network raises dozens. */
 const ROWS_MAX = 30;
 
-export function timelineOf(w: Wording, { events, alerts, causes }: Incident): ReportElement {
+export function timelineOf(
+  w: Wording,
+  { events, alerts, counted: { causes } }: Incident,
+): ReportElement {
   const { report, reasons, alerts: alertNames } = w.says;
   // Group simultaneous interventions of the same kind into one row.
   const groups = new Map<string, { at: number; label: string; to: string[]; note: string }>();
@@ -119,15 +155,21 @@ export function timelineOf(w: Wording, { events, alerts, causes }: Incident): Re
 }
 
 /** A table cell with a KPI's value, plus a symbol and a word saying whether it meets its target. */
-export function kpiCell({ says }: Wording, name: KpiName, { kpis }: Incident, targets: Targets) {
-  const value = kpis[name];
+export function kpiCell({ says }: Wording, name: KpiName, incident: Incident, targets: Targets) {
+  const value = incident.counted.kpis[name];
   if (value === null) return el('td', el('small', says.kpis.none));
-  const isMet = meetsTarget(name, value, targets);
+  // A share of the requests that working replicas settled cannot meet a target on behalf of the others.
+  const { down, overdue, availability } = incident.outcomes.wholeRun;
+  const isPartial = name === 'availability' && down + overdue > 0;
+  const judged = isPartial ? availability.answered / (availability.closed + down) : value;
+  const isMet = meetsTarget(name, judged, targets) && !(isPartial && overdue > 0);
   const verdict = isMet ? `✓ ${says.kpis.met}` : `✕ ${says.kpis.missed}`;
+  const notes = availabilityNotes(says, { ...incident.outcomes.wholeRun, firstTry: null });
   return el(
     isMet ? 'td.good' : 'td.bad',
     el('b', kpiText(name, value)),
     el('small', ` ${unbroken(verdict)}`),
+    isPartial && el('small', ` (${notes.join(', ')})`),
   );
 }
 
@@ -171,7 +213,7 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
     pages: [
       [
         summaryOf(w, incident),
-        incident.wrong > 0 && causesOf(w, incident),
+        incident.counted.wrong > 0 && causesOf(w, incident),
         advice &&
           section(
             says.title,
@@ -180,10 +222,10 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
           ),
         el(
           'div.columns.dense',
-          incident.wrong > 0 && impactOf(w, incident),
+          incident.counted.wrong > 0 && impactOf(w, incident),
           section(kpis.title, table(kpis.heads, kpiRows)),
         ),
-        incident.events.length + incident.alerts.length + incident.wrong > 0 &&
+        incident.events.length + incident.alerts.length + incident.counted.wrong > 0 &&
           timelineOf(w, incident),
         facts.link !== null &&
           facts.link.length <= LINK_MAX &&

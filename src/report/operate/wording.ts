@@ -79,12 +79,11 @@ export function guaranteeLines(w: Wording, { broken, breached }: Incident): stri
   ];
 }
 
-export function adviceText({ says, name }: Wording, before: Incident, advice: Advice) {
-  const { kind, id, helps } = advice;
+export function adviceText({ says, name }: Wording, { counted: before }: Incident, advice: Advice) {
+  const { kind, id, helps, counted: after } = advice;
   const other = helps === 'unanswered' ? 'inconsistent' : 'unanswered';
-  const change = (harm: typeof helps) =>
-    says.advice[harm]({ from: before[harm], to: advice[harm] });
-  const joint = advice[other] > before[other] ? `, ${says.advice.but} ` : ', ';
+  const change = (harm: typeof helps) => says.advice[harm]({ from: before[harm], to: after[harm] });
+  const joint = after[other] > before[other] ? `, ${says.advice.but} ` : ', ';
   return {
     title: kind === 'no-bug' ? says.advice.noBug : kind === 'level' ? id : name(kind, id),
     text: `${change(helps)}${joint}${change(other)}`,
@@ -98,13 +97,14 @@ export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun
   const { battery, report } = w.says;
   const places = about.map((id) => w.name('place', id));
   const joint = { 'one-way': ' → ', 'partial-partition': ' ↔ ' }[test as string];
+  const { counted, outcomes } = incident;
   const cost =
-    incident.wrong === 0
-      ? report.fine({ n: incident.requests })
-      : battery.cost({ n: incident.requests, harm: report.harm(incident) });
+    counted.wrong + outcomes.wholeRun.overdue === 0
+      ? report.fine({ n: counted.requests })
+      : battery.cost({ n: counted.requests, harm: report.harm(counted) });
   // Whether the text names the violation. A broken guarantee is always named. An invariant that was never guaranteed is
   // named only if there are no inconsistent replies to report instead.
-  const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
+  const isNamed = incident.broken.length > 0 || counted.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,
     text: [

@@ -154,7 +154,7 @@ export class TimeMachine {
         this.onStepResult(found);
         return;
       case 'readings':
-        this.patch({ readings: found.values, cases: found.cases });
+        this.patch({ readings: found.values, cases: found.cases, requests: found.requests });
         return;
       case 'differ':
         if (found.branch === this.state.timelineResults?.beside) this.patch({ comparison: found });

@@ -41,7 +41,11 @@ const OWN = [
 
 type Own = Pick<State, (typeof OWN)[number]>;
 
-const NOTHING_MEASURED: Pick<TimelineResults, 'readings' | 'cases'> = { readings: null, cases: {} };
+const NOTHING_MEASURED: Pick<TimelineResults, 'readings' | 'cases' | 'requests'> = {
+  readings: null,
+  cases: {},
+  requests: {},
+};
 
 /** A seek that takes longer than this shows a progress indicator. */
 const SLOW_SEEK_MS = 300;
@@ -102,7 +106,7 @@ export class ComparisonRun implements App {
       // A side-by-side run is only ever queried for metrics, so ignore other kinds of result.
       onFound: (found) => {
         if (found.kind !== 'readings') return;
-        this.measured = { readings: found.values, cases: found.cases };
+        this.measured = { readings: found.values, cases: found.cases, requests: found.requests };
         this.publish();
       },
       onIntervened: (result) => this.hearIntervened(result),

@@ -237,7 +237,12 @@ export class Player {
     store.setState({ ...fresh, lesson: this.place, stopAt: keep ? playhead : scene.from });
     const isThere = isSameRun(run, scene.run) && playhead === scene.from;
     if (!keep && !isThere) actions.showRun(scene.run, scene.from);
-    if (scene.shown && (!keep || step.exercise)) actions.lookAt(scene.shown);
+    if (scene.shown) {
+      const { window, ...focus } = scene.shown;
+      if (!keep || step.exercise || window) actions.lookAt(scene.shown);
+      // The key stays on screen after the lesson, but its window must not.
+      if (window) this.cleanups.push(() => actions.lookAt(focus));
+    }
     this.isActing = false;
     if (keep) this.finish(false);
     else if (!step.gate && !step.bet) this.play();

@@ -42,7 +42,9 @@ function chosenFocus({ run, scenario }: State): LinkContent['shown'] {
       ? BUILT_IN.find(({ name }) => name === run.scenario)
       : run.scenario;
   const { shown } = scenario;
-  return shown && !isSameRunPart(shown, own?.shown) ? shown : null;
+  return shown && !isSameRunPart(shown, own?.shown)
+    ? { service: shown.service, key: shown.key }
+    : null;
 }
 
 /** Builds the share link for playback position `shown`. `hash` is the trace hash at that time, if known. */

@@ -38,19 +38,27 @@ export const outcomesOf = (operations: Operations): Outcomes => ({
 export const userOperations = (operations: Operations): Operations =>
   recountOf(operations).hands.map((position) => operations[position]!);
 
-/**
- * Picks the violation to highlight. Prefers the latest one revealed by the user's own operations. Falls back to the
- * first since the network last changed, and then to the first in the run.
- */
-export function leadingViolation({
-  violations,
-  operations,
-  periods,
-}: Pick<RunSummary, 'violations' | 'operations' | 'periods'>): FoundViolation | undefined {
-  const own = new Set(violations.length > 1 ? userOperations(operations).map(({ id }) => id) : []);
-  const { since } = periods.at(-1)!;
-  const caused = own.size > 0 ? violations.findLast(({ blame }) => own.has(blame)) : undefined;
-  return caused ?? violations.find(({ time }) => time >= since) ?? violations[0];
+/** The violations that were found in the window, or all if it has none. */
+export function violationsIn(
+  { violations }: RunSummary,
+  { window }: RunSummary['outcomes'],
+): readonly FoundViolation[] {
+  const own = violations.filter(
+    ({ time }) => time >= window.since && time <= (window.until ?? time),
+  );
+  return own.length > 0 ? own : violations;
+}
+
+/** The violation whose proof explains the window's example: its own, else one that involves it, else the first. */
+export function leadingViolation(
+  slice: RunSummary,
+  outcomes = slice.outcomes,
+): FoundViolation | undefined {
+  const { violation, record } = outcomes.example ?? {};
+  const own = violationsIn(slice, outcomes);
+  return (
+    violation ?? own.find(({ operations }) => record && operations.includes(record.id)) ?? own[0]
+  );
 }
 
 /** Collects the operations involved in a linearizability violation, plus any others that read the same versions. */

@@ -1,5 +1,5 @@
 import type { Intervention, Micros } from '../../engine/index.ts';
-import type { CaseGroup } from '../../engine/internal.ts';
+import type { CaseGroup, RequestList } from '../../engine/internal.ts';
 import type { Comparison, TimelineCounts, Stepped, Stride } from '../../worker/shared/messages.ts';
 import type { Branch } from '../../worker/shared/slice-types.ts';
 
@@ -35,6 +35,8 @@ export interface TimelineResults {
    * casesOf: metric }`.
    */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
+  /** The requests behind a figure, keyed by the JSON of `{ requestsOf: query, at }`. */
+  readonly requests?: Readonly<Record<string, RequestList>>;
 }
 
 export interface Speed {

@@ -18,7 +18,7 @@ const FORMATS: Readonly<Record<NamedReading['unit'], (value: number) => string>>
 export const formatReading = ({ unit }: NamedReading, value: number | null): string =>
   value === null ? '—' : FORMATS[unit](value);
 
-function useWanted(requests: readonly string[]): void {
+export function useWanted(requests: readonly string[]): void {
   const { requestTimeline } = useActions();
   const json = JSON.stringify(requests);
   useEffect(() => {

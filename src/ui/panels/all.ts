@@ -6,7 +6,7 @@ import { AboutPanel } from './about/about.tsx';
 import { KeysPanel } from './keys/keys.tsx';
 import { MorePanel } from './more/more.tsx';
 import { OpenPanel } from './more/open.tsx';
-import { OperationsPanel } from './operations/operations.tsx';
+import { OperationsPanel } from './operations/operations-panel.tsx';
 import { SharePanel } from './share/share.tsx';
 import { SpeedPanel } from './speed/speed.tsx';
 import { WhyPanel } from './why/why.tsx';

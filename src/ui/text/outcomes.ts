@@ -1,15 +1,7 @@
 /** Words and grades for the outcomes of a window, shared by every screen that shows a total. */
-import type { Availability, Micros, Scenario } from '../../engine/index.ts';
-import { ANOMALY_OUTCOMES } from '../../engine/internal.ts';
-import type {
-  JudgedRequest,
-  OutcomeCounts,
-  OutcomeVerdict,
-  OutcomeWindow,
-  Outcomes,
-} from '../../engine/internal.ts';
+import type { Availability, Scenario } from '../../engine/index.ts';
+import type { JudgedRequest, OutcomeVerdict, Outcomes } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
-import { wholeSeconds } from '../../i18n/format.ts';
 import { personName } from '../../i18n/names.ts';
 import { focusOf } from '../../store/run/focus.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
@@ -18,21 +10,7 @@ import { availabilityGrade, isOverdrawn } from './figures.ts';
 import type { Grade } from './figures.ts';
 import { amountAsked } from './phone-text.ts';
 
-export function windowName(
-  { outcomes: { window: text } }: Messages,
-  { kind, since, until, faults }: OutcomeWindow,
-  now: Micros,
-  isWholeRun = false,
-): string {
-  if (kind === 'run') return isWholeRun ? text.wholeRun : text.soFar;
-  if (kind === 'named')
-    return until === null ? text.since({ since }) : text.between({ since, until });
-  // Links that are cut one by one are a single fault, but a partition for only a part of the window.
-  const kinds = faults.includes('cut') ? faults.filter((fault) => fault !== 'partition') : faults;
-  const names: Partial<Record<string, string>> = text.during;
-  const name = kinds.length > 1 ? text.during.several : (names[kinds[0]!] ?? text.during.one);
-  return `${name} · ${until === null ? wholeSeconds(now - since) : text.ended({ length: until - since })}`;
-}
+export { anomalyParts, windowName } from '../../report/outcomes.ts';
 
 /** Grades the window's availability, or one side's `share` of it. Requests that wait too long rule out `good`. */
 export function outcomeGrade(
@@ -80,13 +58,6 @@ export function verdictOf(
     ? { grade: GRADES[verdict], text: text[verdict] }
     : { grade: 'none', text: text.unchecked };
 }
-
-/** The kinds of anomaly that occurred. Their counts add up to `anomalies`. */
-export const anomalyParts = ({ outcomes: { count } }: Messages, outcomes: OutcomeCounts) =>
-  ANOMALY_OUTCOMES.filter((figure) => outcomes[figure] > 0).map((figure) => ({
-    figure,
-    text: count[figure]({ n: outcomes[figure] }),
-  }));
 
 /** One sentence on what an anomalous request was told, and what it should have seen. */
 export function anomalyText(

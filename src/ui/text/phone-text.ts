@@ -25,8 +25,7 @@ export const requestVerb = (change: Change | Replacement): 'pay' | 'add' | 'set'
   change.kind === 'set' ? 'set' : changeVerb(change);
 
 /** Returns the amount in rupees that an operation requests; 0 for a read. */
-export function amountAsked(operation: OperationRecord): number {
-  const { op } = operation;
+export function amountAsked({ op }: Pick<OperationRecord, 'op'>): number {
   if (op.f === 'update') return amountIn(op.change);
   return op.f === 'read' ? 0 : (op.data ?? 0);
 }

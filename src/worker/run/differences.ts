@@ -9,6 +9,7 @@ import type {
   Differences,
 } from '../shared/messages.ts';
 import type { OperationId, OperationRecord, Simulation } from '../../engine/index.ts';
+import { countOutcomes } from '../../engine/internal.ts';
 import { groupsIn } from '../shared/groups.ts';
 import { shownKey } from './picture.ts';
 
@@ -89,11 +90,11 @@ function isApart(simulation: Simulation): boolean {
 }
 
 function standingOf(simulation: Simulation): ComparedRunState {
-  const { violations, lostWrites } = simulation.measures();
+  const { anomalies, lostWrite } = countOutcomes(simulation).wholeRun;
   const key = shownKey(simulation.scenario);
   return {
-    contradictions: violations.length,
-    lost: lostWrites.length,
+    contradictions: anomalies,
+    lost: lostWrite,
     apart: isApart(simulation),
     values: simulation.replicas.map(({ slot }) => simulation.held(slot, key)?.data ?? null),
   };

@@ -10,13 +10,16 @@ import { soldOf } from '../shared/sold.ts';
 /** The engine goes on counting only while it is given the same `part` object. */
 const parts = new WeakMap<Scenario['services'], { name: string; part: OutcomeScope['part'] }>();
 
-export function scopeOf(scenario: Scenario): OutcomeScope {
+export function scopeOf(simulation: Simulation, scenario: Scenario): OutcomeScope {
   const { services, shown } = scenario;
   const { service, key } = focusOf(scenario);
   const name = `${service}/${key}`;
   if (parts.get(services)?.name !== name)
     parts.set(services, { name, part: measuredPart(scenario) });
-  return { part: parts.get(services)!.part, named: shown?.window };
+  return {
+    part: parts.get(services)!.part,
+    named: shown?.window ?? simulation.scenario.shown?.window,
+  };
 }
 
 /** Leaves out violations, which the window's verdict covers, and convergence, which is due only at a run's end. */
@@ -27,7 +30,7 @@ function breaksInvariant(simulation: Simulation, measures: Measures): boolean {
 }
 
 export function figuresOf(simulation: Simulation, scenario: Scenario, measures: Measures): Figures {
-  const { outcomes, wholeRun, series } = countOutcomes(simulation, scopeOf(scenario));
+  const { outcomes, wholeRun, series } = countOutcomes(simulation, scopeOf(simulation, scenario));
   const periods = shownPeriods(scenario, measures.periods);
   // Give each side the order and the pattern that it had on the map.
   const partition = periods.findLast(

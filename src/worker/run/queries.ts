@@ -1,8 +1,9 @@
 /** Answers the timeline's queries (event counts, next or previous event, branch comparison) in time slices. */
-import { casesOf, evaluate } from '../../engine/internal.ts';
-import type { CaseGroup, Reading } from '../../engine/internal.ts';
+import { casesOf, evaluate, listRequests } from '../../engine/internal.ts';
+import type { CaseGroup, Reading, RequestList, RequestQuery } from '../../engine/internal.ts';
 import type { Micros, Run, Simulation } from '../../engine/index.ts';
 import { differences } from './differences.ts';
+import { scopeOf } from './figures.ts';
 import { createSimulation } from './full-engine.ts';
 import { checkpointOf } from '../shared/messages.ts';
 import type { RunQueryResult, RunQuery } from '../shared/messages.ts';
@@ -26,6 +27,7 @@ interface Job {
   readonly run: Run;
   readonly work: Work;
 }
+type Wanted = Reading | { casesOf: Reading } | { requestsOf: RequestQuery; at: Micros };
 type Of<Kind extends RunQuery['kind']> = Extract<RunQuery, { readonly kind: Kind }>;
 
 /** Returns a string of all replicas' current versions of the displayed key, for comparison. */
@@ -110,18 +112,24 @@ export class QueryRunner {
   private *read({ kind, time, readings }: Of<'readings'>): Work {
     const { host } = this;
     const at = Math.min(time, host.ahead.now);
-    const requests = readings.map((json) => JSON.parse(json) as Reading | { casesOf: Reading });
-    const ofValues = requests.filter((one): one is Reading => !('casesOf' in one));
+    const requests = readings.map((json) => JSON.parse(json) as Wanted);
+    const ofValues = requests.filter(
+      (one): one is Reading => !('casesOf' in one || 'requestsOf' in one),
+    );
     const under = yield* this.otherRuns.catchUp(ofValues, host.at(at));
     const simulation = host.at(at);
     const values: Record<string, number | null> = {};
     const cases: Record<string, CaseGroup[]> = {};
+    const lists: Record<string, RequestList> = {};
     for (const [i, json] of readings.entries()) {
       const request = requests[i]!;
       if ('casesOf' in request) cases[json] = casesOf(request.casesOf, simulation);
-      else values[json] = evaluate(request, simulation, under).value;
+      else if ('requestsOf' in request) {
+        const then = request.at < at ? host.at(request.at) : simulation;
+        lists[json] = listRequests(then, request.requestsOf, scopeOf(then, host.focusedScenario));
+      } else values[json] = evaluate(request, simulation, under).value;
     }
-    this.report({ kind, values, cases });
+    this.report({ kind, values, cases, requests: lists });
   }
 
   private *stepOn(query: Of<'step'>): Work {

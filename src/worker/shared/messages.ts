@@ -9,7 +9,7 @@ import type {
   OperationRecord,
   Outcome,
 } from '../../engine/index.ts';
-import type { CaseGroup } from '../../engine/internal.ts';
+import type { CaseGroup, RequestList } from '../../engine/internal.ts';
 import type { Branch, ServiceInspection, RunSummary } from './slice-types.ts';
 import type { FeedDelta } from './feed-delta.ts';
 import type { Metrics } from './metrics.ts';
@@ -108,7 +108,7 @@ export type RunQuery =
   | { readonly kind: 'no-step' }
   /**
    * Evaluates metrics at `time`. Each string is a metric definition (`Reading`) as JSON. To list the items that a
-   * metric counted, send `{casesOf: reading}` instead.
+   * metric counted, send `{casesOf: reading}` instead. `{requestsOf: query, at}` lists the requests behind a figure.
    */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
   /** Compares the current run with `run` at `time`. `branch` is the id of the timeline branch holding `run`. */
@@ -148,6 +148,7 @@ export type RunQueryResult =
   | {
       readonly kind: 'readings';
       readonly values: Readonly<Record<string, number | null>>;
+      readonly requests: Readonly<Record<string, RequestList>>;
       readonly cases: Readonly<Record<string, readonly CaseGroup[]>>;
     }
   /** A query failed, e.g. because its code did not load or the run being compared threw an error. */

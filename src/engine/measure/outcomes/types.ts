@@ -128,6 +128,7 @@ export interface RequestFilter {
     | 'availability'
     | 'firstTry'
     | 'latency';
+  readonly wholeRun?: boolean;
   readonly side?: number;
   readonly place?: number;
 }

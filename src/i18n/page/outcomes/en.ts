@@ -35,6 +35,8 @@ export const en = {
       overdrawn: 'Overdrawn',
       diverged: (p: Count) => (p.n === 0 ? 'Diverged' : `${plural(p.n, 'replica')} behind`),
     },
+    answered: (p: { answered: number; closed: number }) =>
+      `${count(p.answered)} of ${count(p.closed)} answered`,
     count: {
       requests: (p: Count) => plural(p.n, 'request'),
       correct: (p: Count) => `${count(p.n)} correct`,
@@ -50,6 +52,7 @@ export const en = {
       later: (p: Count) => `${count(p.n)} after the repair`,
       overwritten: (p: Count) => `${count(p.n)} overwritten`,
       down: (p: Count) => `${count(p.n)} to a replica that was down`,
+      firstTry: (p: Count) => `${count(p.n)} answered at the first try`,
       waiting: (p: Count) => `${count(p.n)} waiting`,
       overdue: (p: Count) => `${count(p.n)} waiting past the deadline`,
     },

@@ -33,6 +33,7 @@ export const hiLatn: OutcomeMessages = {
       overdrawn: 'Overdraft hua',
       diverged: (p) => (p.n === 0 ? 'Diverged' : `${plural(p.n, 'replica')} peeche`),
     },
+    answered: (p) => `${count(p.closed)} mein se ${count(p.answered)} ko jawab`,
     count: {
       requests: (p) => plural(p.n, 'request'),
       correct: (p) => `${count(p.n)} sahi`,
@@ -47,6 +48,7 @@ export const hiLatn: OutcomeMessages = {
       later: (p) => `${count(p.n)} repair ke baad`,
       overwritten: (p) => `${count(p.n)} overwritten`,
       down: (p) => `${count(p.n)} band replica ko`,
+      firstTry: (p) => `${count(p.n)} ko pehli koshish mein jawab`,
       waiting: (p) => `${count(p.n)} intezaar mein`,
       overdue: (p) => `${count(p.n)} deadline ke baad bhi intezaar mein`,
     },

@@ -33,6 +33,7 @@ export const hi: OutcomeMessages = {
       overdrawn: 'ओवरड्राफ़्ट हुआ',
       diverged: (p) => (p.n === 0 ? 'Diverged' : `${count(p.n)} replica पीछे`),
     },
+    answered: (p) => `${count(p.closed)} में से ${count(p.answered)} को जवाब`,
     count: {
       requests: (p) => `${count(p.n)} रिक्वेस्ट`,
       correct: (p) => `${count(p.n)} सही`,
@@ -47,6 +48,7 @@ export const hi: OutcomeMessages = {
       later: (p) => `${count(p.n)} रिपेयर के बाद`,
       overwritten: (p) => `${count(p.n)} ओवरराइट`,
       down: (p) => `${count(p.n)} बंद replica को`,
+      firstTry: (p) => `${count(p.n)} को पहली कोशिश में जवाब`,
       waiting: (p) => `${count(p.n)} इंतज़ार में`,
       overdue: (p) => `${count(p.n)} डेडलाइन के बाद भी इंतज़ार में`,
     },

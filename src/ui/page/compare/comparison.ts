@@ -1,45 +1,36 @@
 import type { Availability, Micros } from '../../../engine/index.ts';
+import { latestPartition } from '../../../engine/index.ts';
 import { enabledBugs } from '../../../store/run/fault-status.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import { metricsOf } from '../../../worker/shared/metrics.ts';
-import type { Metrics, ShownSide, State } from '../../../store/state/state.ts';
+import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
+import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
+import type { State } from '../../../store/state/state.ts';
 import { shortTime } from '../../../i18n/format.ts';
-import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
-import { availabilityGrade, consistencyOf, sumAvailability } from '../../text/figures.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { outcomeGrade, verdictOf } from '../../text/outcomes.ts';
 
-export type ComparedSystem = Pick<State, 'scenario' | 'slice' | 'replaying' | 'trouble'>;
+export type ComparedSystem = Pick<
+  State,
+  'scenario' | 'slice' | 'showWholeRun' | 'replaying' | 'trouble'
+>;
 
-export interface AvailabilityBars {
-  /** The sides of the latest partition; empty if there has been no partition. */
-  readonly sides: readonly ShownSide[];
-  /** Availability of all clients since the latest partition healed, or since the start. Null during a partition. */
-  readonly all: Availability | null;
-}
-
-export function availabilityBars({ periods, byPlace }: Metrics): AvailabilityBars {
-  const latest = periods.findLastIndex(({ sides }) => sides.length > 1);
-  const partition = periods[latest];
-  if (!partition) return { sides: [], all: sumAvailability(byPlace) };
-  const since = periods.slice(latest + 1).flatMap(({ sides }) => sides);
-  return { sides: partition.sides, all: partition.until === null ? null : sumAvailability(since) };
-}
+const shownBy = ({ slice, showWholeRun }: ComparedSystem): ShownOutcomes =>
+  outcomesIn(slice, showWholeRun);
 
 const hasRun = ({ replaying, trouble }: ComparedSystem): boolean =>
   replaying !== 'blank' && trouble === null;
 
-const largest = (systems: readonly ComparedSystem[], of: (metrics: Metrics) => number[]): number =>
-  Math.max(1, ...systems.filter(hasRun).flatMap(({ slice }) => of(metricsOf(slice))));
+const largest = (
+  systems: readonly ComparedSystem[],
+  of: (outcomes: ShownOutcomes) => number,
+): number => Math.max(1, ...systems.filter(hasRun).map(shownBy).map(of));
 
 /** The scale of the anomaly bars: the largest anomaly count in any of the compared runs. */
 export const countScale = (systems: readonly ComparedSystem[]): number =>
-  largest(systems, ({ violations, staleReads, lostWrites }) => [
-    violations,
-    staleReads,
-    lostWrites,
-  ]);
+  largest(systems, ({ anomalies }) => anomalies);
 
 export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
-  largest(systems, ({ writeLatency }) => [writeLatency.p99 ?? 0]);
+  largest(systems, ({ latency }) => latency.p99 ?? 0);
 
 /** The best runs by each criterion, as indices into the list of compared runs. */
 export interface Winners {
@@ -67,37 +58,34 @@ const worstOf = (all: readonly Availability[]): Availability | undefined =>
   all.toSorted((a, b) => a.answered / a.closed - b.answered / b.closed)[0];
 
 /** The availability figures used to rank a run: one per partition side that had requests, or else the total. */
-function judged(metrics: Metrics): Availability[] {
-  const { sides, all } = availabilityBars(metrics);
-  return (sides.length > 0 ? sides : [all!]).filter(({ closed }) => closed > 0);
+function judged({ sides, availability }: ShownOutcomes): Availability[] {
+  return (sides.length > 0 ? sides : [availability]).filter(({ closed }) => closed > 0);
 }
 
 /**
  * Picks the best of the compared runs. Returns null until every run has completed at least one request. Also returns
  * null if a run has an injected bug, which would make the ranking unfair.
  */
-export function winnersOf(
-  text: DashboardMessages,
-  systems: readonly ComparedSystem[],
-): Winners | null {
+export function winnersOf(words: Messages, systems: readonly ComparedSystem[]): Winners | null {
   const isSound = (system: ComparedSystem) =>
     hasRun(system) && enabledBugs(system.scenario).length === 0;
   if (systems.length === 0 || !systems.every(isSound)) return null;
   const metrics = systems.map(({ slice }) => metricsOf(slice));
-  const figures = metrics.map(judged);
+  const counted = systems.map(shownBy);
+  const figures = counted.map(judged);
   if (figures.some((each) => each.length === 0)) return null;
-  const available = positions(figures, (each) =>
-    each.every((figure) => availabilityGrade(figure) === 'good'),
+  const available = positions(counted, (outcomes) =>
+    judged(outcomes).every((figure) => outcomeGrade(outcomes, figure) === 'good'),
   );
   const lowest = figures.map((each) => worstOf(each)!);
-  const medians = metrics.map(({ writeLatency }) => writeLatency.p50);
+  const medians = counted.map(({ latency }) => latency.p50);
   const measured = medians.filter((p50) => p50 !== null);
   const bestP50 = measured.length === 0 ? null : Math.min(...measured);
-  const { sides } = availabilityBars(metrics[0]!);
+  const sides = counted[0]!.sides.length > 0 ? latestPartition(metrics[0]!.periods)!.sides : [];
   const consistentAmong = (kind: 'isRegister' | 'merges'): number[] | null => {
     const among = positions(systems, ({ scenario }) => focusOf(scenario)[kind]);
     const isGood = (index: number): boolean =>
-      consistencyOf(text, systems[index]!.scenario, metrics[index]!).grade === 'good';
+      verdictOf(words, systems[index]!.scenario, metrics[index]!, counted[index]!).grade === 'good';
     return among.length === 0 ? null : among.filter(isGood);
   };
   return {

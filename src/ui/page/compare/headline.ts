@@ -25,9 +25,9 @@ export function headlineOf(
   text: CompareMessages,
   systems: readonly Named[],
 ): string | null {
-  const winners = winnersOf(text.rows, systems);
+  const winners = winnersOf(shell.words, systems);
   if (!winners) return null;
-  const { headline, rows } = text;
+  const { headline } = text;
   const names = systemNames(shell, systems);
   const part = (label: string, those: readonly number[], figure?: string | null): string => {
     const who = those.map((index) => names[index]).join(', ') || headline.none;
@@ -40,7 +40,7 @@ export function headlineOf(
       ? part(headline.available(winners), winners.available, worst && availabilityText(worst))
       : `${headline.answered(winners)}: ${each.join(', ')}`,
     ...(['linearizable', 'converged'] as const).flatMap((kind) =>
-      winners[kind] ? [part(rows.consistency[kind], winners[kind])] : [],
+      winners[kind] ? [part(shell.words.outcomes.verdict[kind], winners[kind])] : [],
     ),
     ...(bestP50 === null ? [] : [part(headline.fastest, winners.fastest, shortTime(bestP50))]),
   ].join('\u00a0· ');

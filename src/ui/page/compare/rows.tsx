@@ -2,24 +2,19 @@ import { use } from 'react';
 import type { ReactNode } from 'react';
 import type { Availability } from '../../../engine/index.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import { metricsOf } from '../../../worker/shared/metrics.ts';
-import type { Metrics } from '../../../store/state/state.ts';
+import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
+import type { Metrics, ShownOutcomes } from '../../../worker/shared/metrics.ts';
+import { availabilityNotes } from '../../../report/outcomes.ts';
 import { count, shortTime } from '../../../i18n/format.ts';
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
-import { useApp, useMessages } from '../../base/context.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { useEverySystem } from '../../base/systems.ts';
-import {
-  availabilityGrade,
-  availabilityText,
-  consistencyOf,
-  hasClients,
-  sideColour,
-  sumAvailability,
-} from '../../text/figures.ts';
+import { availabilityText, sideColour } from '../../text/figures.ts';
+import { anomalyParts, outcomeGrade, verdictOf, windowName } from '../../text/outcomes.ts';
 import { sideName } from '../../text/sides.ts';
 import type { Grade } from '../../text/figures.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
-import { availabilityBars } from './comparison.ts';
+import type { ComparedSystem } from './comparison.ts';
 import { Scales } from './scales.tsx';
 import { useSeeWhy } from '../dashboard/use-see-why.ts';
 import './rows.css';
@@ -27,6 +22,7 @@ import './rows.css';
 interface Part {
   readonly says: CompareMessages;
   readonly metrics: Metrics;
+  readonly outcomes: ShownOutcomes;
 }
 
 export function ComparisonRows(props: {
@@ -37,13 +33,15 @@ export function ComparisonRows(props: {
   const { says: messages, name } = props;
   const scales = use(Scales);
   const metrics = useApp(({ slice }) => metricsOf(slice));
+  const outcomes = useApp(({ slice, showWholeRun }) => outcomesIn(slice, showWholeRun));
+  const part = { says: messages, metrics, outcomes };
   return (
     <div className="lane-rows">
       {name}
-      <AvailabilityRows says={messages} metrics={metrics} />
-      <ConsistencyRows says={messages} metrics={metrics} scale={scales.count} />
+      <AvailabilityRows {...part} />
+      <ConsistencyRows {...part} scale={scales.count} />
       <div>
-        <LatencyRows says={messages} metrics={metrics} scale={scales.latency} />
+        <LatencyRows {...part} scale={scales.latency} />
         {props.children}
       </div>
     </div>
@@ -53,7 +51,8 @@ export function ComparisonRows(props: {
 function Group(props: {
   readonly term: string;
   readonly beside: ReactNode;
-  readonly note?: string | false;
+  readonly note?: string;
+  readonly isNoteMinor?: boolean;
   readonly children: ReactNode;
 }) {
   return (
@@ -63,7 +62,7 @@ function Group(props: {
       </p>
       <dl>{props.children}</dl>
       {props.note && (
-        <small className="lane-note" data-minor="">
+        <small className="lane-note" data-minor={props.isNoteMinor ? '' : undefined}>
           {props.note}
         </small>
       )}
@@ -102,13 +101,15 @@ function Bar(props: {
   );
 }
 
-function AvailabilityRows({ says: messages, metrics }: Part) {
+function AvailabilityRows({ says: messages, metrics, outcomes }: Part) {
   const words = useMessages();
   const { availability } = messages.rows;
   const scenario = useApp((state) => state.scenario);
-  const { sides, all } = availabilityBars(metrics);
+  const isWholeRun = useApp((state) => state.showWholeRun);
+  const { openRequests } = useActions();
+  const { sides } = outcomes;
   const bar = (label: string, figure: Availability, colour?: string) => {
-    const grade = availabilityGrade(figure);
+    const grade = outcomeGrade(outcomes, figure);
     const share = figure.answered / Math.max(1, figure.closed);
     return (
       <Bar key={label} {...{ label, grade, share }} {...(colour && { colour })}>
@@ -118,35 +119,48 @@ function AvailabilityRows({ says: messages, metrics }: Part) {
       </Bar>
     );
   };
-  const when = sides.length > 0 ? availability.inPartition : availability.gloss;
+  const beside = (
+    <>
+      <small>{windowName(words, outcomes.window, metrics.time, isWholeRun)}</small>
+      <button
+        type="button"
+        aria-label={words.outcomes.answered(outcomes.availability)}
+        onClick={() => openRequests({ figure: 'availability' })}
+      />
+    </>
+  );
   return (
-    <Group term={availability.term} beside={<small>{when}</small>}>
-      {sides
-        .filter((side) => hasClients(scenario, side))
-        .map((side) => bar(sideName(words, scenario, [side.name]), side, sideColour(side)))}
-      {all && bar(sides.length > 0 ? messages.afterwards : availability.all, all)}
+    <Group
+      term={availability.term}
+      beside={beside}
+      note={availabilityNotes(words, outcomes).join(' · ')}
+    >
+      {sides.map((side) => bar(sideName(words, scenario, [side.name]), side, sideColour(side)))}
+      {sides.length === 0 && bar(availability.all, outcomes.availability)}
     </Group>
   );
 }
 
-const ANOMALIES = ['violations', 'staleReads', 'lostWrites'] as const;
+const countsAnomalies = ({ scenario, slice }: ComparedSystem): boolean =>
+  focusOf(scenario).isRegister || slice.wholeRun.anomalies > 0;
 
-function ConsistencyRows({ says: messages, metrics, scale }: Part & { readonly scale: number }) {
+function ConsistencyRows({
+  says: messages,
+  metrics,
+  outcomes,
+  scale,
+}: Part & { readonly scale: number }) {
   const words = useMessages();
   const seeWhy = useSeeWhy(metrics);
   const scenario = useApp((state) => state.scenario);
-  const { consistency } = messages.rows;
-  const { grade, text } = consistencyOf(messages.rows, scenario, metrics);
-  // Choose the anomalies to report. CRDT data is not meant to be linearizable, so only its lost writes count.
-  const { merges, isRegister } = focusOf(scenario);
-  const checked: readonly string[] = isRegister ? ANOMALIES : merges ? ['lostWrites'] : [];
+  const { anomalies, overwritten } = outcomes;
+  const { grade, text: verdictText } = verdictOf(words, scenario, metrics, outcomes);
+  // Where no checker applies, a zero would suggest that the run had passed.
+  const isCounted = useApp(countsAnomalies);
   // The compared runs share one table, so a row that any run needs is shown for all of them.
-  const hasRegisters = useEverySystem((apps) =>
-    apps.some(({ store }) => focusOf(store.getState().scenario).isRegister),
+  const hasRow = useEverySystem((apps) =>
+    apps.some(({ store }) => countsAnomalies(store.getState())),
   );
-  const anomalies = ANOMALIES.filter((kind) => hasRegisters || checked.includes(kind));
-  // Say "not linearizable" instead of the number of violations, which the next row already shows.
-  const verdictText = metrics.violations > 0 ? consistency.notLinearizable : text;
   const verdict = (
     <>
       <strong className="lane-verdict" data-grade={grade} aria-hidden="true">
@@ -160,34 +174,37 @@ function ConsistencyRows({ says: messages, metrics, scale }: Part & { readonly s
       />
     </>
   );
-  const note =
-    isRegister &&
-    grade === 'good' &&
-    metrics.lostWrites > 0 &&
-    consistency.lostUnseen({ answers: sumAvailability(metrics.byPlace).answered });
+  const parts = anomalyParts(words, outcomes).map(({ text }) => text);
+  const note = [
+    anomalies > 0 && `= ${parts.join(' + ')}`,
+    overwritten > 0 && words.outcomes.count.overwritten({ n: overwritten }),
+  ];
   return (
-    <Group term={consistency.term} beside={verdict} note={note}>
-      {anomalies.map((kind, index) => (
+    <Group
+      term={messages.rows.consistency.term}
+      beside={verdict}
+      note={note.filter(Boolean).join(' · ')}
+      isNoteMinor
+    >
+      {hasRow && (
         <Bar
-          key={kind}
-          label={consistency.names[kind]}
-          share={checked.includes(kind) ? metrics[kind] / scale : 0}
-          grade={!checked.includes(kind) ? 'none' : metrics[kind] === 0 ? 'good' : 'bad'}
-          minor={index > 0}
+          label={messages.anomalies}
+          share={anomalies / scale}
+          grade={anomalies > 0 ? 'bad' : isCounted ? 'good' : 'none'}
         >
-          {checked.includes(kind) ? count(metrics[kind]) : '–'}
+          {isCounted ? count(anomalies) : '–'}
         </Bar>
-      ))}
+      )}
     </Group>
   );
 }
 
-function LatencyRows({ says: messages, metrics, scale }: Part & { readonly scale: number }) {
+function LatencyRows({ says: messages, outcomes, scale }: Part & { readonly scale: number }) {
   const { latency } = messages.rows;
   return (
     <Group term={latency.term} beside={<small>{latency.gloss}</small>}>
       {(['p50', 'p99'] as const).map((quantile, index) => {
-        const micros = metrics.writeLatency[quantile];
+        const micros = outcomes.latency[quantile];
         return (
           <Bar
             key={quantile}

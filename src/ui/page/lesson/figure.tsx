@@ -158,12 +158,12 @@ function Bars({ tongue: context, rows, runs }: DrawingProps<'bars'>) {
   const longest = Math.max(1, ...rows.map(({ p50 }) => p50));
   return (
     <>
-      {rows.map(({ p50, violations }, index) => (
+      {rows.map(({ p50, anomalies }, index) => (
         <div key={index} className="figure-bar">
           <span>
             {runs[index]} ·{' '}
-            <b data-outcome={violations > 0 ? 'failed' : 'ok'}>
-              {messages.violations({ n: violations })}
+            <b data-outcome={anomalies > 0 ? 'failed' : 'ok'}>
+              {context.words.outcomes.count.anomalies({ n: anomalies })}
             </b>
           </span>{' '}
           <i style={{ width: `${(75 * p50) / longest}%` }} /> <b>{duration(p50)}</b>
@@ -187,8 +187,7 @@ export function StaleNote({ tongue: context }: LessonTextProps) {
   const isBehind = new Set(running.map(({ value }) => value)).size > 1;
   const isUnread = useApp(
     ({ slice }) =>
-      slice.violations.length === 0 &&
-      slice.meters.staleReads === 0 &&
+      slice.wholeRun.anomalies === 0 &&
       (isBehind || slice.phones.some(({ outOfDateBy }) => outOfDateBy !== null)),
   );
   return isUnread && <p className="lesson-stale">{linkTerms(context.says.figures.unread)}</p>;

@@ -1,15 +1,14 @@
 import type { ReactNode } from 'react';
+import type { RequestFilter } from '../../../engine/internal.ts';
 import { loadCap } from '../../../i18n/catalogues.ts';
 import type { CapMessages } from '../../../i18n/cap/en.ts';
-import { markedIds } from '../../../store/run/marked.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import { Panel } from '../../base/panel/panel.tsx';
-import { useMessages } from '../../base/context.ts';
+import { useActions, useMessages } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { linkTerms } from '../../base/terms.tsx';
-import { operationsWithReplies } from '../../text/evidence.ts';
 import { sideName } from '../../text/sides.ts';
-import { OperationsLink } from '../meters/operations-link.tsx';
+import { NumberButton } from '../../base/buttons.tsx';
 import { useThrottledRun } from '../meters/use-throttled-run.ts';
 import './cap-panel.css';
 
@@ -90,35 +89,34 @@ interface EvidenceProps {
   readonly slice: RunSummary;
 }
 
-function ConsistencyEvidence({ says: text, slice }: EvidenceProps) {
-  const answers = operationsWithReplies(slice.operations);
-  const bad = slice.violations.map(({ blame }) => blame);
-  if (bad.length > 0) {
-    return (
-      <OperationsLink n={bad.length} ids={() => bad}>
-        {text.contradict({ bad: bad.length, of: answers.length })}
-      </OperationsLink>
-    );
-  }
-  if (slice.verdict === 'unknown') return text.notKnown;
+function RunFigure({ figure, children }: RequestFilter & { readonly children: string }) {
+  const { openRequests } = useActions();
   return (
-    <OperationsLink
-      n={answers.length}
-      ids={() => answers.map(({ id }) => id)}
-      otherwise={text.noAnswers}
-    >
-      {text.fits({ of: answers.length })}
-    </OperationsLink>
+    <NumberButton onClick={() => openRequests({ figure, wholeRun: true })}>{children}</NumberButton>
   );
+}
+
+function ConsistencyEvidence({ says: text, slice }: EvidenceProps) {
+  const { anomalies, availability, correct, verdict } = slice.wholeRun;
+  if (anomalies > 0)
+    return (
+      <RunFigure figure="anomalies">
+        {text.contradict({ bad: anomalies, of: availability.answered })}
+      </RunFigure>
+    );
+  if (verdict === 'linearizable')
+    return <RunFigure figure="correct">{text.fits({ of: correct })}</RunFigure>;
+  return verdict === 'noAnswers' ? text.noAnswers : text.notKnown;
 }
 
 /** Shows availability as CAP defines it: every request to a running replica must be answered, even in a partition. */
 function AvailabilityEvidence({ says: text, slice }: EvidenceProps) {
-  const { answered, closed } = slice.formal.total;
+  const { answered, closed } = slice.wholeRun.availability;
   const n = closed - answered;
+  if (closed === 0) return text.notAsked;
   return (
-    <OperationsLink n={closed} ids={() => markedIds(slice, 'total')} otherwise={text.notAsked}>
+    <RunFigure figure="availability">
       {n === 0 ? text.answered({ of: closed }) : text.unanswered({ n, of: closed })}
-    </OperationsLink>
+    </RunFigure>
   );
 }

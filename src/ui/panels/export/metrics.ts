@@ -1,4 +1,6 @@
 /** Exports the metrics as tables. Each row has an id, a value, its denominator, a unit and a localised label. */
+import { REQUEST_OUTCOMES } from '../../../engine/internal.ts';
+import { windowName } from '../../../report/outcomes.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { currentMode } from '../../../store/run/main-service.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -37,6 +39,7 @@ export function totals(source: MetricsExportSource): Table {
     ...latencyRows(source),
     ...replicaRows(source),
     ...sessionRows(source),
+    ...outcomeRows(source),
   ];
 }
 
@@ -54,6 +57,24 @@ function runRows({ words, state }: MetricsExportSource): readonly Row[] {
     ['simulatedMs', inMs(slice.time), null, 'ms', ''],
     ['traceHash', slice.traceHash, null, '', ''],
   ];
+}
+
+/** The rows are named after the fields of `simulate --json`. */
+function outcomeRows({ words, state: { slice } }: MetricsExportSource): readonly Row[] {
+  const paths = { run: 'outcomes', fault: 'outcomes.latestFault', named: 'outcomes.named' };
+  const windows = [
+    slice.wholeRun,
+    ...(slice.outcomes.window.kind === 'run' ? [] : [slice.outcomes]),
+  ];
+  return windows.flatMap(({ window, requests, ...counts }) =>
+    REQUEST_OUTCOMES.map((outcome): Row => [
+      `${paths[window.kind]}.${outcome}`,
+      counts[outcome],
+      requests,
+      '',
+      `${windowName(words, window, slice.time, true)}: ${words.outcomes.count[outcome]({ n: counts[outcome] })}`,
+    ]),
+  );
 }
 
 function meterRows({ words, meters, state }: MetricsExportSource): readonly Row[] {

@@ -1,6 +1,7 @@
 /** Exports the map, caption, client values and consistency result as a self-contained image. */
 import { currentMode } from '../../../store/run/main-service.ts';
-import { outcomesOf } from '../../../store/run/recounts.ts';
+import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
+import { anomalySum, availabilityNotes } from '../../../report/outcomes.ts';
 import type { State } from '../../../store/state/state.ts';
 import { SvgContext, escaped } from '../../../render/svg-context.ts';
 import { textWidth } from '../../../render/text-width.ts';
@@ -9,7 +10,8 @@ import { moment, rupees } from '../../../i18n/format.ts';
 import { personName } from '../../../i18n/names.ts';
 import { captionText, modeWithLevelsText } from '../../text/caption-text.ts';
 import { readPalette } from '../../map/palette.ts';
-import { evidenceContext, violationText, plainHeadline } from '../../text/evidence.ts';
+import { anomalyText, verdictOf, windowName } from '../../text/outcomes.ts';
+import { sideName } from '../../text/sides.ts';
 import { embeddedFontsStyle } from './font.ts';
 import { svgSnapshot } from './svg-snapshot.ts';
 
@@ -73,18 +75,38 @@ function above(words: Messages, state: State, heading: string | null): readonly 
   ];
 }
 
+/** The dashboard's figures and example, for the window on screen. */
+function figures(words: Messages, { scenario, slice, showWholeRun }: State): TextBlock[] {
+  const outcomes = outcomesIn(slice, showWholeRun);
+  const { sides, example, availability } = outcomes;
+  const { answered } = words.outcomes;
+  const { text: verdict } = verdictOf(words, scenario, metricsOf(slice), outcomes);
+  const shares = sides.map(
+    (side) => `${sideName(words, scenario, [side.name])}: ${answered(side)}`,
+  );
+  const counts = [
+    windowName(words, outcomes.window, slice.time, showWholeRun),
+    ...(sides.length === 0 && availability.closed > 0 ? [answered(availability)] : shares),
+    ...availabilityNotes(words, outcomes),
+  ];
+  const lines = [counts.join(' · '), ...(example ? [anomalyText(words, scenario, example)] : [])];
+  return [
+    {
+      text: example ? `${verdict}: ${anomalySum(words, outcomes)}` : verdict,
+      size: 18,
+      weight: 700,
+    },
+    ...lines.map((text): TextBlock => ({ text, size: 16, weight: 400 })),
+  ];
+}
+
 export function below(words: Messages, state: State): readonly TextBlock[] {
   const { scenario, slice } = state;
-  const { operations, violations, verdict } = slice;
-  const [first] = violations;
-  const headline = first
-    ? violationText(evidenceContext(words, scenario, operations), first).headline
-    : plainHeadline(words, verdict, outcomesOf(operations));
   const phones = slice.phones.flatMap(({ name, balance }) =>
     balance === null ? [] : [`${personName(words, name)}: ${rupees(balance)}`],
   );
   return [
-    { text: headline, size: 18, weight: 700 },
+    ...figures(words, state),
     ...(phones.length > 0 ? [{ text: phones.join(' · '), size: 16, weight: 400 as const }] : []),
     {
       text: [

@@ -3,7 +3,9 @@ import type { OperationRecord } from '../../../engine/index.ts';
 import { markedIds } from '../../../store/run/marked.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { useActions } from '../../base/context.ts';
+import { outcomesIn } from '../../../worker/shared/metrics.ts';
+import { windowName } from '../../text/outcomes.ts';
+import { useActions, useApp } from '../../base/context.ts';
 import { RowButton } from '../../base/buttons.tsx';
 import { OperationsLink } from './operations-link.tsx';
 import { Heading } from './drawer-parts.tsx';
@@ -17,16 +19,14 @@ const FRESHNESS_WINDOW = 10_000_000;
 
 export function Availabilities({ all: { words, scenario }, meters, slice }: MetricsSectionProps) {
   const actions = useActions();
-  const { since, byPlace } = slice.periods.at(-1)!;
-  const open = (place: number): void => {
-    const counted = slice.operations.filter(
-      (one) => one.place === place && one.invokedAt >= since && one.outcome !== null,
-    );
-    actions.openPanel('operations', idsOf(counted));
-  };
+  const isWholeRun = useApp((state) => state.showWholeRun);
+  const { window, byPlace } = outcomesIn(slice, isWholeRun);
+  const open = (place: number): void => actions.openRequests({ figure: 'availability', place });
   return (
     <>
-      <Heading term={meters.answeredTerm}>{meters.byPlace({ cut: since > 0 })}</Heading>
+      <Heading term={meters.answeredTerm}>
+        {windowName(words, window, slice.time, isWholeRun)}
+      </Heading>
       <p>{meters.answeredMeans}</p>
       {byPlace.map(
         ({ answered, closed }, place) =>

@@ -73,7 +73,7 @@ export function IncidentView(props: ViewProps) {
       <button type="button" className="button quiet" onClick={print}>
         {w.says.report.print}
       </button>
-      {incident.wrong > 0 && (
+      {incident.counted.wrong > 0 && (
         <>
           {rendered(causesOf(w, incident), 'h3', linked)}
           {rendered(impactOf(w, incident), 'h3', linked)}

@@ -1,5 +1,4 @@
 import { useMemo, useState } from 'react';
-import { useShallow } from 'zustand/shallow';
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { loadProof } from '../../../i18n/catalogues.ts';
@@ -12,33 +11,7 @@ import { amountAsked, ticketText } from '../../text/phone-text.ts';
 import { useApp, useMessages } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { evidenceContext, clientName } from '../../text/evidence.ts';
-import { Panel } from '../../base/panel/panel.tsx';
 import { LinkButton } from '../../base/buttons.tsx';
-
-/** Maximum rows listed; background traffic produces more than can be read or rendered at once. */
-const MOST_ROWS = 200;
-
-export function OperationsPanel() {
-  const words = useMessages();
-  const [listed, operations] = useApp(
-    useShallow((state) => [state.listed, state.slice.operations]),
-  );
-  const shown = useMemo(() => {
-    const wanted = new Set(listed);
-    return operations.filter((one) => wanted.has(one.id));
-  }, [listed, operations]);
-  return (
-    <Panel title={words.operations.title}>
-      <p className="second">
-        {shown.length === 0 ? words.operations.none : words.operations.of({ n: shown.length })}
-      </p>
-      {shown.length > MOST_ROWS && (
-        <p className="second">{words.operations.newest({ n: MOST_ROWS })}</p>
-      )}
-      <OperationTable operations={shown.slice(-MOST_ROWS)} />
-    </Panel>
-  );
-}
 
 export interface OperationProofRole {
   readonly kind: 'origin' | 'clash';
@@ -128,7 +101,11 @@ export function OperationTable({
   );
 }
 
-function askedText(words: Messages, text: ProofMessages | null, one: OperationRecord): string {
+export function askedText(
+  words: Messages,
+  text: ProofMessages | null,
+  one: Pick<OperationRecord, 'op'>,
+): string {
   const own = contentEditOf(one);
   if (own) return text?.acts[own.f].to(own) ?? own.what;
   const amount = amountAsked(one);

@@ -1,8 +1,9 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import type { Scenario, SecondSummary } from '../../../engine/index.ts';
+import type { Scenario } from '../../../engine/index.ts';
+import type { OutcomeSecond } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import { metricsOf } from '../../../worker/shared/metrics.ts';
+import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import type { Metrics } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { count, shortTime, wholeSeconds } from '../../../i18n/format.ts';
@@ -15,7 +16,6 @@ import { usePanelChunk } from '../../base/lazy.ts';
 import { OtherModeSwitch } from '../../base/other-mode-switch.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
 import { SECOND } from '../../../engine/internal.ts';
-import { requestsIn } from '../../text/chart-series.ts';
 import { behindLabel } from '../../text/figures.ts';
 import { sideName } from '../../text/sides.ts';
 import { NumberButton, QuietButton } from '../../base/buttons.tsx';
@@ -29,18 +29,21 @@ function cellsOf(
   words: Messages,
   scenario: Scenario,
   metrics: Metrics,
-  second: SecondSummary,
+  second: OutcomeSecond,
+  isWholeRun: boolean,
 ): string[] {
-  const availability = requestsIn(metrics, second).map(({ side, answered, closed }) => {
-    const name = side ? `${sideName(words, scenario, [side.name])} ` : '';
-    return `${name}${count(answered)}/${count(closed)}`;
-  });
+  const { sides, anomalySeries } = outcomesIn(metrics, isWholeRun);
+  const ratio = ({ answered, closed }: OutcomeSecond['sides'][number]): string =>
+    `${count(answered)}/${count(closed)}`;
+  const availability = sides
+    .filter(({ id }) => id in second.sides)
+    .map(({ id, name }) => `${sideName(words, scenario, [name])} ${ratio(second.sides[id]!)}`);
   const sample = metrics.samples.list.findLast(({ at }) => at <= second.at + SECOND);
   const behind = sample?.behindByService?.[focusOf(scenario).service] ?? sample?.behind;
   return [
-    availability.join(', '),
-    count(focusOf(scenario).merges ? (behind ?? 0) : second.violations),
-    second.writeP50 === null ? '–' : shortTime(second.writeP50),
+    availability.join(', ') || ratio(second),
+    count(focusOf(scenario).merges ? (behind ?? 0) : anomalySeries[second.at / SECOND]!),
+    second.p50 === null ? '–' : shortTime(second.p50),
   ];
 }
 
@@ -66,14 +69,15 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
   const other = useApp((state) =>
     state.showOtherMode && !state.replayed ? state.otherMode : null,
   );
+  const isWholeRun = useApp((state) => state.showWholeRun);
   const otherName = useModeName(other?.mode);
   const [rows, setRows] = useState(ROWS);
-  if (metrics.seconds.length === 0) return <p>{text.table.empty}</p>;
+  if (metrics.series.length === 0) return <p>{text.table.empty}</p>;
   const { availability, consistency, latency } = text;
-  const cells = (second: SecondSummary): ReactNode[] => {
-    const same = other?.metrics.seconds.findLast(({ at }) => at === second.at);
-    const others = other && same && cellsOf(words, scenario, other.metrics, same);
-    return cellsOf(words, scenario, metrics, second).map((cell, column) => (
+  const cells = (second: OutcomeSecond): ReactNode[] => {
+    const same = other?.metrics.series.findLast(({ at }) => at === second.at);
+    const others = other && same && cellsOf(words, scenario, other.metrics, same, isWholeRun);
+    return cellsOf(words, scenario, metrics, second, isWholeRun).map((cell, column) => (
       <>
         {cell} {others && <small>{`${otherName}: ${others[column]}`}</small>}
       </>
@@ -89,7 +93,7 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
           focusOf(scenario).merges ? behindLabel(text, scenario) : consistency.perSecond,
           `${latency.term} ${latency.p50}`,
         ]}
-        rows={metrics.seconds
+        rows={metrics.series
           .slice(-rows)
           .toReversed()
           .map((second) => ({
@@ -106,7 +110,7 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
             ],
           }))}
       />
-      {metrics.seconds.length > rows && (
+      {metrics.series.length > rows && (
         <QuietButton onClick={() => setRows(2 * rows)}>{text.table.earlier}</QuietButton>
       )}
     </div>

@@ -7,7 +7,8 @@ import type {
   OperationRecord,
 } from '../../../engine/index.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import { leadingViolation } from '../../../store/run/recounts.ts';
+import { leadingViolation, violationsIn } from '../../../store/run/recounts.ts';
+import { outcomesIn } from '../../../worker/shared/metrics.ts';
 import { loadProof } from '../../../i18n/catalogues.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useApp, useShell, useMessages } from '../../base/context.ts';
@@ -67,23 +68,32 @@ function Why({ says: strings }: { readonly says: ProofMessages }) {
     ]),
   );
   // `operations` is not a dependency, because the operations in a violation are finished and never change.
-  const data = useMemo(
-    (): WhyPanelData => ({
-      all: evidenceContext(words, scenario, app.store.getState().slice.operations),
+  const data = useMemo((): WhyPanelData => {
+    const { slice, showWholeRun } = app.store.getState();
+    const outcomes = outcomesIn(slice, showWholeRun);
+    const all = evidenceContext(words, scenario, slice.operations);
+    const { since } = outcomes.window;
+    return {
+      all,
       says: strings,
       acts: [...scenario.timeline, ...run.interventions],
-      violations,
-      lostWrites,
-    }),
-    [words, scenario, app, strings, run, violations, lostWrites],
-  );
+      violations: violationsIn({ ...slice, violations }, outcomes),
+      lostWrites: lostWrites
+        .filter(({ version }) => (all.operations.get(version)?.invokedAt ?? 0) >= since)
+        .slice(0, outcomes.lostWrite),
+    };
+  }, [words, scenario, app, strings, run, violations, lostWrites]);
   // Remember the chosen violation by its history index (`at`), since reloading the run replaces the objects.
-  const [chosen, setChosen] = useState(() => leadingViolation(app.store.getState().slice)?.at);
+  const [chosen, setChosen] = useState(() => {
+    const { slice, showWholeRun } = app.store.getState();
+    return leadingViolation(slice, outcomesIn(slice, showWholeRun))?.at;
+  });
   const lead = useRef<HTMLParagraphElement>(null);
   const shown = violations.find(({ at }) => at === chosen) ?? violations[0];
   if (!shown) {
     return (
       <Panel title={words.verdict.seeWhy}>
+        <LostWrites told={data} />
         <GoodRun says={strings} />
         <PanelRow panel="ladder" />
         <MessagesRow />
@@ -245,7 +255,7 @@ function ViolationList({
   const listed = violations.slice(0, MOST_LISTED);
   return (
     <>
-      <h3>{strings.list({ n: listed.length, of: violations.length })}</h3>
+      <h3>{strings.list}</h3>
       <ol className="plain-list">
         {listed.map((violation) => (
           <li key={violation.at}>

@@ -1,0 +1,4 @@
+import type { Micros } from '../engine/index.ts';
+
+export const inMs = (micros: Micros | null): number | null =>
+  micros === null ? null : micros / 1000;

@@ -1,0 +1,39 @@
+/** The `outcomes` of `simulate --json`. */
+import type { Simulation } from '../engine/index.ts';
+import { reportedOutcomes } from '../engine/internal.ts';
+import type { ReportedOutcomes } from '../engine/internal.ts';
+import { inMs } from './milliseconds.ts';
+
+function windowJson({ scenario }: Simulation, outcomes: ReportedOutcomes['wholeRun']) {
+  const {
+    window,
+    sides,
+    byPlace,
+    latency,
+    anomalySeries: _,
+    example: _example,
+    ...counts
+  } = outcomes;
+  return {
+    ...counts,
+    sinceMs: window.since / 1000,
+    untilMs: inMs(window.until),
+    faults: window.faults,
+    bySide: Object.fromEntries(
+      sides.map(({ name, answered, closed }) => [name, { answered, closed }]),
+    ),
+    byPlace: Object.fromEntries(scenario.sites.map(({ id }, place) => [id, byPlace[place]!])),
+    latencyMs: { p50: inMs(latency.p50), p99: inMs(latency.p99) },
+  };
+}
+
+export function outcomesJson(simulation: Simulation) {
+  const { wholeRun, latestFault, named } = reportedOutcomes(simulation);
+  return {
+    ...windowJson(simulation, wholeRun),
+    latestFault: latestFault && windowJson(simulation, latestFault),
+    ...(named && { named: windowJson(simulation, named) }),
+  };
+}
+
+export type OutcomesJson = ReturnType<typeof outcomesJson>;

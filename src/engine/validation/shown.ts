@@ -1,0 +1,12 @@
+import * as v from 'valibot';
+import { id, key, micros } from './fields.ts';
+import { LIMITS } from './limits.ts';
+
+const moment = micros(0, LIMITS.duration);
+
+/** What a scenario or a lesson's step puts on screen. */
+export const shownData = v.strictObject({
+  service: id,
+  key,
+  window: v.exactOptional(v.strictObject({ since: moment, until: v.exactOptional(moment) })),
+});

@@ -1,0 +1,30 @@
+import type { requests as en } from './en.ts';
+
+export const requests: typeof en = {
+  names: {
+    correct: 'Sahi',
+    staleRead: 'Stale read',
+    lostWrite: 'Lost write',
+    otherAnomaly: 'Kisi order mein fit nahi',
+    unchecked: 'Check nahi hua',
+    refused: 'Mana kiya',
+    timedOut: 'Time out',
+    notSent: 'Bheji nahi gayi',
+    waiting: 'Intezaar mein',
+  },
+  title: 'Iske peeche ki requests',
+  outcome: 'Nateeja',
+  expected: (p) => `${p.value} dikhna chahiye tha, jo ${p.who} ne ${p.at} par likha.`,
+  expectedWrite: (p) => `${p.who} ne ${p.at} par jo likha, woh dikhna chahiye tha.`,
+  conflicts: (p) =>
+    `Ek hi copy hoti to yeh ${p.who} ke ${p.at} wale write se pehle aata ya baad mein. Dono hi baaki jawabon se mel nahi khaate.`,
+  sameValue: 'Do writes ek hi value se shuru hue.',
+  neverWritten: 'Aisi value padhi gayi jo kisi successful write ne likhi hi nahi thi.',
+  lost: 'Yeh confirm hua tha, isliye bacha rehna chahiye tha.',
+  replaced: (p) => `${p.who} ke ${p.at} wale write ne ise dekhe bina iski jagah le li.`,
+  overwritten: (p) =>
+    `${p.who} ke ${p.at} wale concurrent write ne ise overwrite kiya. Ek copy par bhi aisa ho sakta tha.`,
+  down: 'Client ka replica band tha.',
+  notSent: 'Iski baari aayi tab client pichhle jawab ka intezaar kar raha tha.',
+  queued: 'Abhi waiting room mein hai.',
+};

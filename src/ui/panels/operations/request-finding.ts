@@ -1,0 +1,57 @@
+import type { OperationRecord, Scenario } from '../../../engine/index.ts';
+import type { JudgedRequest } from '../../../engine/internal.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { exactMoment } from '../../../i18n/format.ts';
+import { personName } from '../../../i18n/names.ts';
+import type { ProofMessages } from '../../../i18n/proof/en.ts';
+import { askedHost } from '../../text/client-location.ts';
+import { whyText } from './operations.tsx';
+
+/** What was wrong with a request, and what was expected. Empty if nothing was. */
+export function findingOf(
+  words: Messages,
+  says: ProofMessages,
+  scenario: Scenario,
+  request: JudgedRequest,
+): string {
+  const { requests: text } = says;
+  const { outcome, record, missed, lost, replacedBy, violation, isDown } = request;
+  const about = ({ client, invokedAt }: OperationRecord) => ({
+    who: personName(words, scenario.clients[client]?.id ?? ''),
+    at: exactMoment(invokedAt),
+  });
+  const expected = (write: OperationRecord): string =>
+    write.data === undefined
+      ? text.expectedWrite(about(write))
+      : text.expected({ ...about(write), value: words.outcome.sees({ sees: write.data }) });
+  const sentences = (): (string | null | undefined | false)[] => {
+    switch (outcome) {
+      case 'staleRead':
+        return [missed && expected(missed)];
+      case 'lostWrite':
+        return [
+          text.lost,
+          replacedBy ? text.replaced(about(replacedBy)) : lost && says.lostCause[lost.cause],
+        ];
+      case 'otherAnomaly':
+        if (violation?.kind === 'thin-air') return [text.neverWritten];
+        if (!missed) return [words.verdict.noOrder];
+        if (violation?.kind === 'order') return [text.conflicts(about(missed))];
+        return [violation?.kind === 'fork' && text.sameValue, expected(missed)];
+      case 'refused':
+      case 'timedOut':
+        return [
+          isDown && text.down,
+          record && whyText(words, says, record, askedHost(scenario, record)),
+        ];
+      case 'notSent':
+        return [isDown && text.down, text.notSent];
+      case 'waiting':
+        return [!record && text.queued];
+      case 'correct':
+      case 'unchecked':
+        return [replacedBy && text.overwritten(about(replacedBy))];
+    }
+  };
+  return sentences().filter(Boolean).join(' ');
+}
