@@ -1,9 +1,9 @@
 /**
- * Map of India: the outline as officially depicted, state borders, neighbouring land without borders, and the
+ * Map of India: the outline as officially depicted, neighbouring land without borders, and the
  * layout of the built-in cities. Lazy-loaded with a scenario in India. Links are modelled routes, not real cables.
  * Geometry (see public/NOTICE.txt) is simplified to about 3 km; islands are kept whole.
  */
-import states from './india-states.json' with { type: 'json' };
+import country from './india-outline.json' with { type: 'json' };
 import land from './asia-land.json' with { type: 'json' };
 import type { LandRing, LonLat, SignSpot } from './mumbai.ts';
 
@@ -23,19 +23,14 @@ export const ABROAD: readonly LandRing[] = land.land.map((steps, i) => ({
   id: `abroad-${i}`,
   kind: 'abroad',
   points: decodePolyline(steps),
-  hosts: [],
 }));
 
-/** India's outline: the mainland, then the islands. The caller adds each landmass's `hosts` from the scenario. */
-export const COUNTRY: readonly Omit<LandRing, 'hosts'>[] = states.outline.map((steps, i) => ({
+/** India's outline: the mainland, then the islands. */
+export const COUNTRY: readonly LandRing[] = country.outline.map((steps, i) => ({
   id: i === 0 ? 'india' : `island-${i}`,
   kind: 'country',
   points: decodePolyline(steps),
 }));
-
-export const STATES: readonly (readonly LonLat[])[] = states.borders.map(decodePolyline);
-
-export const ARABIAN_SEA: LonLat = [66.4, 15.4];
 
 type Shapes<T> = Readonly<Record<'wide' | 'phone' | 'low', T>>;
 
@@ -52,19 +47,19 @@ const onPhones = <T>(wide: T, phone: T): Shapes<T> => ({ wide, phone, low: phone
 
 export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
   mumbai: {
-    sign: onPhones({ side: 'west', dx: -2, dy: 0 }, { side: 'west', dx: 0.2, dy: -2.8 }),
-    fan: onPhones(205, 216),
-    pin: onPhones({ dx: 2.6, dy: 0.5 }, { dx: 2.3, dy: 1 }),
+    sign: onPhones({ side: 'west', dx: -2, dy: 0 }, { side: 'west', dx: -1.2, dy: 0 }),
+    fan: always(205),
+    pin: onPhones({ dx: 2.6, dy: 0.5 }, { dx: 2, dy: 0.5 }),
   },
   delhi: {
-    sign: onPhones({ side: 'east', dx: 2, dy: 0 }, { side: 'east', dx: 0.2, dy: -0.6 }),
+    sign: onPhones({ side: 'east', dx: 3.6, dy: -3.4 }, { side: 'east', dx: 1.4, dy: -1.8 }),
     fan: onPhones(100, 132),
     pin: onPhones({ dx: -2.7, dy: 0.9 }, { dx: -2.7, dy: 1.5 }),
   },
   bengaluru: {
-    sign: onPhones({ side: 'east', dx: 2.2, dy: 0 }, { side: 'west', dx: -0.4, dy: 0.5 }),
-    fan: onPhones(292, 325),
-    pin: onPhones({ dx: -2.6, dy: 0.4 }, { dx: 2.4, dy: -2.4 }),
+    sign: onPhones({ side: 'east', dx: 2.8, dy: 0 }, { side: 'east', dx: 1.4, dy: -1.6 }),
+    fan: always(280),
+    pin: always({ dx: -2.6, dy: 0.4 }),
   },
   hyderabad: {
     // On wide screens the value label goes east: to the west it would cover the link to Mumbai.
@@ -75,7 +70,7 @@ export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
   indore: {
     sign: always({ side: 'east', dx: 0, dy: 0 }),
     fan: always(0),
-    pin: onPhones({ dx: 2, dy: -0.9 }, { dx: 0.9, dy: 1.7 }),
+    pin: onPhones({ dx: 0.9, dy: -1.9 }, { dx: 0.7, dy: -1.5 }),
   },
 };
 

@@ -17,9 +17,6 @@ export interface LandRing {
   readonly id: string;
   readonly kind: 'island' | 'mainland' | 'isle' | 'country' | 'abroad';
   readonly points: readonly LonLat[];
-  /** The hosts on this landmass. If the list is empty, the hosts of the landmass named by `follows` are used. */
-  readonly hosts: readonly string[];
-  readonly follows?: string;
 }
 
 export interface MapAtlas {
@@ -27,6 +24,8 @@ export interface MapAtlas {
   readonly hosts: Readonly<Record<string, LonLat>>;
   /** Points that must fit in the viewport in addition to the network. */
   readonly shows?: readonly LonLat[];
+  /** Points of a country's outline. They fit in the viewport too, unless the network would become too small to use. */
+  readonly outline?: readonly LonLat[];
   /** Mercator (the default) preserves angles, for cities; conic preserves areas, for countries. */
   readonly projection?: 'mercator' | 'conic';
   /** Offsets, in drawing units, for hosts that would otherwise overlap on this map. */
@@ -54,14 +53,11 @@ export interface MapAtlas {
   >;
   readonly rings: readonly LandRing[];
   readonly lakes: readonly (readonly LonLat[])[];
-  readonly borders?: readonly (readonly LonLat[])[];
   /** Number of smoothing passes over the outlines. Defaults to 2. */
   readonly rounds?: number;
   /** Layout overrides for phones (`phone`) and for short, wide viewports (`low`). */
   readonly phone?: Partial<Pick<MapAtlas, 'signs' | 'racks' | 'clients'>>;
   readonly low?: MapAtlas['phone'];
-  /** Where the label with the sea's name starts on the map. */
-  readonly sea?: LonLat;
 }
 
 /** Decodes a delta-encoded ring given in ten-thousandths of a degree. */
@@ -76,7 +72,7 @@ function decodeRing(steps: readonly number[]): LonLat[] {
   return points;
 }
 
-const west = (dy: number): SignSpot => ({ side: 'west', dx: 0, dy });
+const west = (dy: number, dx = 0): SignSpot => ({ side: 'west', dx, dy });
 
 export const MUMBAI: MapAtlas = {
   id: 'mumbai',
@@ -97,23 +93,23 @@ export const MUMBAI: MapAtlas = {
     { fibre: 'airoli', a: 'andheri', b: 'vashi', bow: { wide: -0.17, phone: 0.06 } },
   ],
   signs: {
-    'nariman-point': { wide: west(1.2), phone: west(1.1) },
-    worli: { wide: west(-1), phone: west(-0.8) },
-    andheri: { wide: west(-0.2), phone: west(-0.2) },
+    'nariman-point': { wide: west(0, -1), phone: west(0.2) },
+    worli: { wide: west(0, -0.4), phone: west(-0.2) },
+    andheri: { wide: west(-0.2, -0.4), phone: west(-0.2) },
     bkc: {
-      wide: { side: 'north', dx: 0.5, dy: -1 },
+      wide: west(-0.6, -1.8),
       phone: { side: 'south', dx: 0.4, dy: 0.8 },
       room: { side: 'south', dx: 0.4, dy: 0.8 },
     },
     // On phones, Vashi's label goes above its node. A label beside the node would take a quarter of the map's width.
     vashi: {
-      wide: { side: 'east', dx: 0, dy: 0.3 },
-      phone: { side: 'north', dx: -4.8, dy: -2.2 },
+      wide: { side: 'east', dx: 0.4, dy: 0 },
+      phone: { side: 'north', dx: -2.4, dy: -1.6 },
       room: { side: 'north', dx: -5.6, dy: -2.2 },
     },
   },
   clients: {
-    asha: { at: [72.8272, 18.9352], pin: { dx: 2.15, dy: -1.55 } },
+    asha: { at: [72.8272, 18.9352], pin: { dx: 1.8, dy: 2.7 } },
     ravi: { at: [72.8464, 19.1197], pin: { dx: 1.95, dy: -1.7 } },
   },
   rings: [
@@ -121,27 +117,21 @@ export const MUMBAI: MapAtlas = {
       id: 'mainland',
       kind: 'mainland',
       points: decodeRing(rings.mainland),
-      hosts: ['vashi'],
     },
     {
       id: 'rewas-mandwa',
       kind: 'mainland',
       points: decodeRing(rings.rewas_mandwa),
-      hosts: [],
-      follows: 'mainland',
     },
     {
       id: 'salsette',
       kind: 'island',
       points: decodeRing(rings.mumbai_salsette),
-      hosts: ['nariman-point', 'worli', 'bkc', 'andheri'],
     },
     ...[rings.elephanta, rings.butcher_island, rings.panju_island].map((points, i) => ({
       id: ['elephanta', 'butcher', 'panju'][i] ?? '',
       kind: 'isle' as const,
       points: decodeRing(points),
-      hosts: [],
-      follows: 'mainland',
     })),
   ],
   lakes: [lakes.powai, lakes.vihar, lakes.tulsi].map(decodeRing),

@@ -103,3 +103,7 @@ export const portion = (curve: CableCurve, from: number, to: number): Point[] =>
     y,
   }));
 };
+
+/** The drawing unit for a cut's marks on this link. It is smaller on a short link, which they would otherwise hide. */
+export const cutUnit = ({ length }: CableCurve, unit: number): number =>
+  Math.max(0.55 * unit, Math.min(unit, length / 8));

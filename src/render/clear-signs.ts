@@ -1,6 +1,14 @@
 /** Moves a replica's value label ("sign") to another side of its node to avoid overlaps. */
 import type { SignSpot } from '../atlas/mumbai.ts';
-import { contains, distance, grown, holds, overlaps, squareAround } from './geometry.ts';
+import {
+  contains,
+  distance,
+  distanceToRect,
+  grown,
+  holds,
+  overlaps,
+  squareAround,
+} from './geometry.ts';
 import type { Rect } from './geometry.ts';
 import type { MapLayout, SignBox } from './layout.ts';
 
@@ -63,7 +71,7 @@ export function buriedShare(
  * Penalties for choosing a label's position; the lowest total wins. For scale, a position costs 1 more than the one
  * before it in order of preference.
  */
-const COSTS = { unreadable: 10_000, hidden: 1000, crossed: 20 } as const;
+const COSTS = { unreadable: 10_000, hidden: 1000, astray: 500, crossed: 20 } as const;
 /** Maximum placement passes. One is not enough, since moving a label can obstruct one placed earlier. */
 const ROUNDS = 4;
 
@@ -109,14 +117,22 @@ export const clearSigns = (
       others.map((sign) => sign.rect),
     );
     const unreadable = buried > 0 ? COSTS.unreadable * (1 + 10 * buried) : 0;
-    return unreadable + COSTS.hidden * (hidden + cutsUnder(rect, around)) + COSTS.crossed * crossed;
+    const reach = (node: string): number => distanceToRect(around.nodes[node]!, rect);
+    // A label that is nearer to another label's node than to its own would be read as that node's.
+    const astray = others.some((sign) => reach(sign.host) < reach(host)) ? COSTS.astray : 0;
+    return (
+      unreadable +
+      astray +
+      COSTS.hidden * (hidden + cutsUnder(rect, around)) +
+      COSTS.crossed * crossed
+    );
   };
   for (let round = 0; round < ROUNDS; round++) {
     let moved = false;
     for (const [i, { at }] of all.entries()) {
       const now = signs[i]!;
       let least = costOf(now);
-      if (least < COSTS.hidden) continue;
+      if (least < COSTS.astray) continue;
       const spots = spotsAround(now.rect.width / unit);
       for (const [steps, spot] of (least < COSTS.unreadable
         ? spots

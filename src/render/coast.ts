@@ -17,16 +17,6 @@ export const smoothed = (ring: readonly Point[], rounds: number): Point[] => {
   return points;
 };
 
-/**
- * Smooths an open polyline (Chaikin's algorithm). `smoothed` expects a closed ring, so this drops the two points on the
- * closing edge.
- */
-export const smoothedLine = (line: readonly Point[], rounds: number): Point[] => {
-  let points = [...line];
-  for (let round = 0; round < rounds; round += 1) points = smoothed(points, 1).slice(0, -2);
-  return points;
-};
-
 /** Makes a polygon ring clockwise, as paths and clipping need. Two rings in the source data are not. */
 export const clockwise = (ring: readonly Point[]): Point[] =>
   signedArea(ring) >= 0 ? [...ring] : [...ring].reverse();
@@ -60,40 +50,4 @@ export const thinned = (ring: readonly Point[], gap: number): Point[] => {
     if (last === undefined || distance(last, p) >= gap) kept.push(p);
   }
   return kept;
-};
-
-/** Scanlines of the map's land, for quickly testing whether a point is on land. */
-export interface LandRows {
-  readonly step: number;
-  /** For each row, the ascending x positions where its centre line enters and leaves land. */
-  readonly borders: readonly (readonly number[])[];
-}
-
-/** Builds scanlines, `step` pixels apart, of where land starts and ends. The coastline `rings` must not overlap. */
-export const landRows = (
-  rings: readonly (readonly Point[])[],
-  height: number,
-  step: number,
-): LandRows => {
-  const borders = Array.from({ length: Math.ceil(height / step) + 1 }, (): number[] => []);
-  for (const ring of rings) {
-    for (let i = 0, j = ring.length - 1; i < ring.length; j = i, i += 1) {
-      const [a, b] = [ring[j], ring[i]];
-      if (a === undefined || b === undefined) continue;
-      const [top, bottom] = a.y < b.y ? [a, b] : [b, a];
-      const first = Math.max(0, Math.ceil(top.y / step - 0.5));
-      for (let row = first; (row + 0.5) * step < bottom.y && row < borders.length; row += 1) {
-        const t = ((row + 0.5) * step - top.y) / (bottom.y - top.y);
-        borders[row]?.push(top.x + (bottom.x - top.x) * t);
-      }
-    }
-  }
-  for (const row of borders) row.sort((a, b) => a - b);
-  return { step, borders };
-};
-
-/** True if a point is on land, judged by where the coast crosses its row. Accurate to one row's height (`step`). */
-export const onLand = ({ step, borders }: LandRows, p: Point): boolean => {
-  const row = borders[Math.floor(p.y / step)] ?? [];
-  return row.filter((x) => x < p.x).length % 2 === 1;
 };

@@ -12,7 +12,7 @@ export type DroppedMessageMarks = Map<number, { readonly dot: DotModel; readonly
 const opacityAt = (age: number): number =>
   age < APPEAR ? age / APPEAR : age < HOLD ? 1 : Math.max(0, 1 - (age - HOLD) / FADE);
 
-/** Returns the crosses that mark lost messages at wall time `now` (ms), at most one per cable. Updates `dropped`. */
+/** Returns the crosses that mark lost messages at wall time `now` (ms), at most one per cable and direction. Updates `dropped`. */
 export const crossesAt = (
   dropped: DroppedMessageMarks,
   dots: readonly DotModel[],
@@ -31,7 +31,10 @@ export const crossesAt = (
       if (!listed.has(id)) dropped.delete(id);
       continue;
     }
-    byCable.set('fibre' in dot.at ? dot.at.fibre : dot.at.client, { dot, opacity });
+    byCable.set('fibre' in dot.at ? `${dot.at.fibre} ${dot.heading}` : dot.at.client, {
+      dot,
+      opacity,
+    });
   }
   return [...byCable.values()];
 };

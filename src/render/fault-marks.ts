@@ -8,6 +8,9 @@ import type { MapLayout } from './layout.ts';
 const STORM_UNITS = 5;
 const STORM_SHARE = 0.16;
 
+/** Distance of a "blocked" or "held" icon from the receiving node, in thousandths of the path's length. */
+export const RECEIVER_OFFSET = 300;
+
 export const stormRadius = ({ unit, width, height }: MapLayout): number =>
   Math.min(STORM_UNITS * unit, STORM_SHARE * Math.min(width, height));
 

@@ -11,13 +11,15 @@ export interface Piece {
 
 /** `WORD` is the font size of words and `CELL` is the width of a digit, both as fractions of the digits' font size. */
 const WORD = 0.6;
-const CELL = 0.6;
+export const CELL = 0.56;
+
+const NARROW = /[,.:]/;
 
 export function piecesOf(value: string): readonly Piece[] {
   let at = 0;
   return (value.match(/\s*[\p{L}\p{M}]+\s*|./gu) ?? []).map((text) => {
     const isWord = /\p{L}/u.test(text);
-    const cells = isWord ? Math.ceil(textWidth(text, WORD) / CELL) : 1;
+    const cells = isWord ? Math.ceil(textWidth(text, WORD) / CELL) : NARROW.test(text) ? 0.5 : 1;
     const piece = { text, at, cells, isWord };
     at += cells;
     return piece;

@@ -53,6 +53,13 @@ export const distanceToRect = (p: Point, r: Rect): number =>
     Math.max(r.y - p.y, 0, p.y - r.y - r.height),
   );
 
+/** The shortest distance between two rectangles; 0 if they touch. */
+export const gapBetween = (a: Rect, b: Rect): number =>
+  Math.hypot(
+    Math.max(a.x - b.x - b.width, 0, b.x - a.x - a.width),
+    Math.max(a.y - b.y - b.height, 0, b.y - a.y - a.height),
+  );
+
 const turn = (a: Point, b: Point, c: Point): number =>
   (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 

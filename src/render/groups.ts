@@ -32,7 +32,7 @@ export const connectedComponents = (
   return found;
 };
 
-/** Gives each connected component a name and a fill pattern, for previewing a cut. The largest gets a plain fill. */
+/** Gives each connected component a name and a colour, for previewing a cut. */
 export const defaultGroups = (
   parts: readonly (readonly string[])[],
   nameOf: (host: string) => string,

@@ -8,8 +8,9 @@ import type { UnplacedSign } from './clear-signs.ts';
 import { clipped, clockwise, smoothed, thinned } from './coast.ts';
 import { fitMarkers } from './fit.ts';
 import type { Marker } from './fit.ts';
-import { grown, overlaps, squareAround } from './geometry.ts';
+import { distance, grown, overlaps, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
+import type { PlaceModel } from './map-model.ts';
 import { PROJECTIONS } from './projection.ts';
 import { CASING, signMeasures, placeSign, signRect, signSize } from './sign-box.ts';
 import type { SignSize } from './sign-box.ts';
@@ -51,8 +52,8 @@ export interface SignBox {
   readonly bandHeight: number;
   readonly nameSize: number;
   readonly valueSize: number;
-  /** The width of one character cell in the label's value, which is drawn like a split-flap departure board. */
-  readonly cell: number;
+  /** Padding to the left of the text. */
+  readonly inset: number;
   readonly stem: readonly [Point, Point];
   /** Bounds of the badge that marks the leader; a square if only its flag icon fits. */
   readonly flag: Rect;
@@ -67,8 +68,6 @@ export interface Outline {
 export interface LandShape extends Outline {
   readonly id: string;
   readonly kind: LandRing['kind'];
-  /** The hosts on this landmass. During a partition, their sides determine its shading. */
-  readonly hosts: readonly string[];
 }
 
 export interface PersonSpot {
@@ -94,13 +93,10 @@ export interface MapLayout extends ViewportSize {
   readonly racks: readonly string[];
   /** Zero-length links between hosts of the same site. They cannot be cut. */
   readonly joints: readonly { readonly fibre: ''; readonly a: string; readonly b: string }[];
-  readonly borders: readonly (readonly Point[])[];
-  /** Where the name of the sea is printed on the map, or null if no position is known for it. */
-  readonly seaName: Point | null;
+  /** The names of the places that have a client but no value label. */
+  readonly names: readonly (PlaceModel & { readonly rect: Rect })[];
   /** Zoom factor; 1 shows the whole map. */
   readonly scale: number;
-  /** Screen position of the whole map's top left corner, used to anchor fill patterns. */
-  readonly origin: Point;
   /** Minimum distance between two labels. */
   readonly gap: number;
   /** Parts of the viewport that other UI elements cover. */
@@ -124,7 +120,7 @@ export const plateType = (
   least = 12,
 ): number => Math.max(least, (presenter ? 1.42 : usual) * unit);
 /** The map's width, height and drawing unit, in px, on a 1280x720 page. Other page sizes scale from these. */
-const REFERENCE = { width: 704, height: 660, unit: 16 };
+const REFERENCE = { width: 760, height: 616, unit: 16 };
 
 /** A viewport narrower or shorter than this gets the phone layout. */
 const PHONE_UNDER: ViewportSize = { width: 560, height: 400 };
@@ -142,11 +138,11 @@ const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale
   if (kind === 'phone') return PHONE_UNIT * (presenter ? Math.max(1, onPhones(size)) : 1);
   const scale = Math.min(size.width / REFERENCE.width, size.height / REFERENCE.height);
   if (presenter) return Math.max(16, PRESENTER_SCALE * REFERENCE.unit * scale);
-  return Math.min(22, Math.max(12, REFERENCE.unit * scale));
+  return Math.min(24, Math.max(12, REFERENCE.unit * scale));
 };
 
 /** Margins between the outermost nodes or labels and the viewport's edges, in drawing units. */
-const MARGINS = { wide: { x: 1.2, y: 2 }, phone: { x: 0.4, y: 0.15 }, bare: { x: 3, y: 3 } };
+const MARGINS = { wide: { x: 1.2, y: 1.2 }, phone: { x: 0.4, y: 0.35 }, bare: { x: 3, y: 3 } };
 
 type Spotted = readonly { readonly sign: SignSize; readonly usual: SignSpot }[];
 
@@ -220,7 +216,7 @@ const landShapes = (
   atlas: MapAtlas,
   size: ViewportSize,
   project: (place: LonLat) => Point,
-): Pick<MapLayout, 'lands' | 'lakes' | 'borders'> => {
+): Pick<MapLayout, 'lands' | 'lakes'> => {
   const frame = frameOf(size);
   const outline = (points: readonly LonLat[]): Outline => {
     const ring = smoothed(clockwise(points.map(project)), atlas.rounds ?? 2);
@@ -233,21 +229,30 @@ const landShapes = (
     id: ring.id,
     kind: ring.kind,
     ...outline(ring.points),
-    hosts:
-      ring.hosts.length > 0
-        ? ring.hosts
-        : (atlas.rings.find(({ id }) => id === ring.follows)?.hosts ?? []),
   }));
   return {
     lands: lands.filter(({ ring }) => ring.length > 2),
     lakes: atlas.lakes.map(outline).filter(({ ring }) => ring.length > 2),
-    borders: (atlas.borders ?? []).map((line) => line.map(project)),
   };
 };
 
-const seaNameSpot = (nodes: Readonly<Record<string, Point>>, unit: number): Point | null => {
-  const [north, south] = [nodes['worli'], nodes['nariman-point']];
-  return north && south ? { x: 1.4 * unit, y: (north.y + south.y) / 2 } : null;
+/** The shortest link between two places that can still be seen and cut, in drawing units. */
+const LEAST_LINK = 2;
+
+/** Like `fitProjection`, but shows the country's whole outline if the links stay long enough. */
+const fitOutline: typeof fitProjection = (atlas, signs, bent, viewport) => {
+  const { outline, hosts, racks = {} } = atlas;
+  if (outline) {
+    const project = fitProjection({ ...atlas, shows: outline }, signs, bent, viewport);
+    const isUsable = atlas.cables
+      .filter(({ a, b }) => hosts[a] && hosts[b] && !racks[a] && !racks[b])
+      .every(
+        ({ a, b }) =>
+          distance(project(hosts[a]!), project(hosts[b]!)) >= LEAST_LINK * viewport.unit,
+      );
+    if (isUsable) return project;
+  }
+  return fitProjection(atlas, signs, bent, viewport);
 };
 
 /** On a phone, the map uses alternative label positions if its height-to-width ratio is below this. */
@@ -268,16 +273,17 @@ function arrange(
   // Presenter view enlarges the labels if the map is wide or is one of several shown side by side.
   const isLarge = presenter === 'part' || (presenter && kind === 'wide');
   const viewport = { ...size, kind, unit, gap, overlays, room: isLarge };
+  const measures = signMeasures(kind, presenter, texts);
   const spotted = texts.flatMap((text) => {
     const spots = atlas.signs[text.host];
     const usual = (presenter && spots?.room) || spots?.[kind];
     return usual && atlas.hosts[text.host]
-      ? [{ sign: signSize(text, kind, unit, presenter), usual }]
+      ? [{ sign: signSize(text, kind, unit, presenter, measures), usual }]
       : [];
   });
   // Presenter view uses the phone layout's cable routes, because its large labels leave little room.
   const bent = presenter ? 'phone' : kind;
-  const project = fitProjection(atlas, spotted, bent, viewport);
+  const project = fitOutline(atlas, spotted, bent, viewport);
   const nodes = Object.fromEntries(
     Object.entries(atlas.hosts).map(([host, place]) => {
       const { x, y } = project(place);
@@ -290,7 +296,6 @@ function arrange(
     const to = nodes[b];
     return from && to ? [bowedCable(fibre, { a, b }, from, to, bow[bent])] : [];
   });
-  const measures = signMeasures(kind, presenter);
   const boards = spotted.map(({ sign, usual }): UnplacedSign => ({
     usual,
     at: (spot) => placeSign(sign, nodes[sign.text.host]!, spot, unit, size, measures),
@@ -359,18 +364,16 @@ export const layOut = (
   ];
   const people = clearPins(best.around.people, { ...best.around, overlays: covering });
   const around = { ...best.around, people };
-  const sea = atlas.sea && project(atlas.sea);
-  const tag = (text?: string) => ({ width: tagWidth(around, text), height: tagHeight(around) });
-  const flags = { named: tag(texts.find((text) => text.tag)?.tag), bare: tag() };
+  const tag = texts.find((text) => text.tag)?.tag;
+  const badge = { width: tagWidth(around, tag), height: tagHeight(around) };
   return {
     ...around,
     cableWidth: kind === 'phone' ? 2.2 : 0.2 * around.unit,
-    signs: withFlags(signs, around, flags),
+    signs: withFlags(signs, around, kind === 'wide' && tag ? badge : null),
     ...landShapes(atlas, size, project),
     racks: Object.keys(atlas.racks ?? {}),
     joints: Object.entries(atlas.beside ?? {}).map(([a, b]) => ({ fibre: '', a, b })),
-    seaName: sea ?? seaNameSpot(around.nodes, around.unit),
+    names: [],
     scale: 1,
-    origin: { x: 0, y: 0 },
   };
 };

@@ -1,6 +1,9 @@
 /** A replica's status light. `refusing`: up, but has no quorum for reads or writes. `read-only`: has no write quorum. */
 export type ReplicaLampState = 'running' | 'refusing' | 'read-only' | 'paused' | 'crashed';
 
+/** Which of the three side colours a side of a partition has. */
+export type SideColour = 1 | 2 | 3;
+
 interface StatusLines {
   readonly lines: readonly string[];
   readonly room: string;
@@ -13,6 +16,10 @@ export interface SignModel {
   /** Formatted value, e.g. "₹500". */
   readonly value: string;
   readonly lamp: ReplicaLampState;
+  /** The word shown instead of `value` while the replica refuses to tell it. */
+  readonly refusal?: string;
+  /** Set while the sides of a partition hold different values, or one refuses. */
+  readonly side?: SideColour;
   readonly leader: boolean;
   /** `leads` is the leader badge's text. `tagRoom` is its longest possible text, used to reserve space. */
   readonly leads?: string;
@@ -70,16 +77,24 @@ export interface PersonModel {
   readonly label: string;
   /** The host that the client was moved to. Undefined if it is at its original site. */
   readonly at?: string;
+  readonly side?: SideColour;
+}
+
+export interface PlaceModel {
+  readonly node: string;
+  readonly name: string;
 }
 
 export interface Statement {
   readonly full: string;
   readonly brief: string;
+  /** A second line, shown where there is room. */
+  readonly detail?: string;
 }
 
 export interface ChipModel {
   readonly group: string;
-  readonly pattern: 1 | 2 | 3;
+  readonly pattern: SideColour;
   readonly name: string;
   readonly copies: string;
   /** The replica count in short form, e.g. "2/5". */
@@ -90,19 +105,24 @@ export interface ChipModel {
    * The longest possible `statement`. Space is reserved for it, so that the label does not move when the text changes.
    */
   readonly room: Statement;
+  /** Set if the partition is repaired: whether this side's writes were lost or kept. */
+  readonly fate?: 'lost' | 'kept';
   readonly hosts: readonly string[];
 }
 
 export interface DotModel {
   readonly id: number;
   readonly shape: 'request' | 'copy' | 'vote' | 'answer';
-  readonly weight: 'hero' | 'related' | 'background';
+  /** A `sampled` message is drawn slower than it travelled. */
+  readonly weight: 'hero' | 'related' | 'sampled' | 'background';
   /** Position on a link (per mille from end a) or on a client's access link (0 = client, 1000 = site). */
   readonly at:
     | { readonly fibre: string; readonly where: number }
     | { readonly client: string; readonly where: number };
   readonly heading: 1 | -1;
   readonly died: boolean;
+  /** Where on its link a sampled message is going to be lost. */
+  readonly lostAt?: number;
   readonly label: string | null;
   /** The protocol's name for the message. Undefined if the map does not show message names. */
   readonly name?: string;
@@ -117,7 +137,11 @@ export interface MapModel {
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];
   readonly people: readonly PersonModel[];
+  /** The places that have a client but no value label. */
+  readonly places?: readonly PlaceModel[];
   readonly chips: readonly ChipModel[];
+  /** Set if `chips` are the sides of a repaired partition: the links that were cut. */
+  readonly repaired?: readonly string[];
   /** The quorum counter beside a host, such as "2 of 5" replicas reached. */
   readonly counter: {
     readonly host: string;
@@ -133,6 +157,6 @@ export interface StrokePreview {
   readonly groups: readonly {
     readonly name: string;
     readonly hosts: readonly string[];
-    readonly pattern: 1 | 2 | 3;
+    readonly pattern: SideColour;
   }[];
 }

@@ -24,7 +24,9 @@ export function namedAt(
     else if (now - since > LEAST_MS) shown.delete(name);
   }
   // Label background messages, such as heartbeats, only while no user-triggered message is in flight.
-  const isBusy = dots.some(({ weight, died }) => weight !== 'background' && !died);
+  const isBusy = dots.some(
+    ({ weight, died }) => (weight === 'hero' || weight === 'related') && !died,
+  );
   for (const [name, { dot }] of shown)
     if (isBusy && dot.weight === 'background') shown.delete(name);
   for (const weight of isBusy ? WEIGHTS.slice(0, 2) : WEIGHTS) {

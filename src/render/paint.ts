@@ -1,5 +1,5 @@
 /** Paints messages on a canvas, without DOM access. Shape shows a message's kind; size shows its importance. */
-import { pointOnCable, portion } from './cable-curve.ts';
+import { cutUnit, pointOnCable, portion } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, grown, holds, lerpPoint, overlaps } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
@@ -54,8 +54,10 @@ export type PaintContext = Pick<
 >;
 type Place = Point & { readonly angle: number };
 
-const RADIUS = { hero: 0.62, related: 0.41, background: 0.17 } as const;
-const DEAD_RADIUS = 0.72;
+const RADIUS = { hero: 0.62, related: 0.41, sampled: 0.36, background: 0.17 } as const;
+const DEAD_RADIUS = 0.5;
+/** A lost message stops this many drawing units short of where it was lost, so that a cut stays in view. */
+const STOPS_SHORT = 2.15;
 const FAINT = 0.6;
 
 /** Cable curves and client access paths by id, so that painting a frame needs no search. */
@@ -176,6 +178,43 @@ const paintFaint = (
   ctx.globalAlpha = 1;
 };
 
+/** Where a message is drawn, and the drawing unit there. */
+const drawnAt = (
+  routes: Routes,
+  dot: DotModel,
+  unit: number,
+): (Place & { unit: number }) | null => {
+  const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
+  const lostAt = dot.died ? dot.at.where : dot.lostAt;
+  const own = cable ? cutUnit(cable, unit) : unit;
+  let { where } = dot.at;
+  if (cable && lostAt !== undefined) {
+    const start = dot.heading === 1 ? 0 : 1000;
+    const way = (Math.abs(lostAt - start) / 1000) * cable.length;
+    where = start + (where - start) * Math.max(0, 1 - (STOPS_SHORT * own) / way);
+  }
+  const at = messagePosition(routes, { ...dot, at: { ...dot.at, where } });
+  return at && { ...at, unit: Math.max(0.75 * unit, own) };
+};
+
+/** A tail shows a message's direction, also in a still picture. */
+const paintTail = (
+  ctx: PaintContext,
+  { x, y, angle }: Place,
+  r: number,
+  palette: Palette,
+): void => {
+  const [cos, sin] = [r * Math.cos(angle), r * Math.sin(angle)];
+  ctx.beginPath();
+  ctx.moveTo(x - sin, y + cos);
+  ctx.lineTo(x - 4.5 * cos, y - 4.5 * sin);
+  ctx.lineTo(x + sin, y - cos);
+  ctx.globalAlpha = 0.4;
+  ctx.fillStyle = palette.glow;
+  ctx.fill();
+  ctx.globalAlpha = 1;
+};
+
 const paintDeath = (
   ctx: PaintContext,
   unit: number,
@@ -183,18 +222,15 @@ const paintDeath = (
   death: DroppedMessageCross,
   palette: Palette,
 ): void => {
-  const arm = 0.28 * unit;
+  const arm = 0.18 * unit;
   const { x, y } = at;
   ctx.globalAlpha = death.opacity;
-  trace(ctx, death.dot.shape, at, DEAD_RADIUS * unit);
+  trace(ctx, 'copy', at, DEAD_RADIUS * unit);
   ctx.lineJoin = 'round';
-  ctx.lineWidth = 5;
-  ctx.strokeStyle = palette.casing;
-  ctx.stroke();
   ctx.fillStyle = palette.page;
   ctx.fill();
-  ctx.lineWidth = 1.8;
-  ctx.strokeStyle = palette.ink;
+  ctx.lineWidth = 1.5;
+  ctx.strokeStyle = palette.act;
   ctx.stroke();
   ctx.beginPath();
   ctx.moveTo(x - arm, y - arm);
@@ -202,7 +238,6 @@ const paintDeath = (
   ctx.moveTo(x + arm, y - arm);
   ctx.lineTo(x - arm, y + arm);
   ctx.lineCap = 'round';
-  ctx.lineWidth = 0.2 * unit;
   ctx.stroke();
   ctx.globalAlpha = 1;
 };
@@ -328,6 +363,13 @@ export const paintMessages = (
 ): void => {
   const labels: Label[] = [];
   paintFaint(ctx, routes, frame.dots, RADIUS.background * layout.unit, palette);
+  ctx.lineJoin = 'round';
+  for (const dot of still ? [] : frame.dots) {
+    const at = dot.weight === 'sampled' && !dot.died && drawnAt(routes, dot, layout.unit);
+    if (!at) continue;
+    paintTail(ctx, at, RADIUS.sampled * at.unit, palette);
+    paintShape(ctx, at, dot.shape, RADIUS.sampled * at.unit, palette);
+  }
   for (const weight of ['related', 'hero'] as const) {
     for (const dot of frame.dots) {
       if (dot.weight !== weight || dot.died) continue;
@@ -339,8 +381,8 @@ export const paintMessages = (
     }
   }
   for (const death of frame.deaths) {
-    const at = messagePosition(routes, death.dot);
-    if (at !== null) paintDeath(ctx, layout.unit, at, death, palette);
+    const at = drawnAt(routes, death.dot, layout.unit);
+    if (at !== null) paintDeath(ctx, at.unit, at, death, palette);
   }
   // Skip message labels on a small map in presenter view. They do not fit, and the client list has the same text.
   if (layout.room && layout.kind === 'phone') return;

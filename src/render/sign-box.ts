@@ -1,70 +1,83 @@
 import type { SignSpot } from '../atlas/mumbai.ts';
 import { ageLine, letterIn } from './age-line.ts';
-import { flapCellCount } from './flap.ts';
+import { CELL, flapCellCount } from './flap.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { LayoutKind, PresenterScale, SignBox, SignText, ViewportSize } from './layout.ts';
 import { textWidth } from './text-width.ts';
 
 /** Width of the frame drawn around a label, in drawing units. */
-export const CASING = 0.1;
+export const CASING = 0.12;
 
-interface Measures {
+export interface Measures {
   readonly name: number;
   readonly value: number;
   readonly band: number;
   readonly flap: number;
-  readonly nameAir: number;
+  /** Padding to the left of the text. */
+  readonly inset: number;
   readonly least: number;
 }
 
-/**
- * Dimensions, in drawing units, of the label that shows a replica's name and value, for each layout. `room` is the
- * presenter view, where the name is as large as the value.
- */
-const MEASURES: Readonly<Record<LayoutKind | 'room' | 'part', Measures>> = {
-  room: { name: 1.42, value: 1.42, band: 1.85, flap: 1.85, nameAir: 1.75, least: 6.4 },
-  wide: { name: 0.84, value: 1.4, band: 1.5, flap: 2.1, nameAir: 1.75, least: 6.4 },
-  phone: { name: 0.86, value: 1.2, band: 1.4, flap: 1.76, nameAir: 1.45, least: 4.8 },
-  // Presenter view with several maps side by side: the same text size as with one map, but less padding.
-  part: { name: 1.42, value: 1.42, band: 1.6, flap: 1.65, nameAir: 1.45, least: 4.8 },
-};
+/** Dimensions, in drawing units, of the label that shows a replica's name and value. */
+const MEASURES = {
+  wide: { name: 0.94, value: 2.1, band: 1.5, flap: 2.7, inset: 0.6, least: 7.7 },
+  phone: { name: 0.9, value: 1.6, band: 1.4, flap: 2.05, inset: 0.45, least: 5.9 },
+  'wide-dense': { name: 0.88, value: 1.5, band: 1.5, flap: 2.1, inset: 0.55, least: 6.4 },
+  'phone-dense': { name: 0.88, value: 1.3, band: 1.4, flap: 1.76, inset: 0.4, least: 4.8 },
+  // Presenter view, where the name too is read from afar.
+  room: { name: 1.42, value: 1.9, band: 1.8, flap: 2.2, inset: 0.5, least: 7.2 },
+  // Presenter view with several maps side by side, or many labels.
+  part: { name: 1.42, value: 1.42, band: 1.6, flap: 1.65, inset: 0.4, least: 4.8 },
+} satisfies Record<string, Measures>;
+
+/** A long value is set smaller, down to this size in drawing units, so that its label keeps its size and place. */
+const LEAST_VALUE = { wide: 1.42, phone: 1.1 };
+/** A map with more labels than this, or with extra lines on them, gets the smaller labels. */
+const FEW = 5;
 
 /** Font size of a replica's name: at least 10.5 px, to stay legible when a crowded map shrinks its labels. */
 const nameSizeOf = (m: Measures, unit: number): number => Math.max(10.5, m.name * unit);
 
-/** Spacing between the status lights on a value label shared by several replicas, in drawing units. */
-export const LAMP_STEP = 1.05;
+/** The width that a label's status lights take, in drawing units. Several stand in two staggered rows. */
+export const lampsWidth = (lamps: number): number => 1.25 + (lamps - 1) * LAMP_STEP;
+export const LAMP_STEP = 0.36;
 
 export interface SignSize {
   readonly text: SignText;
   readonly name: string;
   readonly width: number;
   readonly height: number;
-  readonly cell: number;
 }
 
-export const signMeasures = (kind: LayoutKind, presenter: PresenterScale): Measures =>
-  MEASURES[presenter === 'part' ? presenter : presenter && kind === 'wide' ? 'room' : kind];
+export function signMeasures(
+  kind: LayoutKind,
+  presenter: PresenterScale,
+  texts: readonly SignText[],
+): Measures {
+  const isDense = texts.length > FEW || texts.some(({ aged, status }) => aged ?? status);
+  if (presenter === 'part') return MEASURES.part;
+  if (presenter && kind === 'wide') return MEASURES[isDense ? 'part' : 'room'];
+  return MEASURES[isDense ? (`${kind}-dense` as const) : kind];
+}
 
 export const signSize = (
   text: SignText,
   kind: LayoutKind,
   unit: number,
   presenter: PresenterScale,
+  m: Measures,
 ): SignSize => {
-  const m = signMeasures(kind, presenter);
   const name = presenter || kind === 'phone' ? text.shortName : text.name;
-  const digit = textWidth('0', m.value * unit);
-  const cell = Math.max(0.6 * m.value * unit, 1.03 * digit);
+  const cell = CELL * LEAST_VALUE[presenter === 'part' ? 'wide' : kind];
   const cells = Math.max(4, flapCellCount(text.value));
-  const lamps = ((text.lamps ?? 1) - 1) * LAMP_STEP;
   const line = text.aged ? ageLine(unit, presenter !== false) : 0;
   const status = text.status === undefined ? 0 : ageLine(unit, presenter !== false);
   const width = Math.max(
-    textWidth(text.note ?? '', letterIn(line)) + 0.6 * unit,
+    textWidth(text.note ?? '', letterIn(line)) + 2 * m.inset * unit,
     textWidth(text.status?.room ?? '', letterIn(status)) + 1.2 * unit,
-    textWidth(name, nameSizeOf(m, unit)) + m.nameAir * unit,
-    cells * cell + ((kind === 'phone' ? 2.5 : 2.7) + lamps) * unit,
+    // The band has room for the leader's flag after the name.
+    textWidth(name, nameSizeOf(m, unit)) + (m.inset + 0.85 * m.band) * unit,
+    (m.inset + cells * cell + lampsWidth(text.lamps ?? 1)) * unit,
     m.least * unit,
   );
   return {
@@ -72,7 +85,6 @@ export const signSize = (
     name,
     width: Math.ceil(width),
     height: (m.band + m.flap) * unit + line + (text.status?.lines ?? 0) * status,
-    cell,
   };
 };
 
@@ -87,8 +99,9 @@ export const signRect = (node: Point, spot: SignSpot, sign: SignSize, unit: numb
 };
 
 const stemOf = (node: Point, rect: Rect, side: SignSpot['side'], unit: number): [Point, Point] => {
-  if (side === 'west') return [node, { x: rect.x + rect.width, y: node.y }];
-  if (side === 'east') return [node, { x: rect.x, y: node.y }];
+  const level = Math.max(rect.y + 0.4 * unit, Math.min(rect.y + rect.height - 0.4 * unit, node.y));
+  if (side === 'west') return [node, { x: rect.x + rect.width, y: level }];
+  if (side === 'east') return [node, { x: rect.x, y: level }];
   const y = side === 'north' ? rect.y + rect.height : rect.y;
   // Keep the connecting line vertical if possible. Otherwise attach it near the label's closest corner.
   const x = Math.max(rect.x + 0.9 * unit, Math.min(rect.x + rect.width - 0.9 * unit, node.x));
@@ -115,7 +128,7 @@ export const placeSign = (
     bandHeight: m.band * unit,
     nameSize: nameSizeOf(m, unit),
     valueSize: m.value * unit,
-    cell: sign.cell,
+    inset: m.inset * unit,
     stem: stemOf(node, rect, spot.side, unit),
   };
 };

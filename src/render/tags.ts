@@ -67,19 +67,23 @@ export function buttonCentre(sign: Omit<SignBox, 'flag'>, around: Surroundings):
   );
 }
 
-/**
- * Reserves room for a "leader" badge beside each replica's label: with text if that fits (`sizes.named`), else icon
- * only (`sizes.bare`).
- */
+/** The square at the end of a label's name band, where the leader's flag stands if its badge has no room. */
+export const flagInBand = ({ rect, bandHeight }: Omit<SignBox, 'flag'>): Rect => ({
+  x: rect.x + rect.width - bandHeight,
+  y: rect.y,
+  width: bandHeight,
+  height: bandHeight,
+});
+
+/** Finds the place of each replica's "leader" badge of the given size. Without a size, all flags stand in the band. */
 export function withFlags(
   signs: readonly Omit<SignBox, 'flag'>[],
   around: Surroundings,
-  sizes: { readonly named: ViewportSize; readonly bare: ViewportSize },
+  size: ViewportSize | null,
 ): SignBox[] {
   const boards = signs.flatMap((sign) => [sign.rect, buttonCentre(sign, around)]);
   return signs.map((sign) => {
-    const named = tagSpot(sign.rect, sizes.named, around, boards);
-    const { rect } = named.isFree ? named : tagSpot(sign.rect, sizes.bare, around, boards);
-    return { ...sign, flag: rect };
+    const spot = size && tagSpot(sign.rect, size, around, boards);
+    return { ...sign, flag: spot?.isFree ? spot.rect : flagInBand(sign) };
   });
 }

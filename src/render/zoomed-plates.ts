@@ -3,10 +3,7 @@ import type { Point, Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 import { middleOf } from './plates.ts';
 import type { PlacedChip, Plates } from './plates.ts';
-import { freeSpot, landOf, obstaclesOf, onCable } from './spots.ts';
-
-/** Penalty for placing a label on land. Lower than on the unzoomed map, as a zoomed one may show little sea. */
-const ON_LAND = 120;
+import { freeSpot, obstaclesOf, onCable, pointRect } from './spots.ts';
 
 /**
  * Returns the map positions of these hosts and of the points along the cables between them. The order is the same at
@@ -70,15 +67,10 @@ const closelySampled = (layout: MapLayout): MapLayout => ({
 type Settle = (rect: Rect, own: readonly Point[], foreign: readonly Point[]) => Rect | null;
 
 /** Returns a function that places labels on the zoomed map one by one. A label keeps its position if it fits there. */
-const settler = (
-  shown: MapLayout,
-  leaders: readonly string[],
-  reserved: readonly Rect[],
-): Settle => {
+const settler = (shown: MapLayout, reserved: readonly Rect[]): Settle => {
   const layout = closelySampled(shown);
-  const land = landOf(layout);
   const inner = grown(viewportOf(layout), -layout.gap);
-  const taken: Rect[] = [...obstaclesOf(layout, leaders), ...reserved];
+  const taken: Rect[] = [...obstaclesOf(layout), ...reserved];
   const fits = (rect: Rect): boolean =>
     contains(inner, rect) &&
     !taken.some((other) => overlaps(grown(other, layout.gap), rect)) &&
@@ -86,14 +78,12 @@ const settler = (
   return (rect, own, foreign) => {
     const spot = fits(rect)
       ? rect
-      : freeSpot(layout, land, {
+      : freeSpot(layout, {
           size: { width: rect.width, height: rect.height },
           near: middleOf(own),
-          own,
-          foreign,
+          own: own.map(pointRect),
+          foreign: foreign.map(pointRect),
           avoid: taken,
-          onLand: foreign.length > 0 ? ON_LAND : 0,
-          westward: 0,
         });
     if (spot) taken.push(spot);
     return spot;
@@ -108,11 +98,10 @@ export const settledPlates = (
   layout: MapLayout,
   { chips, counter }: Plates,
   host: string | undefined,
-  leaders: readonly string[],
   reserved: readonly Rect[],
 ): Plates => {
   if (layout.scale === 1) return { chips, counter };
-  const settle = settler(layout, leaders, reserved);
+  const settle = settler(layout, reserved);
   const node = layout.nodes[host ?? ''];
   const { unit } = layout;
   const seen = node && holds(viewportOf(layout), node);

@@ -1,14 +1,13 @@
 /** Zooms a map layout. Geometry scales, while labels, clients and line widths keep their size. */
 import { pointOnCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
-import { clipped, smoothed, smoothedLine, thinned } from './coast.ts';
+import { clipped, thinned } from './coast.ts';
 import { holds } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import { COAST_GAP, frameOf } from './layout.ts';
 import type { MapLayout, Outline, SignBox, ViewportSize } from './layout.ts';
 import { isWholeMap } from './view.ts';
 import type { MapViewTransform } from './view.ts';
-import type { Washes } from './wash.ts';
 
 export const seenAt = (
   view: MapViewTransform,
@@ -59,31 +58,12 @@ export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayou
     }),
     lands: whole.lands.map(closer).filter(({ ring }) => ring.length > 2),
     lakes: whole.lakes.map(closer).filter(({ ring }) => ring.length > 2),
-    borders: whole.borders.map((line) => line.map(seen)),
-    seaName: whole.seaName && seen(whole.seaName),
+    names: whole.names.map((name) => {
+      const was = whole.nodes[name.node]!;
+      const at = seen(was);
+      return { ...name, rect: shifted(name.rect, { x: at.x - was.x, y: at.y - was.y }) };
+    }),
     scale: view.k,
-    origin: seen({ x: 0, y: 0 }),
-  };
-};
-
-/** Smoothing passes that remove grid artefacts from the outlines of the partition sides' shaded areas. */
-const ROUNDS = 2;
-
-/** Applies a zoom and pan to the shaded areas that mark the sides of a partition. `closer` is the zoomed layout. */
-export const zoomedWashes = (washes: Washes, view: MapViewTransform, closer: MapLayout): Washes => {
-  if (isWholeMap(view)) return washes;
-  const seen = (p: Point): Point => seenAt(view, closer, p);
-  const shown = ({ land }: { readonly land: string }): boolean =>
-    closer.lands.some(({ id }) => id === land);
-  return {
-    areas: washes.areas.filter(shown).map((wash) => ({
-      ...wash,
-      area: wash.area && wash.area.map((ring) => smoothed(ring, ROUNDS).map(seen)),
-    })),
-    seams: washes.seams.filter(shown).map((seam) => ({
-      ...seam,
-      lines: seam.lines.map((line) => smoothedLine(line, ROUNDS).map(seen)),
-    })),
   };
 };
 

@@ -4,10 +4,11 @@ export const en = {
     replicas: 'Replicas',
     clients: 'Clients',
     network: 'Network',
-    messages: 'Messages, named in slow motion',
+    messages: 'Messages: a slowed sample; in slow motion, all of them',
   },
   marks: {
     sign: 'A replica, and the value it holds',
+    diverged: 'In its side’s colour: the sides differ, or one refuses',
     stale: 'Stale: it misses an acknowledged write',
     lag: 'Replication lag: the ring closes at 20 s',
     leader: 'Leader: it puts the writes in order',

@@ -6,10 +6,11 @@ export const hiLatn: LegendMessages = {
     replicas: 'Replicas',
     clients: 'Clients',
     network: 'Network',
-    messages: 'Messages: slow motion mein naam ke saath',
+    messages: 'Messages: kuch ko dheema karke dikhaya hai; slow motion mein sab dikhte hain',
   },
   marks: {
     sign: 'Ek replica, aur uske paas ki value',
+    diverged: 'Apne hisse ke rang mein: hisson ki value alag hai, ya ek mana kar raha hai',
     stale: 'Stale: ek confirmed write yahan nahi pahuncha',
     lag: 'Replication lag: 20 s par ghera poora',
     leader: 'Leader: writes ka order yahi tay karta hai',

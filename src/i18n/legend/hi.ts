@@ -6,10 +6,11 @@ export const hi: LegendMessages = {
     replicas: 'Replicas',
     clients: 'Clients',
     network: 'नेटवर्क',
-    messages: 'मैसेज: स्लो मोशन में नाम के साथ',
+    messages: 'मैसेज: कुछ को धीमा करके दिखाया है; स्लो मोशन में सब दिखते हैं',
   },
   marks: {
     sign: 'एक replica, और उसके पास की वैल्यू',
+    diverged: 'अपने हिस्से के रंग में: हिस्सों की वैल्यू अलग है, या एक मना कर रहा है',
     stale: 'Stale: एक कन्फ़र्म write यहाँ नहीं पहुँचा',
     lag: 'Replication lag: 20 s पर घेरा पूरा',
     leader: 'Leader: writes का क्रम यही तय करता है',

@@ -36,11 +36,6 @@ function placements(
 
 export const withBanks = (atlas: SignedAtlas, scenario: Scenario): SignedAtlas => ({
   ...atlas,
-  // The map shades the land around each host by partition side. Omit bank hosts, so cutting off a bank shades no land.
-  rings: atlas.rings.map((ring) => ({
-    ...ring,
-    hosts: ring.hosts.filter((id) => !id.startsWith('bank-')),
-  })),
   cables: atlas.cables.map((cable) => {
     const bow = BANK_DRAWING.bows[cable.fibre];
     return bow === undefined ? cable : { ...cable, bow: { wide: bow, phone: bow } };

@@ -2,7 +2,8 @@
  * Merges the map labels of a city's replicas into one. It shows a status light per replica, and the value if the
  * replicas agree.
  */
-import type { SignModel } from '../../render/map-model.ts';
+import { mode } from 'd3';
+import type { SideColour, SignModel } from '../../render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { placeName, shortPlaceName } from '../../i18n/names.ts';
 
@@ -39,10 +40,14 @@ function valueOf(
   { map }: Messages,
   copies: readonly SignModel[],
 ): Pick<SignModel, 'value' | 'room'> {
-  const holding = copies.filter(({ value }) => value !== map.noCopy);
+  const holding = copies.filter(({ value, refusal }) => value !== map.noCopy && !refusal);
   const [first = copies[0]!, ...others] = holding;
   const room = first.room === undefined ? {} : { room: first.room };
-  if (others.every(({ value }) => value === first.value)) return { value: first.value, ...room };
+  // Replicas that are equally stale or fresh, on one side, differ only while a write is on its way.
+  const isAlike = ({ value, side, stale, lamp, room: worded }: SignModel): boolean =>
+    value === first.value ||
+    (worded === undefined && side === first.side && stale === first.stale && lamp === first.lamp);
+  if (others.every(isAlike)) return { value: first.value, ...room };
   const longest = holding
     .map((replica) => replica.room ?? replica.value)
     .reduce((most, text) => (text.length > most.length ? text : most));
@@ -65,8 +70,13 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const rankOf = ({ status }: SignModel): number => status?.rank ?? -Infinity;
   const { status, isRival } = copies.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a));
   const shown = own.length > 0 ? valueOf(words, own) : { value };
+  const refusal = copies.every((one) => one.refusal) ? copies[0]!.refusal : undefined;
+  // A city that the partition splits takes the colour of most of its replicas.
+  const side = mode(copies.map((one) => one.side ?? 0)) as SideColour | 0;
   return {
     host: place,
+    ...(refusal && { refusal }),
+    ...(side !== 0 && { side }),
     name,
     shortName: shortPlaceName(words, place),
     ...shown,
@@ -82,7 +92,7 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
     stale: copies.some(({ stale }) => stale),
     label: words.map.city({
       // For accessibility, the screen-reader label must start with the visible text.
-      place: `${name}: ${[shown.value, note, ...(status?.lines ?? [])].filter(Boolean).join(', ')}`,
+      place: `${name}: ${[refusal ?? shown.value, note, ...(status?.lines ?? [])].filter(Boolean).join(', ')}`,
       copies: copies.length,
       tellings: copies.map(({ label: description }) => description).join('. '),
     }),

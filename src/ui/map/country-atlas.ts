@@ -1,5 +1,6 @@
 /** Builds the map layout of a scenario across India. Hosts in one city fan out beside it and share a label. */
-import { ABROAD, ARABIAN_SEA, BOWS, CITY_DRAWINGS, COUNTRY, STATES } from '../../atlas/india.ts';
+import { polygonHull } from 'd3';
+import { ABROAD, BOWS, CITY_DRAWINGS, COUNTRY } from '../../atlas/india.ts';
 import type { LonLat, MapAtlas } from '../../atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/index.ts';
 import { besideOf, nodesOf } from '../text/map-choice.ts';
@@ -10,13 +11,18 @@ import { BOW, SATELLITE_BOW, cornersOf, signOn } from './scenario-atlas.ts';
 import type { SignedAtlas } from './use-atlas.ts';
 
 /** Hosts are drawn on a circle of radius `REACH` around their city, at most `WIDEST_STEP` degrees apart. */
-const REACH = 2.1;
+const REACH = 1.6;
 const WIDEST_STEP = 52;
 const RADIANS = Math.PI / 180;
 const MIDDLE = 80;
 
 /** Minimum span of the map in degrees, enough to recognise the part of the country. */
 const LEAST_SPAN = 8;
+
+/** The convex hull of India with its islands: if these points fit in the viewport, the whole country does. */
+const OUTLINE = polygonHull(
+  COUNTRY.flatMap(({ points }) => points.map((at): [number, number] => [...at])),
+)!;
 
 type Cities = Record<string, string[]>;
 
@@ -75,19 +81,15 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     projection: 'conic',
     shows: cornersOf(Object.values(nodes), LEAST_SPAN),
     rounds: 1,
-    sea: ARABIAN_SEA,
+    outline: OUTLINE,
     hosts: nodes,
     gather: (words, signs) => citySigns(words, signs, Object.fromEntries(shared)),
     cables: cablesOf(scenario, racks, nodeAt),
     beside: besideOf(scenario, nodeAt),
     ...placements('wide'),
     phone: placements('phone'),
-    rings: [
-      ...ABROAD,
-      ...COUNTRY.map((ring, i) => ({ ...ring, hosts: i === 0 ? Object.keys(nodes) : [] })),
-    ],
+    rings: [...ABROAD, ...COUNTRY],
     lakes: [],
-    borders: STATES,
   };
   if (hasFiveCities(scenario)) return withFiveCities(atlas, scenario);
   return hasDrawnBanks(scenario) ? withBanks(atlas, scenario) : atlas;

@@ -1,10 +1,9 @@
 import type { KeyboardEvent } from 'react';
 import type { CableModel } from '../../render/map-model.ts';
 import type { CableCurve } from '../../render/cable-curve.ts';
-import { pointOnCable, portion } from '../../render/cable-curve.ts';
+import { cutUnit, pointOnCable, portion } from '../../render/cable-curve.ts';
 import { pathOf } from '../../render/geometry.ts';
 import type { MapLayout } from '../../render/layout.ts';
-import { motion } from './motion.ts';
 import { AS_BUTTON } from './roles.ts';
 
 interface CableProps {
@@ -13,73 +12,43 @@ interface CableProps {
   readonly cable: CableModel;
   /** Where the user's drag crosses this link, from 0 to 1000 along its length. Null if it does not cross. */
   readonly marked: number | null;
-  /** True if this link is cut and has just lost a message. A cross is then drawn in the link's gap. */
-  readonly died: boolean;
   readonly onPick: (fibre: string) => void;
 }
 
-/** The four frayed strands drawn at a cut cable's end: [angle from its axis, length in drawing units]. */
-const STRANDS = [
-  [-0.62, 0.66],
-  [-0.2, 0.9],
-  [0.16, 0.72],
-  [0.58, 0.6],
-] as const;
+const SCISSORS =
+  'M-6.4 5a2.4 2.4 0 1 0 4.8 0a2.4 2.4 0 1 0-4.8 0M1.6 5a2.4 2.4 0 1 0 4.8 0a2.4 2.4 0 1 0-4.8 0M-2.6 3L4-7M2.6 3L-4-7';
 
-function FrayedEnd({
-  layout,
+/** Scissors between the link's two ends. `cut` and `gap` are in thousandths of the link's length. */
+function Cut({
   curve,
   cut,
-  end,
+  gap,
+  unit,
 }: {
-  layout: MapLayout;
   curve: CableCurve;
-  /** The positions of the cut and of this frayed end along the cable, in thousandths of the cable's length. */
   cut: number;
-  end: number;
+  gap: number;
+  unit: number;
 }) {
-  const { unit, cableWidth } = layout;
-  const at = pointOnCable(curve, end);
-  const centre = pointOnCable(curve, cut);
-  const angle = end < cut ? at.angle : at.angle + Math.PI;
-  const strands = STRANDS.map(([turn, length]) => {
-    const bend = { r: length * 0.55 * unit, a: turn * 0.25 };
-    const tip = { r: length * unit, a: turn };
-    const xy = ({ r, a }: { r: number; a: number }): string =>
-      `${(Math.cos(a) * r).toFixed(1)} ${(Math.sin(a) * r).toFixed(1)}`;
-    return `M0 0Q${xy(bend)} ${xy(tip)}`;
-  }).join('');
-  const bar = 1.15 * cableWidth;
-  const degrees = (angle * 180) / Math.PI;
+  const { x, y } = pointOnCable(curve, cut);
+  const ends = [cut - gap, cut + gap]
+    .filter((where) => where > 0 && where < 1000)
+    .map((where) => {
+      const at = pointOnCable(curve, where);
+      const [dx, dy] = [0.44 * unit * Math.sin(at.angle), -0.44 * unit * Math.cos(at.angle)];
+      return pathOf([1, -1].map((way) => ({ x: at.x + way * dx, y: at.y + way * dy })));
+    });
   return (
-    <g transform={`translate(${at.x.toFixed(1)} ${at.y.toFixed(1)}) rotate(${degrees.toFixed(1)})`}>
+    <>
+      <path className="map-core" d={ends.join('')} strokeWidth={0.22 * unit} />
       <g
-        className="map-fray"
-        style={motion({ '--back': `${Math.hypot(centre.x - at.x, centre.y - at.y).toFixed(1)}px` })}
+        className="map-cut"
+        transform={`translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${unit / 16.5})`}
       >
-        <path d={strands} className="map-casing" strokeWidth={0.5 * cableWidth + 0.18 * unit} />
-        <path
-          d={`M0 ${-bar}V${bar}`}
-          className="map-casing"
-          strokeWidth={1.1 * cableWidth + 0.24 * unit}
-        />
-        <path d={strands} className="map-core" strokeWidth={Math.max(1.3, 0.46 * cableWidth)} />
-        <path d={`M0 ${-bar}V${bar}`} className="map-core" strokeWidth={cableWidth} />
+        <circle r={13} />
+        <path d={SCISSORS} />
       </g>
-    </g>
-  );
-}
-
-function Snip({ layout, curve, cut }: { layout: MapLayout; curve: CableCurve; cut: number }) {
-  const { x, y, angle } = pointOnCable(curve, cut);
-  const degrees = (angle * 180) / Math.PI;
-  const reach = 1.1 * layout.unit;
-  return (
-    <path
-      className="map-snip"
-      transform={`translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${degrees.toFixed(1)})`}
-      d={`M0 ${-reach}V${reach}`}
-    />
+    </>
   );
 }
 
@@ -100,10 +69,10 @@ function Satellite(props: { layout: MapLayout; curve: CableCurve; isDown: boolea
   );
 }
 
-function Cable({ layout, curve, cable, marked, died, onPick }: CableProps) {
+function Cable({ layout, curve, cable, marked, onPick }: CableProps) {
   const cut = marked ?? (cable.state === 'cut' ? cable.where : null);
   const { unit, cableWidth } = layout;
-  const gap = (((died ? 3.4 : 2.1) * unit) / curve.length) * 500;
+  const gap = (1300 * cutUnit(curve, unit)) / curve.length;
   const whole = pathOf(curve.points);
   const parts =
     cut === null
@@ -137,15 +106,16 @@ function Cable({ layout, curve, cable, marked, died, onPick }: CableProps) {
         <path key={`c${i}`} className="map-casing" d={d} strokeWidth={cableWidth + 0.24 * unit} />
       ))}
       {parts.map((d, i) => (
-        <path key={`w${i}`} className="map-core map-wire" d={d} strokeWidth={cableWidth} />
+        <path
+          key={`w${i}`}
+          className="map-core map-wire"
+          d={d}
+          strokeWidth={cut === null ? cableWidth : 0.8 * cableWidth}
+        />
       ))}
       {cable.medium && <Satellite layout={layout} curve={curve} isDown={cut !== null} />}
       {cut !== null && !cable.medium && (
-        <>
-          <FrayedEnd layout={layout} curve={curve} cut={cut} end={Math.max(0, cut - gap)} />
-          <FrayedEnd layout={layout} curve={curve} cut={cut} end={Math.min(1000, cut + gap)} />
-          <Snip layout={layout} curve={curve} cut={cut} />
-        </>
+        <Cut curve={curve} cut={cut} gap={gap} unit={cutUnit(curve, unit)} />
       )}
     </g>
   );
@@ -156,13 +126,11 @@ export function MapCables({
   layout,
   cables,
   marks,
-  deaths,
   onPick,
 }: {
   layout: MapLayout;
   cables: readonly CableModel[];
   marks: ReadonlyMap<string, number>;
-  deaths: ReadonlySet<string>;
   onPick: (fibre: string) => void;
 }) {
   return layout.cables.map((curve) => {
@@ -175,7 +143,6 @@ export function MapCables({
           curve={curve}
           cable={cable}
           marked={marks.get(curve.fibre) ?? null}
-          died={deaths.has(curve.fibre)}
           onPick={onPick}
         />
       )

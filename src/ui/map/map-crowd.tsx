@@ -106,12 +106,19 @@ export function TextTag(props: {
   readonly rect: Rect;
   readonly text: string;
   readonly tone: Tone;
+  readonly id?: string;
   readonly label?: string;
 }) {
   const { layout, rect } = props;
   const size = tagType(layout);
   return (
-    <g className="map-tag" data-tone={props.tone} {...AS_IMAGE} aria-label={props.label}>
+    <g
+      className="map-tag"
+      data-tone={props.tone}
+      data-tag={props.id}
+      {...AS_IMAGE}
+      aria-label={props.label}
+    >
       <rect {...rect} rx={3} />
       <text x={rect.x + rect.width / 2} y={rect.y + rect.height / 2 + 0.35 * size} fontSize={size}>
         {props.text}

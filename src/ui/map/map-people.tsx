@@ -1,43 +1,8 @@
 import { FOOT_RADIUS, HIT_RADIUS } from '../../render/clear-pins.ts';
 import type { PersonModel } from '../../render/map-model.ts';
-import type { MapLayout, PersonSpot } from '../../render/layout.ts';
+import type { MapLayout } from '../../render/layout.ts';
 import { AS_BUTTON, AS_IMAGE } from './roles.ts';
 import type { DraggedPin } from './use-pin-drag.ts';
-
-/** A line from a client's map pin to its card. `y` is where it meets the map's right edge, in pixels. */
-export interface Tether {
-  readonly client: string;
-  readonly y: number;
-}
-
-const tetherPath = (layout: MapLayout, spot: PersonSpot, y: number): string => {
-  const { unit, width } = layout;
-  const gutter = width - 0.95 * unit;
-  const { x, y: from } = spot.pin;
-  const turn = Math.min(0.9 * unit, Math.abs(y - from) / 2);
-  const down = Math.sign(y - from);
-  return (
-    `M${x + 0.95 * unit} ${from}H${gutter - turn}` +
-    `Q${gutter} ${from} ${gutter} ${from + down * turn}V${y - down * turn}` +
-    `Q${gutter} ${y} ${gutter + turn} ${y}H${width}`
-  );
-};
-
-export function MapTethers({ layout, tethers }: { layout: MapLayout; tethers: readonly Tether[] }) {
-  return tethers.map(({ client, y }) => {
-    const spot = layout.people.find((person) => person.client === client);
-    // Omit the line from a client's pin to its controls if zooming moved the pin near or past the map's right edge.
-    const beyond = layout.scale > 1 && spot && spot.pin.x > layout.width - 3 * layout.unit;
-    if (!spot || beyond) return null;
-    const d = tetherPath(layout, spot, y);
-    return (
-      <g key={client} className="map-tether" data-to={client}>
-        <path className="map-tether-bed" d={d} />
-        <path d={d} strokeDasharray={`0.1 ${0.34 * layout.unit}`} />
-      </g>
-    );
-  });
-}
 
 /** Draws the clients' map pins. Each has the shape (disc or rounded square) shown in its client's panel. */
 export function MapPeople({
@@ -55,7 +20,7 @@ export function MapPeople({
   // Presenter view enlarges each client's map pin and the initial inside it.
   const r = (layout.room ? 1 : 0.82) * layout.unit;
   const letter = (layout.room ? 1.5 : 1.12) * r;
-  return people.map(({ client, initial, shape, label }) => {
+  return people.map(({ client, initial, shape, label, side }) => {
     const spot = layout.people.find((person) => person.client === client);
     if (!spot) return null;
     const held = carried?.client === client ? carried : null;
@@ -70,6 +35,7 @@ export function MapPeople({
         {...(onEnter ? AS_BUTTON : AS_IMAGE)}
         aria-label={label}
         data-client={client}
+        data-colour={side}
         data-carried={held ? '' : undefined}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || !onEnter) return;

@@ -1,129 +1,57 @@
-import type { MapModel } from '../../render/map-model.ts';
+import type { ChipModel, MapModel, SideColour } from '../../render/map-model.ts';
 import type { Rect } from '../../render/geometry.ts';
 import { plateType } from '../../render/layout.ts';
 import type { MapLayout, ViewportSize } from '../../render/layout.ts';
-import { chipMetrics, counterType } from '../../render/plates.ts';
+import { CHIP_LEADING, chipType, counterType } from '../../render/plates.ts';
 import type { PlacedChip } from '../../render/plates.ts';
 import { textWidth } from '../../render/text-width.ts';
-import { patternFill } from './map-land.tsx';
 
 /**
- * A piece of the tooltip shown while the user drags to cut links. `pattern` adds a swatch of the fill that marks one
+ * A piece of the tooltip shown while the user drags to cut links. `pattern` adds a dot of the colour that marks one
  * side of the partition.
  */
 export interface BubblePart {
   readonly text: string;
-  readonly pattern?: 1 | 2 | 3;
+  readonly pattern?: SideColour;
 }
 
-export function Swatch({
-  ids,
-  pattern,
-  x,
-  y,
-  size,
-}: {
-  ids: string;
-  pattern: 1 | 2 | 3;
-  x: number;
-  y: number;
-  size: number;
-}) {
-  const dots = pattern === 3;
-  const texture = dots ? null : patternFill(ids, pattern);
-  const inside = { x: x + 1.2, y: y + 1.2, width: size - 2.4, height: size - 2.4 };
-  return (
-    <g>
-      <rect className="map-swatch" x={x} y={y} width={size} height={size} rx={2} />
-      {texture === null ? (
-        <rect {...inside} className={`map-group-${pattern}`} fillOpacity={dots ? 0.2 : 0.5} />
-      ) : (
-        <rect {...inside} fill={texture} fillOpacity={0.85} />
-      )}
-      {dots &&
-        [0.3, 0.7].flatMap((i) =>
-          [0.3, 0.7].map((j) => (
-            <circle
-              key={`${i} ${j}`}
-              className="map-group-3"
-              cx={x + i * size}
-              cy={y + j * size}
-              r={0.12 * size}
-            />
-          )),
-        )}
-    </g>
-  );
-}
-
-function Plate({ rect, radius }: { rect: Rect; radius: number }) {
-  return (
-    <>
-      <rect className="map-plate" {...rect} rx={radius} />
-      <rect
-        className="map-plate-line"
-        x={rect.x + 2.5}
-        y={rect.y + 2.5}
-        width={rect.width - 5}
-        height={rect.height - 5}
-        rx={radius * 0.6}
-      />
-    </>
-  );
-}
-
-export function MapChips({
-  layout,
-  chips,
-  ids,
-}: {
+/** Draws the current text of each side's label (`chips`) at the place found for it. */
+export function MapChips(props: {
   layout: MapLayout;
-  chips: readonly PlacedChip[];
-  ids: string;
+  chips: readonly ChipModel[];
+  placed: readonly PlacedChip[];
 }) {
-  const m = chipMetrics(layout);
-  const short = (count: string) => (
-    <tspan className="map-plain" fontSize={m.line}>
-      {` ${count}`}
-    </tspan>
-  );
-  return chips.map(({ chip, rect, statement, copies }) => (
-    <g key={chip.group} className="map-chip" data-group={chip.group}>
-      <Plate rect={rect} radius={4} />
-      <Swatch
-        ids={ids}
-        pattern={chip.pattern}
-        x={rect.x + m.inset}
-        y={rect.y + m.titleBase - 0.86 * m.title}
-        size={m.title}
-      />
-      <text
-        x={rect.x + m.inset + m.title + 0.45 * layout.unit}
-        y={rect.y + m.titleBase}
-        fontSize={m.title}
-        className="map-strong"
+  const { title, line } = chipType(props.layout);
+  return props.placed.map(({ chip: { group }, rect: { x, y }, form }) => {
+    const chip = props.chips.find((one) => one.group === group);
+    if (!chip) return null;
+    return (
+      <g
+        key={group}
+        className="map-chip"
+        data-group={group}
+        data-colour={chip.pattern}
+        data-fate={chip.fate}
       >
-        {chip.name}
-        {copies === 'beside' && short(chip.short)}
-      </text>
-      {copies === 'below' && (
-        <text x={rect.x + m.inset} y={rect.y + m.titleBase + m.lineStep} fontSize={m.line}>
-          {chip.copies}
+        <text x={x} y={y + title} fontSize={line}>
+          {form.isNamed && <tspan className="map-strong" fontSize={title}>{`${chip.name} `}</tspan>}
+          {!chip.fate && chip[form.count]}
         </text>
-      )}
-      {(statement !== null || copies === 'behind') && (
-        <text
-          x={rect.x + m.inset}
-          y={rect.y + m.titleBase + (copies === 'below' ? 2 : 1) * m.lineStep}
-          fontSize={m.line}
-          className="map-strong"
-        >
-          <tspan className="map-statement">{statement}</tspan>
-          {copies === 'behind' && short(chip.short)}
-        </text>
-      )}
-    </g>
-  ));
+        {form.lines.map((part, i) => (
+          <text
+            key={part}
+            className="map-statement"
+            data-part={part}
+            x={x}
+            y={y + CHIP_LEADING * (title + i * line) + line}
+            fontSize={line}
+          >
+            {chip.statement?.[part]}
+          </text>
+        ))}
+      </g>
+    );
+  });
 }
 
 export function MapCounter({
@@ -192,28 +120,12 @@ const inRow = (parts: readonly BubblePart[], size: number): PlacedPart[] => {
 };
 
 /** Tooltip beside the pointer while a cut is drawn. The canvas painter positions its parent group. */
-export function MapBubble({
-  layout,
-  parts,
-  ids,
-}: {
-  layout: MapLayout;
-  parts: readonly BubblePart[];
-  ids: string;
-}) {
+export function MapBubble({ layout, parts }: { layout: MapLayout; parts: readonly BubblePart[] }) {
   const size = bubbleType(layout);
   const { width, height } = bubbleSize(layout, parts);
   return (
     <g className="map-bubble" data-width={width} data-height={height}>
       <rect className="map-bubble-plate" width={width} height={height} rx={5} />
-      <rect
-        className="map-bubble-line"
-        x={2.5}
-        y={2.5}
-        width={width - 5}
-        height={height - 5}
-        rx={3}
-      />
       {inRow(parts, size).map(({ text, pattern, x }, i) => {
         const lead = pattern === undefined ? 0 : SWATCH_SPACE * size;
         return (
@@ -225,7 +137,13 @@ export function MapBubble({
               />
             )}
             {pattern !== undefined && (
-              <Swatch ids={ids} pattern={pattern} x={x} y={height / 2 - 0.5 * size} size={size} />
+              <circle
+                className="map-swatch"
+                data-colour={pattern}
+                cx={x + size / 2}
+                cy={height / 2}
+                r={0.45 * size}
+              />
             )}
             <text x={x + lead} y={height / 2 + 0.36 * size} fontSize={size}>
               {text}

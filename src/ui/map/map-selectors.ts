@@ -12,7 +12,14 @@ import type {
   SignText,
   ViewportSize,
 } from '../../render/layout.ts';
-import type { CableModel, MapModel, SignModel, StrokePreview } from '../../render/map-model.ts';
+import type {
+  CableModel,
+  MapModel,
+  PlaceModel,
+  SignModel,
+  StrokePreview,
+} from '../../render/map-model.ts';
+import { withPlaceNames } from '../../render/place-names.ts';
 import type { Plates } from '../../render/plates.ts';
 import type { CableCutMark } from '../../render/stroke.ts';
 import { fitTo } from '../../render/text-width.ts';
@@ -21,7 +28,7 @@ import { fitTo } from '../../render/text-width.ts';
 export const useLayout = (
   atlas: MapAtlas,
   size: ViewportSize,
-  signs: readonly SignModel[],
+  { signs, places = [] }: MapModel,
   kind: LayoutKind | undefined,
   room: PresenterScale = false,
   overlays: readonly Rect[] = [],
@@ -41,13 +48,15 @@ export const useLayout = (
   const { width, height, letter = 1 } = size;
   const covered = JSON.stringify(overlays);
   const font = useFontWidth();
-  return useMemo(
+  const layout = useMemo(
     // `font` is a dependency because text widths change when the font does.
     () =>
       layOut(atlas, { width, height, letter }, JSON.parse(key) as SignText[], kind, room, overlays),
     // oxlint-disable-next-line react/exhaustive-deps
     [atlas, width, height, letter, key, kind, room, font, covered],
   );
+  const named = JSON.stringify(places);
+  return useMemo(() => withPlaceNames(layout, JSON.parse(named) as PlaceModel[]), [layout, named]);
 };
 
 type ApplyClientMoves = (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;
@@ -125,19 +134,23 @@ export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
 
 /** Returns the model with each partition side (`chips`) extended to include its nodes that hold no replica. */
 export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
-  const chips = withPlaces(model.chips, layout, new Set(cutPlaces(model.cables).keys()));
+  const cut = new Set(model.repaired ?? cutPlaces(model.cables).keys());
+  const chips = withPlaces(model.chips, layout, cut);
   return chips === model.chips ? model : { ...model, chips };
 };
 
 export const replicasOfSign = (model: MapModel, host: string): readonly SignModel[] | undefined =>
   model.signs.find((sign) => sign.host === host)?.copies;
 
+export const leaderFlags = (layout: MapLayout, signs: readonly SignModel[]): Rect[] =>
+  layout.signs
+    .filter(({ host }) => signs.some((sign) => sign.host === host && sign.leader))
+    .map(({ flag }) => flag);
+
 export const occupiedAreas = (layout: MapLayout, model: MapModel, plates: Plates): Rect[] => [
   ...layout.overlays,
-  ...layout.signs
-    .filter(({ host }) => model.signs.some((sign) => sign.host === host && sign.leader))
-    .map(({ flag }) => flag),
-  ...plates.chips.map(({ rect }) => rect),
+  ...leaderFlags(layout, model.signs),
+  ...[...plates.chips, ...layout.names].map(({ rect }) => rect),
 ];
 
 export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Point[] =>

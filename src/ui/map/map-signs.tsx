@@ -1,12 +1,13 @@
 import { useEffect, useState } from 'react';
 import type { SignModel } from '../../render/map-model.ts';
-import { grown } from '../../render/geometry.ts';
+import { grown, overlaps } from '../../render/geometry.ts';
+import type { Rect } from '../../render/geometry.ts';
 import { ageLine, letterIn } from '../../render/age-line.ts';
 import { tagType, tagWidth } from '../../render/layout.ts';
-import { CASING, LAMP_STEP } from '../../render/sign-box.ts';
+import { CASING, LAMP_STEP, lampsWidth } from '../../render/sign-box.ts';
 import type { MapLayout, SignBox } from '../../render/layout.ts';
-import { piecesOf } from '../../render/flap.ts';
-import { focusRingOf } from '../../render/tags.ts';
+import { CELL, flapCellCount, piecesOf } from '../../render/flap.ts';
+import { flagInBand, focusRingOf } from '../../render/tags.ts';
 import { textWidth } from '../../render/text-width.ts';
 import { LagBar, StatusLines } from './map-lag.tsx';
 import { motion } from './motion.ts';
@@ -15,8 +16,15 @@ import { AS_BUTTON } from './roles.ts';
 /** A value that changes again within this time skips the flip animation, to stay readable. */
 const CALM_MS = 1200;
 
-function Flap(props: { box: SignBox; value: string; faded: boolean; middle: number }) {
-  const { box, value, faded, middle } = props;
+interface ValueProps {
+  readonly box: SignBox;
+  readonly value: string;
+  /** The width available for the value, and the height of its centre. */
+  readonly room: number;
+  readonly middle: number;
+}
+
+function Flap({ box, value, room, middle, faded }: ValueProps & { readonly faded: boolean }) {
   // `before` starts equal to `value`, so the first render does not animate.
   const [shown, setShown] = useState({ value, before: value, isCalm: true });
   if (shown.value !== value)
@@ -26,15 +34,21 @@ function Flap(props: { box: SignBox; value: string; faded: boolean; middle: numb
     const timer = setTimeout(() => setShown((now) => ({ ...now, isCalm: true })), CALM_MS);
     return () => clearTimeout(timer);
   }, [shown]);
-  const { rect, valueSize, cell } = box;
-  const left = rect.x + 0.42 * valueSize;
+  const valueSize = Math.min(box.valueSize, room / (CELL * flapCellCount(value)));
+  const cell = CELL * valueSize;
+  const left = box.rect.x + box.inset;
   const before = piecesOf(shown.before);
   const flipping = shown.value !== shown.before;
   return (
-    <g className="map-flap-digits" opacity={faded ? 0.55 : undefined} aria-hidden="true">
-      {piecesOf(value).map(({ text: character, at: i, isWord }) => {
-        const x = left + (i + 0.5) * cell;
-        const baseline = middle + 0.36 * valueSize;
+    <g
+      className="map-flap-digits"
+      fontSize={valueSize}
+      opacity={faded ? 0.55 : undefined}
+      aria-hidden="true"
+    >
+      {piecesOf(value).map(({ text: character, at: i, cells, isWord }) => {
+        const x = left + (i + cells / 2) * cell;
+        const baseline = middle + 0.33 * valueSize;
         if (isWord)
           return (
             <text key={i} className="map-flap-unit" x={left + i * cell} y={baseline}>
@@ -44,19 +58,12 @@ function Flap(props: { box: SignBox; value: string; faded: boolean; middle: numb
         // The flip animation starts from the digit previously at this position, or from blank if there was none.
         const was = before.find(({ at, isWord: none }) => at === i && !none)?.text ?? '';
         const flips = flipping && was !== character;
-        const cellBox = {
-          x: left + i * cell + 0.5,
-          y: middle - 0.62 * valueSize,
-          width: cell - 1,
-          height: 1.24 * valueSize,
-        };
         return (
           <g
             key={`${i}${flips ? `${shown.before}>${value}` : ''}`}
             className={flips ? 'map-flip' : undefined}
             style={flips ? motion({ '--turn': i }) : undefined}
           >
-            {flips && <rect className="map-flip-card" {...cellBox} rx={2} />}
             {flips && (
               <text className="map-flip-out" x={x} y={baseline}>
                 {was}
@@ -72,15 +79,12 @@ function Flap(props: { box: SignBox; value: string; faded: boolean; middle: numb
   );
 }
 
-function Word(props: { box: SignBox; text: string; unit: number; middle: number }) {
-  const { box, text, unit, middle } = props;
-  const { rect, valueSize } = box;
-  const room = rect.width - 0.42 * valueSize - 1.9 * unit;
-  const size = Math.min(0.74, room / textWidth(text, valueSize)) * valueSize;
+function Word({ box, value: text, room, middle }: ValueProps) {
+  const size = Math.min(Math.max(box.nameSize, 0.74 * box.valueSize), room / textWidth(text, 1));
   return (
     <text
       className="map-flap-word"
-      x={rect.x + 0.42 * valueSize}
+      x={box.rect.x + box.inset}
       y={middle + 0.36 * size}
       fontSize={size}
       aria-hidden="true"
@@ -102,9 +106,9 @@ export function StatusLamp({
   unit: number;
   lamp: SignModel['lamp'];
 }) {
-  const r = 0.5 * unit;
+  const r = 0.4 * unit;
   if (lamp === 'crashed') {
-    const a = 0.4 * unit;
+    const a = 0.32 * unit;
     return (
       <path
         className="map-lamp-cross"
@@ -129,7 +133,7 @@ export function StatusLamp({
     );
   }
   if (lamp === 'paused') {
-    const b = 0.17 * unit;
+    const b = 0.13 * unit;
     return (
       <g className="map-lamp-paused">
         <circle cx={x} cy={y} r={r} />
@@ -137,41 +141,13 @@ export function StatusLamp({
       </g>
     );
   }
-  return (
-    <g className="map-lamp-lit">
-      <circle cx={x} cy={y} r={r} className="map-lamp-ring" strokeWidth={0.14 * unit} />
-      <circle cx={x} cy={y} r={0.3 * unit} />
-    </g>
-  );
+  return <circle className="map-lamp-lit" cx={x} cy={y} r={0.26 * unit} />;
 }
 
-const SMALL_LAMP = 0.86;
+const SMALL_LAMP = 0.76;
 
 const lampsOf = ({ copies, lamp }: SignModel): readonly SignModel['lamp'][] =>
   copies?.map((replica) => replica.lamp) ?? [lamp];
-
-function SignName({ box, host, unit }: { box: SignBox; host: string; unit: number }) {
-  const { x, y } = box.rect;
-  return (
-    <>
-      <rect
-        className={`map-line-tab map-line-${host}`}
-        x={x + 0.42 * unit}
-        y={y + 0.38 * unit}
-        width={0.3 * unit}
-        height={box.bandHeight - 0.76 * unit}
-      />
-      <text
-        className="map-board-name"
-        x={x + unit}
-        y={y + box.bandHeight / 2 + box.nameSize * 0.355}
-        fontSize={box.nameSize}
-      >
-        {box.name}
-      </text>
-    </>
-  );
-}
 
 export function SignBoard({
   box,
@@ -187,8 +163,8 @@ export function SignBoard({
   const band = y + box.bandHeight;
   const bottom = y + height;
   const right = x + width;
-  const r = 0.24 * unit;
-  const fold = sign.stale ? 0.72 * unit : 0;
+  const r = 0.38 * unit;
+  const fold = sign.stale ? 0.6 * unit : 0;
   const ear = `M${right - fold} ${bottom}V${bottom - fold}H${right}Z`;
   const round = `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
   const corner = sign.stale ? `V${bottom - fold}L${right - fold} ${bottom}` : round;
@@ -196,51 +172,56 @@ export function SignBoard({
   const statusLine = sign.status ? ageLine(unit, layout.room) : 0;
   const valueEnd = bottom - (sign.status?.lines.length ?? 0) * statusLine;
   const middle = (band + valueEnd - line) / 2;
-  const lampY = sign.stale && line + statusLine === 0 ? band + (bottom - band) * 0.4 : middle;
+  const lamps = lampsOf(sign);
+  const room = width - box.inset - lampsWidth(lamps.length) * unit;
+  const value = { box, room, middle, value: sign.refusal ?? sign.value };
   return (
     // Hidden from screen readers, because the enclosing button's label says the same.
     <g
       aria-hidden="true"
+      data-colour={sign.side}
       data-cut-off={sign.cutOff && ''}
       data-rival={sign.isRival}
       data-status={sign.status && ''}
     >
       <rect
+        className="map-board-shadow"
+        {...grown({ x, y: y + 0.1 * unit, width, height }, 0.2 * unit)}
+        rx={0.6 * unit}
+      />
+      <rect
         className="map-board-casing"
         {...grown({ x, y, width, height }, CASING * unit)}
-        rx={0.3 * unit}
+        rx={0.5 * unit}
       />
       <path
         className="map-board"
         d={`M${x} ${band}V${y + r}a${r} ${r} 0 0 1 ${r} ${-r}H${right - r}a${r} ${r} 0 0 1 ${r} ${r}V${band}Z`}
       />
-      <SignName box={box} host={sign.host} unit={unit} />{' '}
+      <text
+        className="map-board-name"
+        x={x + box.inset}
+        y={y + box.bandHeight / 2 + 0.355 * box.nameSize}
+        fontSize={box.nameSize}
+      >
+        {box.name}
+      </text>{' '}
       <path
         className="map-flap"
         d={`M${x} ${band}H${right}${corner}H${x + r}a${r} ${r} 0 0 1 ${-r} ${-r}Z`}
       />
-      <path
-        className="map-flap-notch"
-        d={`M${x} ${(band + bottom) / 2 - 0.22 * unit}h${0.2 * unit}v${0.44 * unit}h${-0.2 * unit}Z`}
-      />
-      {!sign.stale && (
-        <path
-          className="map-flap-notch"
-          d={`M${right} ${(band + bottom) / 2 - 0.22 * unit}h${-0.2 * unit}v${0.44 * unit}h${0.2 * unit}Z`}
-        />
-      )}
       {sign.stale && <path className="map-dog-ear" d={ear} />}
-      <g fontSize={box.valueSize} className="map-flap-value" data-negative={sign.isNegative}>
-        {sign.room !== undefined ? (
-          <Word box={box} text={sign.value} unit={unit} middle={middle} />
+      <g className="map-flap-value" data-negative={sign.isNegative}>
+        {(sign.refusal ?? sign.room) !== undefined ? (
+          <Word {...value} />
         ) : (
-          <Flap box={box} value={sign.value} faded={sign.lamp === 'crashed'} middle={middle} />
+          <Flap {...value} faded={sign.lamp === 'crashed'} />
         )}
       </g>{' '}
       {line > 0 && (
         <text
           className="map-flap-age"
-          x={x + 0.42 * box.valueSize}
+          x={x + box.inset}
           y={valueEnd - 0.45 * line}
           fontSize={letterIn(line)}
         >
@@ -248,12 +229,12 @@ export function SignBoard({
         </text>
       )}
       <LagBar box={box} unit={unit} lag={sign.status?.lag} />
-      <StatusLines sign={sign} x={x + 0.42 * box.valueSize} y={valueEnd} line={statusLine} />
-      {lampsOf(sign).map((lamp, i, all) => (
+      <StatusLines sign={sign} x={x + box.inset} y={valueEnd} line={statusLine} />
+      {lamps.map((lamp, i, all) => (
         <StatusLamp
           key={i}
-          x={right - unit - (all.length - 1 - i) * LAMP_STEP * unit}
-          y={lampY}
+          x={right - 0.68 * unit - (all.length - 1 - i) * LAMP_STEP * unit}
+          y={middle + (all.length === 1 ? 0 : i % 2 === 0 ? 0.25 : -0.38) * unit}
           unit={all.length === 1 ? unit : SMALL_LAMP * unit}
           lamp={lamp}
         />
@@ -273,13 +254,13 @@ export function LeaderTag(props: {
   const { y, height: h } = box.flag;
   const text = box.flag.width > h ? props.text : undefined;
   const wanted = tagWidth(layout, text);
-  const width = Math.min(box.flag.width, wanted);
+  const width = text === undefined ? h : Math.min(box.flag.width, wanted);
   // If the badge sits left of the replica's label, right-align it in its space so that it stays next to the label.
   const x = box.flag.x + (box.flag.x < box.rect.x - 1 ? box.flag.width - width : 0);
   const size = tagType(layout);
   return (
     <g className="map-flag" data-leader={box.host} data-rival={props.isRival} aria-hidden="true">
-      <rect x={x} y={y} width={width} height={h} rx={3} />
+      {text !== undefined && <rect x={x} y={y} width={width} height={h} rx={h / 4} />}
       <path
         d={`M${x + 0.28 * h} ${y + 0.82 * h}v${-0.62 * h}h${0.48 * h}l${-0.14 * h} ${0.17 * h}l${0.14 * h} ${0.17 * h}h${-0.48 * h}`}
       />
@@ -338,7 +319,7 @@ export function MapSigns({
         <path
           className="map-stem"
           d={`M${node.x} ${node.y}L${foot.x} ${foot.y}`}
-          strokeWidth={0.16 * unit}
+          strokeWidth={0.1 * unit}
         />
         <circle className="map-sign-hit" cx={node.x} cy={node.y} r={0.9 * unit} />
         <SignBoard box={box} sign={sign} layout={layout} />
@@ -352,7 +333,15 @@ export function MapSigns({
  * Draws the leader badges separately from the replica buttons. A badge inside a button would shift the button's centre,
  * which is where assistive tools click.
  */
-export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readonly SignModel[] }) {
+export function MapLeaders({
+  layout,
+  signs,
+  taken,
+}: {
+  layout: MapLayout;
+  signs: readonly SignModel[];
+  taken: readonly { readonly rect: Rect }[];
+}) {
   return layout.signs.map((box) => {
     const sign = signs.find(({ host }) => host === box.host);
     return (
@@ -360,7 +349,11 @@ export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readon
         <LeaderTag
           key={box.host}
           layout={layout}
-          box={box}
+          box={
+            taken.some(({ rect }) => overlaps(rect, box.flag))
+              ? { ...box, flag: flagInBand(box) }
+              : box
+          }
           text={sign.leads}
           isRival={sign.isRival}
         />
@@ -370,18 +363,23 @@ export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readon
 }
 
 export function MapNodes({ layout, dimmed }: { layout: MapLayout; dimmed: ReadonlySet<string> }) {
-  const homes = layout.people.map(({ foot }) => foot);
   return Object.entries(layout.nodes).map(([host, node]) => (
     <g key={host} className={dimmed.has(host) ? 'map-node map-dimmed' : 'map-node'}>
       <circle
         cx={node.x}
         cy={node.y}
-        r={(layout.racks.includes(host) ? 0.3 : 0.42) * layout.unit}
-        strokeWidth={0.2 * layout.unit}
+        r={(layout.racks.includes(host) ? 0.24 : 0.44) * layout.unit}
+        strokeWidth={(layout.racks.includes(host) ? 0.14 : 0.19) * layout.unit}
       />
-      {homes.some((foot) => Math.hypot(foot.x - node.x, foot.y - node.y) < 1) && (
-        <circle className="map-node-home" cx={node.x} cy={node.y} r={0.17 * layout.unit} />
-      )}
     </g>
+  ));
+}
+
+export function MapPlaceNames({ layout }: { layout: MapLayout }) {
+  const size = tagType(layout);
+  return layout.names.map(({ node, name, rect }) => (
+    <text key={node} className="map-place-name" x={rect.x} y={rect.y + 0.95 * size} fontSize={size}>
+      {name}
+    </text>
   ));
 }

@@ -10,7 +10,6 @@ import type { MapModel, StrokePreview } from '../../render/map-model.ts';
 import type { CableCutMark } from '../../render/stroke.ts';
 import { WHOLE } from '../../render/view.ts';
 import type { MapViewTransform } from '../../render/view.ts';
-import type { Tether } from './map-people.tsx';
 import type { BubblePart } from './map-plates.tsx';
 import { MapScene } from './map-scene.tsx';
 import { LazyOpened } from './lazy-parts.tsx';
@@ -31,7 +30,7 @@ import { usePinDrag } from './use-pin-drag.ts';
 import { useMapGestures } from './use-gestures.ts';
 import { usePainter, usePainterTargets } from './use-painter.ts';
 import type { FrameSource } from './use-painter.ts';
-import { usePlates, useMapViewport, useWashes } from './use-viewport.ts';
+import { usePlates, useMapViewport } from './use-viewport.ts';
 import { useViewportSize } from './use-viewport-size.ts';
 import { useStroke } from './use-stroke.ts';
 import { ResetZoomButton, resetZoomButtonRect } from './reset-zoom-button.tsx';
@@ -51,8 +50,6 @@ export interface MapStageProps {
   /** Called at most once a frame when a gesture or keyboard focus moves the map. If absent, the view is fixed. */
   readonly onView?: (view: MapViewTransform) => void;
   readonly wholeMap?: string;
-  /** Faint label on the sea, omitted during a partition and on phones. */
-  readonly seaName?: string;
   /** Areas of the map covered by the page's overlays, in map pixels. */
   readonly reserved?: readonly Rect[];
   /** Changing this value makes the canvas painter re-read its colours. */
@@ -64,8 +61,6 @@ export interface MapStageProps {
   readonly ghost?: boolean;
   /** Supplies the frame to paint. Polled once per animation frame. */
   readonly frameSource?: FrameSource;
-  /** Dotted lines from each client's map marker to its controls at the right of the map. Wide screens only. */
-  readonly tetherTo?: readonly Tether[];
   /**
    * Returns the partition sides that cutting these links would create. The default is the network's connected
    * components, named after their places.
@@ -138,7 +133,6 @@ const strokeCallbacks = (
 
 type PickedKind = NonNullable<Picked>['kind'];
 
-const NO_FIBRES: ReadonlySet<string> = new Set();
 const NO_RECTS: readonly Rect[] = [];
 
 function useCutting(
@@ -190,7 +184,7 @@ export function MapStage(props: MapStageProps) {
   const stage = useRef<HTMLDivElement>(null);
   const size = useViewportSize(stage, props.initialSize);
   const { view = WHOLE, onView, wholeMap, onSign, layers, lit, Traffic } = props;
-  const laidOut = useLayout(atlas, size, props.model.signs, props.kind, props.room, reserved);
+  const laidOut = useLayout(atlas, size, props.model, props.kind, props.room, reserved);
   const viewport = useMapViewport(
     useMovedClients(laidOut, props.model.people, layers?.roamed),
     view,
@@ -199,7 +193,6 @@ export function MapStage(props: MapStageProps) {
   const [focused, setFocused] = useState<string | null>(null);
   const [picked, setPicked] = useState<Picked>(null);
   const [tagLayer, tagLayerRef] = useState<SVGGElement | null>(null);
-  const [deaths, setDeaths] = useState(NO_FIBRES);
 
   const model = joinedChips(props.model, layout);
   const cutBefore = cutPlaces(model.cables);
@@ -213,10 +206,10 @@ export function MapStage(props: MapStageProps) {
   const { stroke, carry, shown } = useCutting(props, { layout, model, cutBefore, pick, setPicked });
   const marks = new Map(stroke.marks.map(({ fibre, where }) => [fibre, where]));
   // Show the partition's current sides or, while the user is drawing a cut, the sides that it would create.
-  const groups = stroke.drawing || model.chips.length < 2 ? shown.groups : model.chips;
+  const groups =
+    stroke.drawing || model.repaired || model.chips.length < 2 ? shown.groups : model.chips;
   const cuts = new Map([...cutBefore, ...marks]);
-  const parts = withPlaces(groups, layout, new Set(cuts.keys()));
-  const washes = useWashes(viewport, parts, cuts, stroke.drawing);
+  const sides = withPlaces(groups, layout, new Set(cuts.keys()));
   const plates = usePlates(viewport, model, [reserved, resetZoomButtonRect(layout, wholeMap)]);
   const taken = occupiedAreas(layout, model, plates);
   usePainter(targets, probe, {
@@ -227,7 +220,6 @@ export function MapStage(props: MapStageProps) {
     cuts: placesOn(layout, stroke.marks),
     still: reducedMotion,
     theme: props.theme,
-    onDeaths: setDeaths,
   });
   return (
     <section
@@ -240,15 +232,12 @@ export function MapStage(props: MapStageProps) {
     >
       <span ref={probe} className="map-probe" />
       <MapScene
-        {...{ sight: viewport, model, washes, plates, marks, deaths, targets, tagLayerRef }}
+        {...{ sight: viewport, model, sides, plates, marks, targets, tagLayerRef }}
         drawing={stroke.drawing}
         dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.deafTo)}
-        parted={shown.groups.length > 1}
         bubble={stroke.drawing ? (props.bubble?.(shown) ?? null) : null}
-        seaName={props.seaName}
         ghost={props.ghost ?? false}
         still={reducedMotion}
-        tetherTo={props.tetherTo ?? []}
         onPick={pick('cable')}
         onFocusHost={(host) => {
           setFocused(host);

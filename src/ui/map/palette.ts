@@ -9,7 +9,7 @@ export const readPalette = (probe: HTMLElement): Palette => {
   return {
     page: colour('--page'),
     ink: colour('--ink'),
-    act: colour('--act'),
+    act: colour('--message'),
     casing: colour('--casing'),
     outline: colour('--edge'),
     glow: colour('--glow'),

@@ -2,7 +2,6 @@
 import { MUMBAI } from '../../atlas/mumbai.ts';
 import type { LonLat, MapAtlas, SignSpot } from '../../atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/index.ts';
-import { insidePolygon } from '../../render/geometry.ts';
 import { besideOf, drawnRoute, isAtHome, nodesOf } from '../text/map-choice.ts';
 import { drawnNear } from './distant-hosts.ts';
 import type { DrawnHostPositions } from './distant-hosts.ts';
@@ -56,14 +55,7 @@ export function atlasOf(scenario: Scenario): MapAtlas {
         return [client.id, personOf(client, drawn, { dx: east ? -dx : dx, dy: dy + 2 * before })];
       }),
     ),
-    rings: MUMBAI.rings.map((ring) => ({
-      ...ring,
-      hosts: Object.entries(hosts)
-        .filter(([id, at]) =>
-          isAtHome(id, at) ? ring.hosts.includes(id) : standsOn(at, ring.points),
-        )
-        .map(([id]) => id),
-    })),
+    rings: MUMBAI.rings,
     lakes: MUMBAI.lakes,
   };
 }
@@ -94,13 +86,6 @@ function personOf(
 ): MapAtlas['clients'][string] {
   const known = lon !== undefined && lat !== undefined && far[host] === undefined;
   return { at: known ? [lon, lat] : (hosts[host] ?? [0, 0]), pin };
-}
-
-function standsOn([lon, lat]: LonLat, ring: readonly LonLat[]): boolean {
-  return insidePolygon(
-    { x: lon, y: lat },
-    ring.map(([x, y]) => ({ x, y })),
-  );
 }
 
 /** Opposite corners of a square `span` degrees wide, centred on `places`. */

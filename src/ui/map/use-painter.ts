@@ -49,14 +49,10 @@ interface PainterInput {
   readonly cuts: readonly Point[];
   readonly still: boolean;
   readonly theme: string | undefined;
-  /** Reports the ids of the links that recently lost a message. Called whenever that set changes. */
-  readonly onDeaths: (fibres: ReadonlySet<string>) => void;
 }
 
 const MAX_DENSITY = 2;
 const MOST_NAMES = { wide: 3, phone: 2 } as const;
-/** The gap in a cut link widens when a message is lost there. It stays wide this long, to avoid flicker. */
-const GAP_STAYS_MS = 2000;
 
 const cleared = (
   canvas: HTMLCanvasElement | null,
@@ -128,9 +124,6 @@ const createPainter = (
   const names: NamesShown = new Map();
   let routes: { readonly of: MapLayout; readonly all: Routes } | null = null;
   let epoch: number | undefined;
-  /** For each link id, the last time at which a cross marking a lost message was drawn on that link. */
-  const lastDeath = new Map<string, number>();
-  let deadOn = '';
   let idle = false;
   let sized: MapLayout | null = null;
   let hadTrail = false;
@@ -141,23 +134,15 @@ const createPainter = (
     return routes.all;
   };
   const paintDots = (now: number): void => {
-    const { frameSource, layout, still, taken, onDeaths } = latest.current;
+    const { frameSource, layout, still, taken } = latest.current;
     const frame = frameSource?.() ?? null;
     if (frame?.epoch !== epoch) {
       lostMessages.clear();
-      lastDeath.clear();
       names.clear();
     }
     epoch = frame?.epoch;
     const dots = frame?.dots ?? [];
     const deaths = crossesAt(lostMessages, dots, now);
-    for (const { dot } of deaths) if ('fibre' in dot.at) lastDeath.set(dot.at.fibre, now);
-    for (const [fibre, at] of lastDeath) if (now - at > GAP_STAYS_MS) lastDeath.delete(fibre);
-    const fibres = [...lastDeath.keys()].sort();
-    if (fibres.join() !== deadOn) {
-      deadOn = fibres.join();
-      onDeaths(new Set(fibres));
-    }
     const named = namedAt(names, dots, now, MOST_NAMES[layout.kind]);
     const nothing = dots.length + deaths.length + named.length === 0;
     if (nothing && idle && sized === layout) return;

@@ -169,7 +169,7 @@ function Plate(props: {
   const size = plateType(layout, 0.78);
   const box = { width: textWidth(text, size) + 0.9 * size, height: 1.7 * size };
   const rect = placeLabelNear(layout, at, box, [
-    ...obstaclesOf(layout, []),
+    ...obstaclesOf(layout),
     ...taken,
     squareAround(at, layout.unit),
   ]);

@@ -45,7 +45,7 @@ export { outlines } from '../base/icons/devanagari.ts';
 
 export function firstFrame(): string {
   const shell = stillShell();
-  const still = { label: en.app.mapOf, seaName: en.map.sea, canDraw: false };
+  const still = { label: en.app.mapOf, canDraw: false };
   const map = (
     <div className="map-place">
       {STILLS.map(({ id, kind, size }) => (

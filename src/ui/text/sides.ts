@@ -1,7 +1,9 @@
+import { sidesOf } from '../../engine/index.ts';
 import type { Scenario } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { list } from '../../i18n/format.ts';
 import { groupName, inGroupName, placeName } from '../../i18n/names.ts';
+import { isAcrossIndia } from './map-choice.ts';
 
 /**
  * Returns a function that gives a site's city. It gives the site's own id instead if the site has no hosts, or if the
@@ -24,6 +26,23 @@ export const hasTornCities = (scenario: Scenario): boolean => {
   return hasCities(scenario) && new Set(cities).size < cities.length;
 };
 
+const DIRECTIONS = ['north', 'south', 'east', 'west'];
+
+/** The sites of a side that the engine calls by a compass direction, which on a country's map would name a territory. */
+function sitesOfSide(scenario: Scenario, id: string): string[] | undefined {
+  if (!DIRECTIONS.includes(id)) return undefined;
+  const side = scenario.cuts
+    .flatMap(({ fibres }) => sidesOf(scenario, fibres))
+    .find(({ name }) => name === id);
+  return (
+    side && [
+      ...new Set(
+        scenario.hosts.filter((host) => side.hosts.includes(host.id)).map(({ site }) => site),
+      ),
+    ]
+  );
+}
+
 /** A partition side's title lists at most this many places. With more, it shows the first place and "+N". */
 const MOST_NAMES = 5;
 
@@ -35,11 +54,12 @@ export function sideName(
   within: 'title' | 'sentence' = 'title',
 ): string {
   const nameOf = within === 'title' ? groupName : inGroupName;
-  if (!hasCities(scenario)) return nameOf(words, ...ids);
+  if (!hasCities(scenario) && !isAcrossIndia(scenario)) return nameOf(words, ...ids);
   const cityOf = cityIn(scenario);
   const names = ids.flatMap((id) => {
-    const places = id.split('+');
-    if (places.length === 1) return nameOf(words, id);
+    const sites = isAcrossIndia(scenario) ? sitesOfSide(scenario, id) : undefined;
+    const places = sites ?? id.split('+');
+    if (places.length === 1) return sites ? placeName(words, sites[0]!) : nameOf(words, id);
     return [...new Set(places.map(cityOf))].map((city) => {
       const machines = scenario.hosts.filter(({ site }) => cityOf(site) === city);
       const here = machines.filter(({ site }) => places.includes(site) || places.includes(city));

@@ -1,4 +1,4 @@
-import { isRelayed, sidesOf } from '../../engine/index.ts';
+import { INITIAL, isRelayed, sidesOf } from '../../engine/index.ts';
 import type {
   Flight,
   Key,
@@ -108,9 +108,18 @@ function flightFrame(
 
 type Misses = (value: Value, host: number) => boolean;
 
+/** Background writes younger than this do not mark a replica as stale, or ordinary replication lag would flicker. */
+const USUAL_LAG: Micros = 400_000;
+
 function missingVersions(simulation: Simulation, key: Key): Misses {
-  const living = livingVersions(simulation, key);
-  return ({ id }) => missedBy(simulation, id, living).length > 0;
+  const living = livingVersions(simulation, key).map((version) => {
+    let made = simulation.operation(version);
+    while (made?.seen && !made.byHand && made.finishedAt > simulation.now - USUAL_LAG)
+      made = simulation.operation(made.seen.id);
+    return made?.id ?? INITIAL;
+  });
+  const due = living.filter((version) => version !== INITIAL);
+  return ({ id }) => missedBy(simulation, id, due).length > 0;
 }
 
 /** Caches the results of `isLacking` across frames, because the check is slow for long texts. */

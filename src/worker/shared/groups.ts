@@ -192,7 +192,7 @@ export function groupsIn(
   });
 }
 
-/** Assigns fill patterns by size: the largest side is plain, the others alternate stripes and dots. */
+/** Assigns side colours by size: the largest side gets 2, the others alternate 1 and 3. */
 export function patternsOf<S extends Side>(
   scenario: Scenario,
   sides: readonly S[],

@@ -41,7 +41,7 @@ export interface Group {
   /** The side's name, such as 'south', if the scenario defines one; otherwise the names of its sites. */
   readonly name: string;
   readonly hosts: readonly string[];
-  /** Fill pattern: 1 stripes, 2 plain, 3 dots. */
+  /** The side's colour: `--group-1` to `--group-3`. */
   readonly pattern: 1 | 2 | 3;
   /** The number of replicas on this side of the partition. The field `of` is the total across all sides. */
   readonly copies: number;
@@ -49,6 +49,13 @@ export interface Group {
   /** The voters' host ids, as this side knows them: one list, or two during joint consensus. */
   readonly deciders: readonly (readonly string[])[];
   readonly statement: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
+}
+
+export interface RepairedSide extends Group {
+  /** How many of the writes that this side acknowledged during the partition were lost. */
+  readonly lost: number;
+  /** The first few of them, the user's own first. */
+  readonly examples: readonly OperationRecord[];
 }
 
 /** The state of a user-controlled client, including facts that only the simulator knows. */
@@ -134,6 +141,8 @@ export interface RunSummary extends Holdings, Figures {
   /** Hosts that hold a replica of the key being viewed. */
   readonly keepers: readonly string[];
   readonly groups: readonly Group[];
+  /** For a while after a partition is repaired: the links that were cut, and its sides. */
+  readonly repair?: { readonly cut: readonly string[]; readonly sides: readonly RepairedSide[] };
   /** For each host, which requests its replica must refuse because it cannot reach a quorum. */
   readonly refusing?: Readonly<Record<string, 'all' | 'writes'>>;
   /**

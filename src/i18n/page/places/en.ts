@@ -139,7 +139,6 @@ export const en = {
     'other-racks': 'the other racks',
   },
   map: {
-    sea: 'Arabian Sea',
     wholeMap: 'Whole map',
     leader: 'leader',
     leaderIn: (p: { term: number }) => `leader, term ${p.term}`,
@@ -165,13 +164,24 @@ export const en = {
     gathered: (p: { have: number; of: number }) => `${p.have} of ${p.of}`,
     statements: {
       none: '',
-      'can-decide': 'can decide',
+      'can-decide': 'has a quorum',
       'cannot-decide': 'must refuse',
       'only-checks': 'reads only',
       'answers-alone': 'answers alone',
     },
     mustWait: { full: 'must wait', brief: 'waits' },
+    refuses: 'Refuses',
+    holds: {
+      latest: (p: { value: string }) => `its ${p.value} is the latest`,
+      unsure: (p: { value: string }) => `${p.value} may be stale`,
+      stale: (p: { value: string }) => `its ${p.value} is stale`,
+    },
+    lost: (p: { n: number; wallet: boolean }) =>
+      `${plural(p.n, p.wallet ? 'payment' : 'write')} lost`,
+    lostBrief: (p: { n: number }) => `${p.n} lost`,
+    noneLost: 'nothing lost',
     statementsBrief: {
+      'can-decide': 'answers',
       'cannot-decide': 'refuses',
       'only-checks': 'reads',
       'answers-alone': 'answers',
@@ -185,14 +195,6 @@ export const en = {
     }) =>
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'Legend',
-    /**
-     * Says that the map shows only one of the scenario's keys. `of` is the total number of keys. `phones` is true if
-     * the key shown is the one that the user's clients use.
-     */
-    signsShow: (p: { of: number; wallets: boolean; phones: boolean }) =>
-      `The map shows ${p.phones ? 'the phones’' : 'one'} ${p.wallets ? 'wallet' : 'key'}. The dashboard judges all ${p.of} ${p.wallets ? 'wallets' : 'keys'}.`,
-    signsShowShort: (p: { of: number; wallets: boolean }) =>
-      `Map shows 1 of ${p.of} ${p.wallets ? 'wallets' : 'keys'}`,
     clients: (p: {
       place: string;
       clients: number;

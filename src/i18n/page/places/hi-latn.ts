@@ -84,7 +84,6 @@ export const hiLatn: PlaceMessages = {
     'other-racks': 'baaki racks',
   },
   map: {
-    sea: 'Arab Sagar',
     wholeMap: 'Poora map',
     leader: 'leader',
     leaderIn: (p) => `leader, term ${p.term}`,
@@ -108,13 +107,23 @@ export const hiLatn: PlaceMessages = {
     gathered: (p) => `${p.of} mein se ${p.have}`,
     statements: {
       none: '',
-      'can-decide': 'tay kar sakta hai',
+      'can-decide': 'quorum yahan hai',
       'cannot-decide': 'mana karega',
       'only-checks': 'sirf read karega',
       'answers-alone': 'akele jawab dega',
     },
     mustWait: { full: 'wait karega', brief: 'wait karega' },
+    refuses: 'Mana',
+    holds: {
+      latest: (p) => `${p.value} latest hai`,
+      unsure: (p) => `${p.value} shayad stale hai`,
+      stale: (p) => `iska ${p.value} stale hai`,
+    },
+    lost: (p) => `${plural(p.n, p.wallet ? 'payment' : 'write')} gayab`,
+    lostBrief: (p) => `${p.n} gayab`,
+    noneLost: 'kuch nahi khoya',
     statementsBrief: {
+      'can-decide': 'jawab dega',
       'cannot-decide': 'mana karega',
       'only-checks': 'sirf read',
       'answers-alone': 'akele jawab',
@@ -122,9 +131,6 @@ export const hiLatn: PlaceMessages = {
     sign: (p) =>
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'Legend',
-    signsShow: (p) =>
-      `Map par sirf ${p.phones ? `phones ${p.wallets ? 'ka' : 'ki'}` : 'ek'} ${p.wallets ? 'wallet' : 'key'} hai. Dashboard sabhi ${p.of} ${p.wallets ? 'wallets' : 'keys'} ko jaanchta hai.`,
-    signsShowShort: (p) => `Map par: ${p.of} mein se 1 ${p.wallets ? 'wallet' : 'key'}`,
     clients: (p) =>
       `${p.place} par ${plural(p.clients, 'client')}. Pichhli requests: ${p.answered} ka jawab mila, ${p.refused} mana, ${p.unknown} time out`,
     queue: (p) => `${p.place} par queue: ${p.length}`,

@@ -140,7 +140,6 @@ export const hi: PlaceMessages = {
     'other-racks': 'बाक़ी रैकों',
   },
   map: {
-    sea: 'अरब सागर',
     wholeMap: 'पूरा मैप',
     leader: 'leader',
     leaderIn: (p) => `leader, term ${p.term}`,
@@ -164,13 +163,23 @@ export const hi: PlaceMessages = {
     gathered: (p) => `${p.of} में से ${p.have}`,
     statements: {
       none: '',
-      'can-decide': 'तय कर सकता है',
+      'can-decide': 'quorum यहाँ है',
       'cannot-decide': 'मना करेगा',
       'only-checks': 'सिर्फ़ read करेगा',
       'answers-alone': 'अकेले जवाब देगा',
     },
     mustWait: { full: 'इंतज़ार करेगा', brief: 'इंतज़ार में' },
+    refuses: 'मना',
+    holds: {
+      latest: (p) => `${p.value} सबसे नया है`,
+      unsure: (p) => `${p.value} शायद stale है`,
+      stale: (p) => `इसका ${p.value} stale है`,
+    },
+    lost: (p) => `${p.n} ${p.wallet ? 'पेमेंट' : 'write'} ग़ायब`,
+    lostBrief: (p) => `${p.n} ग़ायब`,
+    noneLost: 'कुछ नहीं खोया',
     statementsBrief: {
+      'can-decide': 'जवाब देगा',
       'cannot-decide': 'मना करेगा',
       'only-checks': 'सिर्फ़ read',
       'answers-alone': 'अकेले जवाब',
@@ -178,9 +187,6 @@ export const hi: PlaceMessages = {
     sign: (p) =>
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'निशान',
-    signsShow: (p) =>
-      `मैप पर सिर्फ़ ${p.phones ? `फ़ोन ${p.wallets ? 'वाला' : 'वाली'}` : 'एक'} ${p.wallets ? 'वॉलेट' : 'key'} है। डैशबोर्ड सभी ${p.of} ${p.wallets ? 'वॉलेट' : 'key'} को जाँचता है।`,
-    signsShowShort: (p) => `मैप पर: ${p.of} में से 1 ${p.wallets ? 'वॉलेट' : 'key'}`,
     clients: (p) =>
       `${p.place} पर ${p.clients} client। पिछली requests: ${p.answered} का जवाब मिला, ${p.refused} मना, ${p.unknown} timeout`,
     queue: (p) => `${p.place} पर queue: ${p.length}`,

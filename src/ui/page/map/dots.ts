@@ -6,10 +6,10 @@ import { MESSAGE_NAMES } from '../../../i18n/message-names.ts';
 import type { FlightFrame, Frame } from '../../../store/state/app.ts';
 import { amountAsked } from '../../text/phone-text.ts';
 
-/** At this playback speed and above, heartbeats and background traffic are not drawn. */
-const BACKGROUND_UNTIL = 1;
+/** At this playback speed and above, heartbeats and background traffic are too fast to follow, and are sampled. */
+export const SAMPLED_FROM = 0.2;
 
-const SHAPES = {
+export const SHAPES = {
   request: 'request',
   copy: 'copy',
   vote: 'vote',
@@ -51,7 +51,7 @@ export function dotsOf({
   const labelled = new Set<string>();
   const dots: DotModel[] = [];
   for (const flight of frame.flights) {
-    if (flight.weight === 'background' && factor >= BACKGROUND_UNTIL) continue;
+    if (flight.weight === 'background' && factor >= SAMPLED_FROM) continue;
     const at = placeOf(flight, scenario);
     if (!at) continue;
     let label: string | null = null;

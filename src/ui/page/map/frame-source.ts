@@ -5,7 +5,8 @@ import type { App, FlightFrame } from '../../../store/state/app.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import type { FrameSource } from '../../map/use-painter.ts';
 import type { useFlowWords } from '../../text/use-flows.ts';
-import { dotsOf } from './dots.ts';
+import { SAMPLED_FROM, dotsOf } from './dots.ts';
+import { MessageSample } from './message-sample.ts';
 
 /** Indexes the user's operations by id. Background operations get no label on the map, so they are skipped. */
 const userOperationsById = (
@@ -18,6 +19,7 @@ export function createFrameSource(
   words: Messages,
   flows?: ReturnType<typeof useFlowWords>,
 ): FrameSource {
+  const sample = new MessageSample();
   let epoch = 0;
   let last = 0;
   let cuts = 0;
@@ -28,10 +30,15 @@ export function createFrameSource(
     const frame = app.frame();
     if (!frame) return null;
     const { scenario, slice, speed, openingStep, playing } = app.store.getState();
+    const { factor } = speed;
+    const isSampled = factor >= SAMPLED_FROM;
+    // Playing time, not wall time, so that the sample stands still with the run.
+    const playedMs = Math.max(0, frame.time - last) / 1000 / factor;
     const cutNow = Object.keys(slice.cuts).length;
     // After a rewind or a heal, clear the crosses that mark lost messages, or they would look like cut links.
     if (frame.time < last || cutNow < cuts) {
       epoch += 1;
+      sample.clear();
       repairedAt = frame.time < last ? -1 : frame.time;
     }
     [last, cuts] = [frame.time, cutNow];
@@ -41,21 +48,26 @@ export function createFrameSource(
       operations = userOperationsById(known);
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
-    const { factor } = speed;
     // Whether to label messages with their type. True when paused, or in slow motion if the map is not busy with
     // multi-step payments or per-host sums. Always false in the guided intro.
     const named =
-      openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
+      openingStep === null && (!playing || (!isSampled && !slice.flows && !slice.contributions));
+    if (!isSampled) sample.clear();
+    const sampled = isSampled
+      ? sample.advance(playedMs, { ...frame, flights }, scenario, slice)
+      : [];
+    // Votes serve no request. While the sample moves, it shows them.
+    const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;
     return {
       dots: dotsOf({
-        frame: { ...frame, flights },
+        frame: { ...frame, flights: exact },
         scenario,
         operations,
         words,
         factor,
         named,
         said: customLabel,
-      }),
+      }).concat(sampled),
       epoch,
     };
   };

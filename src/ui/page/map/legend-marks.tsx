@@ -1,4 +1,4 @@
-import { useEffect, useId, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { MUMBAI } from '../../../atlas/mumbai.ts';
 import { pathOf } from '../../../render/geometry.ts';
@@ -11,7 +11,7 @@ import type {
 } from '../../../render/map-model.ts';
 import { paintMessages, routesOf } from '../../../render/paint.ts';
 import { signMeasures, placeSign, signSize } from '../../../render/sign-box.ts';
-import { chevron, stopMark, straightCurve, wavePath } from '../../../render/fault-marks.ts';
+import { chevron, straightCurve, wavePath } from '../../../render/fault-marks.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { rupees } from '../../../i18n/format.ts';
 import type { LegendMessages } from '../../../i18n/legend/en.ts';
@@ -21,12 +21,12 @@ import { MapCables } from '../../map/map-cables.tsx';
 import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../map/map-crowd.tsx';
 import type { Tone } from '../../map/map-crowd.tsx';
 import { LagRing } from '../../map/map-lag.tsx';
-import { MapPatterns } from '../../map/map-land.tsx';
+import { MapHulls } from '../../map/map-hulls.tsx';
 import { MapPeople } from '../../map/map-people.tsx';
-import { MapCounter, Swatch } from '../../map/map-plates.tsx';
+import { MapCounter } from '../../map/map-plates.tsx';
 import { SignBoard, StatusLamp, LeaderTag, MapNodes } from '../../map/map-signs.tsx';
 import { readPalette } from '../../map/palette.ts';
-import '../../panels/faults/map-marks.css';
+import { Stop } from '../../panels/faults/map-marks.tsx';
 
 type Mark = keyof LegendMessages['marks'];
 
@@ -36,50 +36,6 @@ type CableMark = (typeof CABLES | typeof MESSAGES)[number];
 
 const isOnCable = (mark: Mark): mark is CableMark =>
   [...CABLES, ...MESSAGES].some((one) => one === mark);
-
-export const MARK_GROUPS: readonly (readonly [keyof LegendMessages['groups'], readonly Mark[]])[] =
-  [
-    [
-      'replicas',
-      [
-        'sign',
-        'stale',
-        'lag',
-        'leader',
-        'running',
-        'refusing',
-        'read-only',
-        'paused',
-        'crashed',
-        'queue',
-        'counter',
-        'negative',
-        'part',
-        'lacks',
-        'sum',
-        'in-flight',
-        'cut-off',
-        'calls',
-        'breaker',
-      ],
-    ],
-    [
-      'clients',
-      [
-        'person',
-        'answered',
-        'declined',
-        'refused',
-        'unknown',
-        'overdrawn',
-        'none',
-        'requests',
-        'checks',
-      ],
-    ],
-    ['network', ['sides', ...CABLES]],
-    ['messages', MESSAGES],
-  ];
 
 const [WIDTH, HEIGHT, UNIT] = [84, 36, 16];
 const MIDDLE = { x: WIDTH / 2, y: HEIGHT / 2 };
@@ -110,8 +66,9 @@ function sign(words: Messages, stale: boolean, amount = 600): ReactNode {
     label: '',
     dimmed: false,
   };
-  const unit = 10.5;
-  const size = signSize(text, 'phone', unit, false);
+  const unit = 9.6;
+  const measures = signMeasures('phone', false, []);
+  const size = signSize(text, 'phone', unit, false, measures);
   const corner = { x: (WIDTH - size.width) / 2, y: (HEIGHT - size.height) / 2 };
   const box = placeSign(
     size,
@@ -119,7 +76,7 @@ function sign(words: Messages, stale: boolean, amount = 600): ReactNode {
     { side: 'south', dx: 0, dy: 0 },
     unit,
     SAMPLE_LAYOUT,
-    signMeasures('phone', false),
+    measures,
   );
   return (
     <SignBoard box={{ ...box, flag: box.rect }} sign={model} layout={{ ...SAMPLE_LAYOUT, unit }} />
@@ -138,7 +95,6 @@ const cable = (state: 'normal' | 'cut', strain = '', more = {}): ReactNode => (
     layout={SAMPLE_LAYOUT}
     cables={[{ fibre: '', name: '', label: '', state, where: 500, strain, ...more }]}
     marks={new Map()}
-    deaths={NONE}
     onPick={() => undefined}
   />
 );
@@ -167,21 +123,24 @@ const TAGS = {
   breaker: ['open', 'bad'],
 } as const;
 
-const sides = (ids: string): ReactNode => (
-  <>
-    <MapPatterns layout={SAMPLE_LAYOUT} ids={ids} />
-    {([1, 2, 3] as const).map((pattern) => (
-      <Swatch key={pattern} ids={ids} pattern={pattern} x={26 * pattern - 20} y={8} size={20} />
-    ))}
-  </>
-);
+const SIDES = [
+  { hosts: ['a'], pattern: 1 },
+  { hosts: ['b'], pattern: 2 },
+] as const;
+const SIDES_LAYOUT = {
+  ...SAMPLE_LAYOUT,
+  unit: 12,
+  nodes: { a: { ...MIDDLE, x: 22 }, b: { ...MIDDLE, x: 62 } },
+};
 
-function sample(mark: Mark, words: Messages, ids: string): ReactNode {
+function sample(mark: Mark, words: Messages): ReactNode {
   if (isOnCable(mark)) return onCable(mark);
   switch (mark) {
     case 'sign':
     case 'stale':
       return sign(words, mark === 'stale');
+    case 'diverged':
+      return <g data-colour={1}>{sign(words, false)}</g>;
     case 'lag':
       return <LagRing at={MIDDLE} unit={0.9 * UNIT} lag={0.7} />;
     case 'negative':
@@ -263,7 +222,12 @@ function sample(mark: Mark, words: Messages, ids: string): ReactNode {
     case 'none':
       return <ClientMarks spots={[MIDDLE]} outcomes={[mark]} radius={6} />;
     case 'sides':
-      return sides(ids);
+      return (
+        <>
+          <MapHulls layout={SIDES_LAYOUT} sides={SIDES} />
+          <MapNodes layout={SIDES_LAYOUT} dimmed={NONE} />
+        </>
+      );
   }
 }
 
@@ -306,14 +270,10 @@ function onCable(mark: CableMark): ReactNode {
               strokeWidth={3}
             />
           ) : (
-            <path
-              className="map-stop"
-              d={
-                stopMark(SAMPLE_CABLE, 300, 'block', UNIT) +
-                stopMark(SAMPLE_CABLE, 700, 'hold', UNIT)
-              }
-              strokeWidth={3}
-            />
+            <>
+              <Stop way={SAMPLE_CABLE} where={300} kind="block" layout={SAMPLE_LAYOUT} />
+              <Stop way={SAMPLE_CABLE} where={700} kind="hold" layout={SAMPLE_LAYOUT} />
+            </>
           )}
         </g>
       );
@@ -364,12 +324,11 @@ function Message({ shape, died }: Pick<DotModel, 'shape' | 'died'>) {
 
 export function LegendMark({ mark }: { readonly mark: Mark }) {
   const words = useMessages();
-  const ids = useId();
   const shape = SHAPES[mark];
   return (
     <span className="map-stage map-still legend-mark" inert aria-hidden="true">
       <svg className="map-layer" viewBox={`0 0 ${WIDTH} ${HEIGHT}`}>
-        {sample(mark, words, ids)}
+        {sample(mark, words)}
       </svg>
       {shape && <Message shape={shape} died={mark === 'lost'} />}
     </span>

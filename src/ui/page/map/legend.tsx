@@ -1,9 +1,10 @@
-import { useEffect, useId, useRef } from 'react';
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import type { LegendMessages } from '../../../i18n/legend/en.ts';
 import { useMessages } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
-import { LegendMark, MARK_GROUPS } from './legend-marks.tsx';
+import { grouped, marksOn } from './legend-entries.ts';
+import { LegendMark } from './legend-marks.tsx';
 import './legend.css';
 
 interface LegendProps {
@@ -12,9 +13,31 @@ interface LegendProps {
   readonly onClose: () => void;
 }
 
+/** The marks seen on the map since the legend opened. None is removed, so that the list holds still while it is read. */
+function useMarks(opener: LegendProps['opener']) {
+  const [shown, setShown] = useState<ReturnType<typeof marksOn>>([]);
+  useLayoutEffect(() => {
+    // Maps that stand side by side share one legend.
+    const maps = opener.current?.closest('.stage') ?? opener.current?.parentElement;
+    if (!maps) return undefined;
+    const look = (): void => {
+      const now = marksOn(maps);
+      setShown((before) =>
+        now.every((mark) => before.includes(mark)) ? before : [...before, ...now],
+      );
+    };
+    look();
+    const observer = new MutationObserver(look);
+    observer.observe(maps, { childList: true, subtree: true });
+    return () => observer.disconnect();
+  }, [opener]);
+  return shown;
+}
+
 /** The map's legend, in a non-modal dialog. Closes on Escape, or when the user presses or moves focus outside it. */
 export function Legend({ says: text, opener, onClose }: LegendProps) {
   const words = useMessages();
+  const shown = useMarks(opener);
   const id = useId();
   const card = useRef<HTMLDialogElement>(null);
   const close = (): void => {
@@ -48,7 +71,7 @@ export function Legend({ says: text, opener, onClose }: LegendProps) {
         </button>
       </header>
       <div className="legend-groups">
-        {MARK_GROUPS.map(([group, marks]) => (
+        {grouped(shown).map(([group, marks]) => (
           <div key={group}>
             <h3>{text.groups[group]}</h3>
             <ul>

@@ -2,18 +2,17 @@ import type { Scenario } from '../../../engine/index.ts';
 import { agreesOnBlocks } from '../../../engine/internal.ts';
 import type { ReplicaFrame } from '../../../store/state/app.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import { groupsOf, mainService, votesOf } from '../../../worker/shared/groups.ts';
+import { groupsOf, mainService } from '../../../worker/shared/groups.ts';
 import { OPENING_LEADER } from '../../../store/opening/opening.ts';
-import type { OpeningStepId, Group, State } from '../../../store/state/state.ts';
+import type { OpeningStepId, State } from '../../../store/state/state.ts';
 import type { PreviewGroup } from '../../../render/groups.ts';
 import type {
   CableModel,
-  ChipModel,
+  PlaceModel,
   ReplicaLampState,
   MapModel,
   SignModel,
 } from '../../../render/map-model.ts';
-import { textWidth } from '../../../render/text-width.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { kilometres } from '../../../i18n/format.ts';
 import {
@@ -25,10 +24,10 @@ import {
 } from '../../../i18n/names.ts';
 import { displayValueText, signText } from '../../base/value-text.ts';
 import type { SignedAtlas } from '../../map/use-atlas.ts';
-import { sideName } from '../../text/sides.ts';
 import { slotsOf } from '../../text/slots.ts';
 import { whereIs } from '../../text/client-location.ts';
 import { lagsOf, withBriefStatus, withOneAge, withReplication } from './replication-signs.ts';
+import { isWallet, sideLabels, withSideColours } from './side-labels.ts';
 
 export type MapState = Pick<
   State,
@@ -60,23 +59,34 @@ export function mapModel(
       : signs(words, state, replicas, short, far).map((sign) =>
           withReplication(words, byKind(sign), state.slice.replication?.[sign.host], short),
         );
-  const gathered = withBriefStatus(gather?.(words, visibleSigns) ?? visibleSigns);
+  const coloured = withSideColours(visibleSigns, state.slice);
+  const gathered = withBriefStatus(gather?.(words, coloured) ?? coloured);
+  const shown = short ? fewEnough(gathered, state).map(withOneAge) : gathered;
+  const { groups, repair } = state.slice;
   return {
-    signs: short ? fewEnough(gathered, state).map(withOneAge) : gathered,
+    signs: shown,
+    places: shown.length > 0 ? unnamedPlaces(words, state.scenario, shown) : [],
     lags: lagsOf(gathered),
     cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),
     people: state.slice.phones.slice(0, MAX_PINS).map((phone, index) => {
       const name = personName(words, phone.client);
       const { movedTo, place } = whereIs(words, state, phone.client);
+      const host = movedTo ?? state.scenario.clients.find(({ id }) => id === phone.client)?.host;
+      const side = groups.length > 1 && groups.find(({ hosts }) => hosts.includes(host ?? ''));
       return {
         client: phone.client,
+        ...(side && { side: side.pattern }),
         initial: personInitial(words, phone.client),
         shape: index % 2 === 0 ? ('disc' as const) : ('square' as const),
         label: words.map.person({ name, place }),
         ...(movedTo !== null && { at: movedTo }),
       };
     }),
-    chips: chips(words, state),
+    chips: sideLabels(words, state, coloured, {
+      isSilent: !showsRefusals(state),
+      waits: waitsForQuorum(state),
+    }),
+    ...(repair && { repaired: repair.cut }),
     counter: counter(words, state),
   };
 }
@@ -172,6 +182,8 @@ function signs(
       isDown: lamp === 'crashed',
     });
     const stale = replica?.stale === true && isKeeper && !isDark;
+    const hides =
+      lamp === 'refusing' && isKeeper && !isDark && isWallet(scenario) && !waitsForQuorum(state);
     const leads = leader ? leadsIn(replica?.term ?? 0) : undefined;
     return {
       host: host.id,
@@ -180,6 +192,7 @@ function signs(
       ...flap,
       ...(money !== null && money < 0 && { isNegative: true }),
       lamp,
+      ...(hides && { refusal: words.map.refuses }),
       leader,
       ...(leads !== undefined && { leads }),
       tagRoom: leadsIn(10),
@@ -187,10 +200,10 @@ function signs(
       // The accessible name uses the visible place name, so that voice control matches it.
       label: words.map.sign({
         place: short ? shortName : name,
-        value: said,
+        value: hides ? `${words.map.refuses}, ${said}` : said,
         leads,
         stale,
-        lamp: lamp === 'refusing' && waitsForQuorum(state) ? 'waiting' : lamp,
+        lamp: hides ? 'running' : lamp === 'refusing' && waitsForQuorum(state) ? 'waiting' : lamp,
       }),
       dimmed: false,
     };
@@ -255,49 +268,21 @@ function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][numbe
   };
 }
 
-const widest = (texts: Readonly<Record<string, string>>): string => {
-  const byWidth = Object.values(texts).toSorted((a, b) => textWidth(b, 1) - textWidth(a, 1));
-  return byWidth[0] ?? '';
-};
-
-function chips(words: Messages, state: MapState): ChipModel[] {
-  const { scenario, slice } = state;
-  if (slice.groups.length < 2) return [];
-  const { statements, statementsBrief: briefs, mustWait } = words.map;
-  const room = { full: widest(statements), brief: widest(briefs) };
-  return slice.groups.map(({ statement, ...group }) => {
-    const silent = statement === 'none' || statement === 'can-decide' || !showsRefusals(state);
-    const waits = statement === 'cannot-decide' && waitsForQuorum(state);
-    const said = silent
-      ? null
-      : waits
-        ? mustWait
-        : { full: statements[statement], brief: briefs[statement] };
-    return {
-      group: group.name,
-      pattern: group.pattern,
-      name: sideName(words, scenario, [group.name]),
-      ...countsOf(words, group),
-      // In the guided intro, reserve room for the widest text, so that the label never resizes.
-      room: state.openingStep === null ? (said ?? { full: '', brief: '' }) : room,
-      statement: said,
-      hosts: group.hosts,
-    };
+/** The places with a client whose name no value label gives. */
+function unnamedPlaces(
+  words: Messages,
+  { clients, hosts }: Scenario,
+  shown: readonly SignModel[],
+): PlaceModel[] {
+  const named = new Set(
+    shown.flatMap((sign) => [sign, ...(sign.copies ?? [])]).map(({ host }) => host),
+  );
+  return [...new Set(clients.map(({ site }) => site))].flatMap((site) => {
+    const nodes = [...hosts.filter((host) => host.site === site).map(({ id }) => id), site];
+    return nodes.some((node) => named.has(node))
+      ? []
+      : [{ node: nodes[0]!, name: shortPlaceName(words, site) }];
   });
-}
-
-function countsOf(
-  { map }: Messages,
-  { copies, of, deciders, hosts }: Omit<Group, 'statement'>,
-): Pick<ChipModel, 'copies' | 'short'> {
-  const votes = votesOf(deciders, hosts);
-  if (votes.of === of) return { copies: map.ofCopies({ copies, of }), short: `${copies}/${of}` };
-  if (votes.of > 1) return { copies: map.ofVotes(votes), short: `${votes.have}/${votes.of}` };
-  // A service with one voter is primary-backup, so say whether this side has the primary instead of counting votes.
-  const { hasPrimary, primary, noPrimary, noPrimaryBrief } = map.replication;
-  return votes.have > 0
-    ? { copies: hasPrimary, short: primary }
-    : { copies: noPrimary, short: noPrimaryBrief };
 }
 
 function counter(words: Messages, { slice, openingStep, facts }: MapState): MapModel['counter'] {

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../engine/index.ts';
 import type { State } from '../../../store/state/state.ts';
 import type { MapModel, StrokePreview } from '../../../render/map-model.ts';
 import type { Messages } from '../../../i18n/en.ts';
-import { fibreName, groupName } from '../../../i18n/names.ts';
+import { fibreName } from '../../../i18n/names.ts';
 import { MapStage } from '../../map/map-stage.tsx';
 import type { BubblePart } from '../../map/map-plates.tsx';
 import { useMoment } from '../../proof/use-moment.ts';
@@ -19,10 +19,10 @@ import { LegendButton, SignsNote } from './map-notes.tsx';
 import { stableMapSummary } from './stable-summary.ts';
 import { useMapSurroundings } from './use-map-surroundings.ts';
 import { tapsOn } from './taps.ts';
-import { useTethers } from './use-tethers.ts';
 import { useAtlas } from '../../map/use-atlas.ts';
 import { useFaultLayers } from './use-fault-layers.ts';
 import type { LoadedFaultLayers } from './use-fault-layers.ts';
+import { sideName } from '../../text/sides.ts';
 import { useFlowWords } from '../../text/use-flows.ts';
 import { useReplicas } from '../../text/use-replicas.ts';
 
@@ -60,7 +60,7 @@ function OpenWaitingRoom() {
   return isOpen && part && <part.WaitingRoomBox />;
 }
 
-const WIDE_VIEWPORT = { width: 704, height: 624 };
+const WIDE_VIEWPORT = { width: 760, height: 616 };
 
 /** Selects only the state that the map needs, so that most store updates do not re-render the map. */
 function useMapState() {
@@ -95,8 +95,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const room = useScreen((all) => all.room);
   useEffect(() => autoResetZoom(app, screen), [app, screen]);
   const replicas = useReplicas(app);
-  const { phone, tethers, reserved } = useMapSurroundings(place, state.openingStep);
-  const tied = useTethers(place, tethers);
+  const { phone, reserved } = useMapSurroundings(place, state.openingStep);
   const traffic = useLazy(useApp(hasTraffic) ? loadTraffic : null);
   const hasPolicy = useApp(hasPolicyChart);
   const policy = useLazy(hasPolicy ? loadPolicyChart : null);
@@ -138,18 +137,16 @@ export function LiveMap({ of }: { readonly of?: string }) {
         room={room && of !== undefined ? 'part' : room}
         onView={(next) => screen.setState({ view: next })}
         wholeMap={words.map.wholeMap}
-        seaName={words.map.sea}
         // The map rereads its colours when this changes. Presenter view (`room`) forces light colours.
         theme={`${state.theme} ${room}`}
         reducedMotion={state.reducedMotion}
         canDraw={(state.openingStep === null || state.asked === 'cut') && !state.rewinding}
         ghost={state.asked === 'cut'}
         frameSource={frameSource}
-        tetherTo={tied}
         Traffic={traffic?.MapTraffic}
         reserved={reserved}
         groupsOf={groupsOf}
-        bubble={(preview) => bubbleText(words, preview, state.scenario.cuts)}
+        bubble={(preview) => bubbleText(words, preview, state.scenario)}
         onStrokeStart={() => hold(true)}
         onStrokeCancel={() => hold(false)}
         onStrokeEnd={(fibres, where) => {
@@ -166,7 +163,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
       />
       {hasPolicy && policy && <policy.RecentPolicy />}
       <OpenWaitingRoom />
-      {state.openingStep === null && <SignsNote short={phone || room} />}
+      {state.openingStep === null && <SignsNote />}
       {state.openingStep === null && <LegendButton />}
     </div>
   );
@@ -206,17 +203,17 @@ function withFaults(
 function bubbleText(
   words: Messages,
   { fibres, groups }: StrokePreview,
-  cuts: readonly { readonly fibres: readonly string[] }[],
+  scenario: Scenario,
 ): readonly BubblePart[] | null {
   if (groups.length > 1) {
     return groups.map(({ name, hosts, pattern }) => ({
-      text: words.map.groupCount({ name: groupName(words, name), count: hosts.length }),
+      text: words.map.groupCount({ name: sideName(words, scenario, [name]), count: hosts.length }),
       pattern,
     }));
   }
   if (fibres.length === 0) return null;
   const cables = fibres.length;
-  const nearly = cuts
+  const nearly = scenario.cuts
     .map((cut) => cut.fibres.filter((fibre) => !fibres.includes(fibre)))
     .find((left) => left.length === 1);
   const by = nearly?.[0];

@@ -88,7 +88,7 @@ export function serviceSign(
 }
 
 export function serviceChips(
-  { says, scenario }: FlowWords,
+  { says, scenario, words }: FlowWords,
   chips: readonly ChipModel[],
 ): readonly ChipModel[] {
   const { settings, isFlow, isBehindFlows } = focusOf(scenario);
@@ -105,6 +105,11 @@ export function serviceChips(
   // Card terminals still accept payments when cut off, so label their side "offline", not "refusing".
   const statement = { full: says.map.offline, brief: says.map.offline };
   return chips.map((chip) =>
-    isBehindFlows && chip.statement ? { ...chip, statement, room: statement } : chip,
+    isBehindFlows &&
+    !chip.fate &&
+    chip.statement &&
+    chip.statement.full !== words.map.statements['can-decide']
+      ? { ...chip, statement, room: statement }
+      : chip,
   );
 }

@@ -4,6 +4,7 @@ import type { RunSummary } from '../../../store/state/state.ts';
 const mapKeyOf = ({
   cuts,
   groups,
+  repair,
   refusing,
   phones,
   faults,
@@ -16,6 +17,7 @@ const mapKeyOf = ({
   JSON.stringify([
     cuts,
     groups,
+    repair,
     refusing,
     phones.map(({ client }) => client),
     faults,

@@ -85,7 +85,7 @@ export function SumNote() {
   const { kept, key } = focusOf(useApp((state) => state.scenario));
   const sum = useApp(({ slice }) => speech && sumText(speech, slice));
   return (
-    <p className="signs-note sum-note" data-map-overlay="">
+    <p className="sum-note" data-map-overlay="">
       {sum === null ? (
         '\u00a0'
       ) : (
@@ -238,7 +238,7 @@ export function MapTraffic(props: TrafficProps) {
           texts.map(({ id, host, text, full, tone }, i) => {
             const rect = textRects[i];
             const label = `${placeName(words, host)}: ${full}`;
-            return rect && <TextTag key={id} {...{ layout, rect, text, tone, label }} />;
+            return rect && <TextTag key={id} {...{ id, layout, rect, text, tone, label }} />;
           }),
           props.tagLayer,
         )}

@@ -20,9 +20,6 @@ const LINE = 1.35;
 /** PNG width in pixels, enough for a projector. */
 const PNG_WIDTH = 1920;
 
-/** Matches the lines that join clients' map pins to their panels. The exported image omits these lines. */
-const TETHER_SELECTOR = '.map-tether';
-
 interface TextBlock {
   readonly text: string;
   readonly size: number;
@@ -174,7 +171,7 @@ async function mapOf(mapElement: HTMLElement, font: string): Promise<DrawnMap> {
   const sea = getComputedStyle(mapElement).backgroundColor;
   const markup =
     `<rect width="${width}" height="${height}" fill="${sea}"/>` +
-    `${svgSnapshot(lower)}${labelled}${svgSnapshot(upper, TETHER_SELECTOR)}`;
+    `${svgSnapshot(lower)}${labelled}${svgSnapshot(upper)}`;
   return { width, height, markup };
 }
 

@@ -11,6 +11,7 @@ const TYPE: Readonly<Record<string, string>> = {
   'font-size': '',
   'font-weight': '400',
   'letter-spacing': 'normal',
+  'paint-order': 'normal',
   'text-anchor': 'start',
 };
 const SHAPES = new Set(['path', 'circle', 'ellipse', 'rect', 'line', 'text', 'tspan', 'use']);
@@ -71,9 +72,9 @@ function inlineStyle(copy: Element, style: CSSStyleDeclaration): boolean {
 }
 
 /** Recursively inlines the styles of `shown` into its clone. Returns false if the element should be dropped. */
-function inlineStyles(shown: Element, copy: Element, exclude: string, defined = false): boolean {
+function inlineStyles(shown: Element, copy: Element, defined = false): boolean {
   const style = getComputedStyle(shown);
-  if (shown.matches(exclude) || (!defined && unseen(style))) return false;
+  if (!defined && unseen(style)) return false;
   for (const name of copy.getAttributeNames()) {
     if (PAGE_ONLY_ATTRIBUTES.test(name)) copy.removeAttribute(name);
   }
@@ -82,7 +83,7 @@ function inlineStyles(shown: Element, copy: Element, exclude: string, defined = 
   const copies = [...copy.children];
   for (const [i, child] of [...shown.children].entries()) {
     const twin = copies[i]!;
-    if (!inlineStyles(child, twin, exclude, inside)) twin.remove();
+    if (!inlineStyles(child, twin, inside)) twin.remove();
   }
   if (style.opacity !== '1' && style.opacity !== '') copy.setAttribute('opacity', style.opacity);
   const clip = paintOf(style.clipPath).colour;
@@ -91,10 +92,10 @@ function inlineStyles(shown: Element, copy: Element, exclude: string, defined = 
   return copy.childElementCount > 0;
 }
 
-/** Serialises the children of an on-page SVG for embedding, omitting elements that match `exclude`. */
-export function svgSnapshot(shown: SVGSVGElement, exclude = ':not(*)'): string {
+/** Serialises the children of an on-page SVG for embedding. */
+export function svgSnapshot(shown: SVGSVGElement): string {
   const copy = shown.cloneNode(true) as SVGSVGElement;
-  inlineStyles(shown, copy, exclude);
+  inlineStyles(shown, copy);
   const writer = new XMLSerializer();
   return Array.from(copy.children, (child) => writer.serializeToString(child)).join('');
 }

@@ -1,10 +1,12 @@
 import { oneWayCutBlock } from '../../../engine/index.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
+import { cutUnit, pointOnCable } from '../../../render/cable-curve.ts';
 import type { CableCurve } from '../../../render/cable-curve.ts';
 import { pathOf } from '../../../render/geometry.ts';
 import type { Rect } from '../../../render/geometry.ts';
 import type { MapLayout } from '../../../render/layout.ts';
 import {
+  RECEIVER_OFFSET,
   chevron,
   plateOn,
   stopMark,
@@ -63,9 +65,6 @@ function Stormy({ curve, layout }: { curve: CableCurve; layout: MapLayout }) {
   );
 }
 
-/** Distance of a "blocked" or "held" icon from the receiving node, in thousandths of the path's length. */
-const RECEIVER_OFFSET = 240;
-
 type Pair = readonly [from: string, to: string];
 
 /**
@@ -114,8 +113,15 @@ function BlockedDirections(props: MarksProps) {
     return (
       <g key={`${kind} ${pair.join(' ')}`} className={`map-way map-way-${kind}`}>
         {!direct && <path className="map-way-dots" d={pathOf(path.points)} />}
+        {direct && kind === 'block' && (
+          <path
+            className="map-way-dashes"
+            d={pathOf(path.points)}
+            strokeWidth={layout.cableWidth}
+          />
+        )}
         {oneWay &&
-          [430, 500, 570].map((where) => (
+          (back === 'a' ? [220, 340] : [660, 780]).map((where) => (
             <path
               key={where}
               className="map-chevron"
@@ -134,18 +140,19 @@ function BlockedDirections(props: MarksProps) {
   });
 }
 
-function Stop(props: {
+export function Stop(props: {
   readonly way: CableCurve;
   readonly where: number;
   readonly kind: 'block' | 'hold';
   readonly layout: MapLayout;
 }) {
-  const { unit } = props.layout;
-  const d = stopMark(props.way, props.where, props.kind, unit);
+  const unit = cutUnit(props.way, props.layout.unit);
+  const d = stopMark(props.way, props.where, props.kind, 0.75 * unit);
+  const { x, y } = pointOnCable(props.way, props.where);
   return (
     <>
-      <path className="map-stop-bed" d={d} strokeWidth={0.5 * unit} />
-      <path className="map-stop" d={d} strokeWidth={0.2 * unit} />
+      <circle className="map-stop-bed" cx={x} cy={y} r={0.75 * unit} />
+      <path className="map-stop" d={d} strokeWidth={0.15 * unit} />
     </>
   );
 }

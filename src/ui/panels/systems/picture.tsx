@@ -1,4 +1,4 @@
-import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';
@@ -12,12 +12,11 @@ import { pathOf } from '../../../render/geometry.ts';
 import type { Point } from '../../../render/geometry.ts';
 import { layOut } from '../../../render/layout.ts';
 import type { MapLayout } from '../../../render/layout.ts';
-import { WHOLE } from '../../../render/view.ts';
 import { count } from '../../../i18n/format.ts';
 import { useApp } from '../../base/context.ts';
 import { kilometresAt } from '../../base/track-position.ts';
-import { MapLand, MapPatterns } from '../../map/map-land.tsx';
-import { useMapViewport, useWashes } from '../../map/use-viewport.ts';
+import { MapHulls } from '../../map/map-hulls.tsx';
+import { MapLand } from '../../map/map-land.tsx';
 import { useAtlas } from '../../map/use-atlas.ts';
 
 /** The thumbnail is laid out at twice its displayed size, because the map's margins would crowd a smaller layout. */
@@ -43,16 +42,12 @@ function Thumbnail({ system, seen }: { readonly system: SystemRecord; readonly s
   const { scenario } = system;
   const now = usePreview(system, seen);
   const atlas = useAtlas(scenario);
-  const whole = useMemo(() => layOut(atlas, SIZE, [], 'phone'), [atlas]);
-  const sight = useMapViewport(whole, WHOLE);
+  const layout = useMemo(() => layOut(atlas, SIZE, [], 'phone'), [atlas]);
   const cuts = new Map(Object.entries(now?.cuts ?? {}));
-  const washes = useWashes(sight, now?.groups ?? [], cuts, false);
-  const ids = useId();
-  const { layout } = sight;
   return (
     <svg viewBox={`0 0 ${SIZE.width} ${SIZE.height}`} preserveAspectRatio="xMidYMin meet">
-      <MapPatterns layout={layout} ids={ids} />
-      <MapLand layout={layout} washes={washes} half={false} ids={ids} />
+      <MapLand layout={layout} />
+      <MapHulls layout={layout} sides={now?.groups ?? []} />
       {layout.cables.map((curve) => (
         <Cable key={curve.fibre} curve={curve} cut={cuts.get(curve.fibre)} />
       ))}

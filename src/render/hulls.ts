@@ -1,0 +1,49 @@
+/** The shapes that enclose the nodes of each side of a partition. */
+import { polygonHull } from 'd3';
+import { distance, insidePolygon, nearestOnSegment } from './geometry.ts';
+import type { Point } from './geometry.ts';
+import type { MapLayout } from './layout.ts';
+import type { ChipModel, SideColour } from './map-model.ts';
+
+export type HullSide = Pick<ChipModel, 'hosts' | 'pattern'>;
+
+/** Covers `ring`, and everything within `radius` of `ring` and of `lines`. */
+export interface Hull {
+  readonly pattern: SideColour;
+  readonly ring: readonly Point[];
+  readonly lines: readonly (readonly Point[])[];
+  readonly radius: number;
+}
+
+/** A hull's margin around its nodes, in drawing units. */
+const RADIUS = { wide: 2.3, phone: 1.35, least: 0.6 };
+
+export function hullsOf(
+  { nodes, cables, kind, unit }: MapLayout,
+  sides: readonly HullSide[],
+): Hull[] {
+  if (sides.length < 2) return [];
+  return sides.map(({ hosts, pattern }) => {
+    const own = hosts.flatMap((host) => nodes[host] ?? []);
+    const foreign = Object.values(nodes).filter((node) => !own.includes(node));
+    const lines = [
+      ...own.map((node) => [node, node]),
+      ...cables
+        .filter(({ a, b }) => hosts.includes(a) && hosts.includes(b))
+        .map(({ points }) => points),
+    ];
+    const points = lines.flat();
+    const apart = Math.min(
+      ...foreign.map((node) => Math.min(...points.map((p) => distance(p, node)))),
+    );
+    const radius = Math.max(RADIUS.least * unit, Math.min(RADIUS[kind] * unit, 0.48 * apart));
+    const ring = (polygonHull(points.map(({ x, y }) => [x, y])) ?? []).map(([x, y]) => ({ x, y }));
+    const covers = (node: Point): boolean =>
+      insidePolygon(node, ring) ||
+      ring.some((p, i) => nearestOnSegment(node, ring.at(i - 1)!, p).distance < radius);
+    // A convex hull may take in another side's node. The shape then only follows the side's links.
+    return ring.length === 0 || foreign.some(covers)
+      ? { pattern, radius, ring: [], lines }
+      : { pattern, radius, ring, lines: [] };
+  });
+}
