@@ -109,7 +109,7 @@ export const MUMBAI: MapAtlas = {
     },
   },
   clients: {
-    asha: { at: [72.8272, 18.9352], pin: { dx: 1.8, dy: 2.7 } },
+    asha: { at: [72.8272, 18.9352], pin: { dx: 2, dy: 1.9 } },
     ravi: { at: [72.8464, 19.1197], pin: { dx: 1.95, dy: -1.7 } },
   },
   rings: [

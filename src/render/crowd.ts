@@ -37,7 +37,12 @@ export function crowdSpots(
 ): CrowdSpots {
   const { unit, nodes } = layout;
   const most = Math.max(...counts.values());
-  const radius = (most > MANY && layout.kind === 'phone' ? 0.13 : most > FEW ? 0.19 : 0.25) * unit;
+  const radius =
+    (most > MANY && layout.kind === 'phone'
+      ? 0.13
+      : most > FEW || layout.kind === 'phone'
+        ? 0.19
+        : 0.25) * unit;
   const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
   const solid = [
     ...taken,

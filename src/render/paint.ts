@@ -58,6 +58,8 @@ const RADIUS = { hero: 0.62, related: 0.41, sampled: 0.36, background: 0.17 } as
 const DEAD_RADIUS = 0.5;
 /** A lost message stops this many drawing units short of where it was lost, so that a cut stays in view. */
 const STOPS_SHORT = 2.15;
+/** Sampled messages are left off links shorter than this many drawing units, which they would hide. */
+const LEAST_SAMPLED = 3;
 const FAINT = 0.6;
 
 /** Cable curves and client access paths by id, so that painting a frame needs no search. */
@@ -185,6 +187,7 @@ const drawnAt = (
   unit: number,
 ): (Place & { unit: number }) | null => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
+  if (cable && dot.weight === 'sampled' && cable.length < LEAST_SAMPLED * unit) return null;
   const lostAt = dot.died ? dot.at.where : dot.lostAt;
   const own = cable ? cutUnit(cable, unit) : unit;
   let { where } = dot.at;
@@ -367,7 +370,9 @@ export const paintMessages = (
   for (const dot of still ? [] : frame.dots) {
     const at = dot.weight === 'sampled' && !dot.died && drawnAt(routes, dot, layout.unit);
     if (!at) continue;
-    paintTail(ctx, at, RADIUS.sampled * at.unit, palette);
+    // The tail grows as the message leaves its node.
+    const left = Math.min(1, (dot.heading === 1 ? dot.at.where : 1000 - dot.at.where) / 200);
+    paintTail(ctx, at, left * RADIUS.sampled * at.unit, palette);
     paintShape(ctx, at, dot.shape, RADIUS.sampled * at.unit, palette);
   }
   for (const weight of ['related', 'hero'] as const) {

@@ -1,6 +1,7 @@
 /** Places the map's floating labels: names of partition sides, the quorum counter and a cut's preview. */
 import type { Point, Rect } from './geometry.ts';
-import { grown, holds, overlaps } from './geometry.ts';
+import { thinned } from './coast.ts';
+import { grown, holds, overlaps, squareAround } from './geometry.ts';
 import { plateType } from './layout.ts';
 import type { MapLayout, ViewportSize } from './layout.ts';
 import type { ChipModel, MapModel, Statement } from './map-model.ts';
@@ -12,7 +13,8 @@ export type ChipShape = Pick<ChipModel, 'group' | 'name' | 'copies' | 'short' | 
 
 /** The parts of a side's label: which replica count follows the name, and the lines under it. */
 export interface ChipForm {
-  readonly isNamed: boolean;
+  /** The number of lines that the name takes. */
+  readonly nameLines: 0 | 1 | 2;
   readonly count: 'copies' | 'short';
   readonly lines: readonly (keyof Statement)[];
 }
@@ -39,25 +41,38 @@ export const CHIP_LEADING = 1.3;
 
 /** The forms of a side's label, fullest first. */
 const FORMS: readonly ChipForm[] = [
-  { isNamed: true, count: 'copies', lines: ['full', 'detail'] },
-  { isNamed: true, count: 'short', lines: ['full', 'detail'] },
-  { isNamed: true, count: 'short', lines: ['full'] },
-  { isNamed: true, count: 'short', lines: ['brief'] },
-  { isNamed: true, count: 'short', lines: [] },
-  { isNamed: false, count: 'short', lines: ['brief'] },
-  { isNamed: false, count: 'short', lines: [] },
+  ...(
+    [
+      { count: 'copies', lines: ['full', 'detail'] },
+      { count: 'short', lines: ['full', 'detail'] },
+      { count: 'short', lines: ['full'] },
+      { count: 'short', lines: ['brief'] },
+      { count: 'short', lines: [] },
+    ] as const
+  ).flatMap((form) => ([1, 2] as const).map((nameLines) => ({ ...form, nameLines }))),
+  { nameLines: 0, count: 'short', lines: ['brief'] },
+  { nameLines: 0, count: 'short', lines: [] },
 ];
+
+/** The lines of a side's name. The replica count follows the last one. */
+export function nameLinesOf(name: string, { nameLines }: ChipForm): readonly string[] {
+  if (nameLines < 2) return [nameLines === 0 ? '' : `${name} `];
+  const words = name.split(' ');
+  const half = Math.ceil(words.length / 2);
+  return [words.slice(0, half), words.slice(half)].map((line) => `${line.join(' ')} `);
+}
 
 function chipSize(layout: MapLayout, chip: ChipShape, form: ChipForm): ViewportSize {
   const { title, line } = chipType(layout);
   const lines = form.lines.flatMap((part) => chip.room[part] ?? []);
-  const name = form.isNamed ? textWidth(`${chip.name} `, title) : 0;
+  const names = nameLinesOf(chip.name, form).map((text) => textWidth(text, title));
   return {
     width: Math.max(
-      name + textWidth(chip[form.count], line, 400),
+      ...names,
+      names.at(-1)! + textWidth(chip[form.count], line, 400),
       ...lines.map((text) => textWidth(text, line)),
     ),
-    height: CHIP_LEADING * (title + lines.length * line),
+    height: CHIP_LEADING * (names.length * title + lines.length * line),
   };
 }
 
@@ -86,11 +101,23 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
   // Any replica may become the leader, so the badges' places are kept free where there is room.
   const flags = layout.signs.map(({ flag }) => flag);
   const isSmall = layout.kind === 'phone' || layout.room;
-  const forms = FORMS.filter(({ lines }) => !isSmall || !lines.includes('detail'));
+  const forms = FORMS.filter(
+    ({ lines, nameLines }) =>
+      !(isSmall && lines.includes('detail')) && (nameLines < 2 || chip.name.includes(' ')),
+  );
+  // Background clients stand around the nodes.
+  const crowds = Object.values(layout.nodes).map((node) => squareAround(node, 0.9 * layout.unit));
+  const outline = layout.lands.find(({ kind }) => kind === 'country')?.ring ?? [];
+  const roomy = {
+    avoid: isSmall ? taken : [...taken, ...flags, ...crowds],
+    clearOf: thinned(outline, 0.5 * layout.unit),
+  };
+  const fullest = forms.filter(
+    ({ lines, nameLines }) => nameLines > 0 && lines.length === forms[0]!.lines.length,
+  );
   const tries = [
-    ...forms.flatMap((form) =>
-      (isSmall ? [taken] : [[...taken, ...flags], taken]).map((avoid) => ({ form, avoid })),
-    ),
+    ...fullest.map((form) => ({ form, ...roomy })),
+    ...forms.map((form) => ({ form, avoid: taken })),
     { form: FORMS.at(-1)!, avoid: taken, mayCrossCables: true },
   ];
   for (const { form, ...rules } of tries) {

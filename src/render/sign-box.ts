@@ -20,7 +20,7 @@ export interface Measures {
 
 /** Dimensions, in drawing units, of the label that shows a replica's name and value. */
 const MEASURES = {
-  wide: { name: 0.94, value: 2.1, band: 1.5, flap: 2.7, inset: 0.6, least: 7.7 },
+  wide: { name: 0.94, value: 2.1, band: 1.5, flap: 2.7, inset: 0.6, least: 8 },
   phone: { name: 0.9, value: 1.6, band: 1.4, flap: 2.05, inset: 0.45, least: 5.9 },
   'wide-dense': { name: 0.88, value: 1.5, band: 1.5, flap: 2.1, inset: 0.55, least: 6.4 },
   'phone-dense': { name: 0.88, value: 1.3, band: 1.4, flap: 1.76, inset: 0.4, least: 4.8 },
@@ -39,7 +39,7 @@ const FEW = 5;
 const nameSizeOf = (m: Measures, unit: number): number => Math.max(10.5, m.name * unit);
 
 /** The width that a label's status lights take, in drawing units. Several stand in two staggered rows. */
-export const lampsWidth = (lamps: number): number => 1.25 + (lamps - 1) * LAMP_STEP;
+export const lampsWidth = (lamps: number): number => 1.35 + (lamps - 1) * LAMP_STEP;
 export const LAMP_STEP = 0.36;
 
 export interface SignSize {

@@ -38,6 +38,8 @@ export interface SpotRequest {
   /** Maximum distance in pixels from the nearest thing in `own`. Undefined means unlimited. */
   readonly within?: number;
   readonly avoid: readonly Rect[];
+  /** Points of a line that must stay in view, such as a country's outline. */
+  readonly clearOf?: readonly Point[];
   readonly mayCrossCables?: boolean;
 }
 
@@ -67,6 +69,7 @@ export function freeSpot(layout: MapLayout, request: SpotRequest): Rect | null {
       if (cost >= least || obstacles.some((obstacle) => overlaps(obstacle, rect))) continue;
       const far = reach(own, rect);
       if (far > within || reach(foreign, rect) < far) continue;
+      if (request.clearOf?.some((p) => holds(rect, p))) continue;
       if (request.mayCrossCables || !onCable(layout, rect)) [best, least] = [rect, cost];
     }
   }

@@ -7,7 +7,7 @@ const LATIN_BOLD = [
   60, 69, 62, 56, 56, 67, 56, 82, 57, 53, 55, 35, 34, 35, 53, 50, 56, 53, 58, 47, 58, 52, 35, 54,
   58, 28, 28, 55, 29, 86, 58, 56, 58, 58, 40, 45, 39, 57, 53, 78, 52, 53, 46, 35, 27, 35, 53,
 ];
-const REGULAR_TO_BOLD = 0.98;
+const REGULAR_TO_BOLD = 0.96;
 const DEVANAGARI_LETTER = 65;
 const DEVANAGARI_SPACING_SIGN = 28;
 

@@ -2,7 +2,7 @@ import type { ChipModel, MapModel, SideColour } from '../../render/map-model.ts'
 import type { Rect } from '../../render/geometry.ts';
 import { plateType } from '../../render/layout.ts';
 import type { MapLayout, ViewportSize } from '../../render/layout.ts';
-import { CHIP_LEADING, chipType, counterType } from '../../render/plates.ts';
+import { CHIP_LEADING, chipType, counterType, nameLinesOf } from '../../render/plates.ts';
 import type { PlacedChip } from '../../render/plates.ts';
 import { textWidth } from '../../render/text-width.ts';
 
@@ -25,6 +25,9 @@ export function MapChips(props: {
   return props.placed.map(({ chip: { group }, rect: { x, y }, form }) => {
     const chip = props.chips.find((one) => one.group === group);
     if (!chip) return null;
+    // After a repair, a label of one line gives the loss instead of the name.
+    const loss = chip.fate && form.lines.length === 0 && chip.statement?.brief;
+    const names = loss ? [loss] : nameLinesOf(chip.name, form);
     return (
       <g
         key={group}
@@ -33,17 +36,21 @@ export function MapChips(props: {
         data-colour={chip.pattern}
         data-fate={chip.fate}
       >
-        <text x={x} y={y + title} fontSize={line}>
-          {form.isNamed && <tspan className="map-strong" fontSize={title}>{`${chip.name} `}</tspan>}
-          {!chip.fate && chip[form.count]}
-        </text>
+        {names.map((name, i) => (
+          <text key={i} x={x} y={y + (CHIP_LEADING * i + 1) * title} fontSize={line}>
+            <tspan className="map-strong" fontSize={title}>
+              {name}
+            </tspan>
+            {i === names.length - 1 && !chip.fate && chip[form.count]}
+          </text>
+        ))}
         {form.lines.map((part, i) => (
           <text
             key={part}
             className="map-statement"
             data-part={part}
             x={x}
-            y={y + CHIP_LEADING * (title + i * line) + line}
+            y={y + CHIP_LEADING * (names.length * title + i * line) + line}
             fontSize={line}
           >
             {chip.statement?.[part]}

@@ -119,8 +119,8 @@ export function StatusLamp({
   if (lamp === 'refusing') {
     return (
       <g className="map-lamp-refusing">
-        <circle cx={x} cy={y} r={1.15 * r} />
-        <path d={`M${x - 0.75 * r} ${y}h${1.5 * r}`} strokeWidth={0.5 * r} />
+        <circle cx={x} cy={y} r={r} />
+        <path d={`M${x - 0.65 * r} ${y}h${1.3 * r}`} strokeWidth={0.5 * r} />
       </g>
     );
   }

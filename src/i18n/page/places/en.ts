@@ -172,7 +172,7 @@ export const en = {
     mustWait: { full: 'must wait', brief: 'waits' },
     refuses: 'Refuses',
     holds: {
-      latest: (p: { value: string }) => `its ${p.value} is the latest`,
+      latest: (p: { value: string }) => `its ${p.value} is current`,
       unsure: (p: { value: string }) => `${p.value} may be stale`,
       stale: (p: { value: string }) => `its ${p.value} is stale`,
     },

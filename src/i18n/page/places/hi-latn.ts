@@ -113,7 +113,7 @@ export const hiLatn: PlaceMessages = {
       'answers-alone': 'akele jawab dega',
     },
     mustWait: { full: 'wait karega', brief: 'wait karega' },
-    refuses: 'Mana',
+    refuses: 'Mana kiya',
     holds: {
       latest: (p) => `${p.value} latest hai`,
       unsure: (p) => `${p.value} shayad stale hai`,

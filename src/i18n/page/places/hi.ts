@@ -169,7 +169,7 @@ export const hi: PlaceMessages = {
       'answers-alone': 'अकेले जवाब देगा',
     },
     mustWait: { full: 'इंतज़ार करेगा', brief: 'इंतज़ार में' },
-    refuses: 'मना',
+    refuses: 'मना किया',
     holds: {
       latest: (p) => `${p.value} सबसे नया है`,
       unsure: (p) => `${p.value} शायद stale है`,

@@ -27,7 +27,7 @@ const SELECTORS: Readonly<Record<Group, Partial<Record<Mark, string>>>> = {
     part: tag('part'),
     lacks: tag('lacks'),
     sum: '.sum-note',
-    'in-flight': tag('in-flight'),
+    'in-flight': tag('money'),
     'cut-off': '[data-cut-off]',
     calls: '.map-lines-calls',
     breaker: tag('breaker'),

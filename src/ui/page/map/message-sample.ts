@@ -9,10 +9,10 @@ import type { FlightFrame, Frame } from '../../../store/state/app.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import { SHAPES } from './dots.ts';
 
-/** Playing time in which a sampled message crosses a whole link. */
-export const HOP_MS = 1500;
-/** A link's direction stays empty for up to this long after each message, so that the links do not move in step. */
-const REST_MS = 1300;
+/** Playing time of a sampled message's hop, in ms. It varies by message, so that the links do not move in step. */
+const hopOf = ({ id }: FlightFrame): number => 1200 + ((id * 619) % 800);
+/** After a hop, the lane is kept this long for a write. Heartbeats would otherwise crowd the writes out. */
+const REST_MS = 700;
 
 interface Sampled {
   readonly flight: FlightFrame;
@@ -53,10 +53,14 @@ export class MessageSample {
       const lane = flight.heading * (flight.fibre + 1);
       const held = lanes.get(lane);
       // A message that was sampled in flight may turn out to be lost.
-      if (!held || held.flight.id === flight.id)
+      const isHeld = held?.flight.id === flight.id;
+      const isFree =
+        !held ||
+        (flight.messageClass === 'copy' && this.now - ms - held.since > hopOf(held.flight));
+      if (isHeld || isFree)
         lanes.set(lane, {
           flight,
-          since: held?.since ?? this.now,
+          since: isHeld ? held.since : this.now,
           lostAt: lossOf(flight, frame, network),
         });
     }
@@ -65,20 +69,20 @@ export class MessageSample {
       const { id, heading } = flight;
       const age = this.now - since;
       const fibre = fibres[flight.fibre]?.id;
-      if (fibre === undefined || crossesCut(flight) || age > HOP_MS + ((id * 619) % REST_MS)) {
+      if (fibre === undefined || crossesCut(flight) || age > hopOf(flight) + REST_MS) {
         lanes.delete(lane);
         continue;
       }
-      const where = (heading === 1 ? 0 : 1000) + (heading * 1000 * age) / HOP_MS;
-      const died = lostAt !== null && heading * (where - lostAt) >= 0;
-      if (!died && age > HOP_MS) continue;
+      const start = heading === 1 ? 0 : 1000;
+      const done = Math.min(1, age / hopOf(flight));
+      if (done === 1 && lostAt === null) continue;
       dots.push({
         id,
         shape: SHAPES[flight.messageClass],
         weight: 'sampled',
-        at: { fibre, where: died ? lostAt : where },
+        at: { fibre, where: start + done * ((lostAt ?? 1000 - start) - start) },
         heading,
-        died,
+        died: done === 1,
         ...(lostAt !== null && { lostAt }),
         label: null,
       });
