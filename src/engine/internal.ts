@@ -106,6 +106,7 @@ export type { TendermintMessage, TendermintTimer } from './protocol/tendermint/m
 export type { TendermintInspection } from './protocol/tendermint/record.ts';
 export type { TendermintConfig } from './protocol/tendermint/state.ts';
 export { SERVICE_MODES } from './protocol/modes.ts';
+export { lostWritesIn } from './scenario/lost-writes.ts';
 export * from './measure/outcomes/types.ts';
 export { countOutcomes, reportedOutcomes } from './scenario/outcomes.ts';
 export type { OutcomeScope, ReportedOutcomes, RunOutcomes } from './scenario/outcomes.ts';

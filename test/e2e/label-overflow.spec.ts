@@ -1,6 +1,7 @@
-import type { Locator, Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 import { rupees } from '../../src/i18n/format.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { layoutDefects } from './steps/layout-defects.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -23,9 +24,6 @@ const crossing = (places: Locator, ground: string, within: string): Promise<stri
     [ground, within],
   );
 
-const onPlates = (page: Page): Promise<string[]> =>
-  crossing(page.locator('.map-chip'), '.map-plate', 'text');
-
 for (const [width, height] of [
   [1280, 720],
   [360, 640],
@@ -34,19 +32,19 @@ for (const [width, height] of [
     test.use({ viewport: { width, height }, contextOptions: { reducedMotion: 'reduce' } });
 
     for (const { id } of LANGUAGE_CHOICES) {
-      test(`the status text of each side of a partition fits its label in the language ${id} @prove`, async ({
+      test(`the status text of each side of a partition is neither clipped nor covered in the language ${id} @prove`, async ({
         page,
       }) => {
         const visit = await on.visit(page, id);
         await on.skip(visit);
         await page.keyboard.press('1');
         await expect(on.chip(visit, 'south')).toBeVisible();
-        expect(await onPlates(page)).toEqual([]);
+        expect(await layoutDefects(page)).toEqual([]);
         await page.keyboard.press('m');
         const { statements, statementsBrief: briefs } = visit.words.map;
         const alone = `${statements['answers-alone']}|${briefs['answers-alone']}`;
         await expect(on.chip(visit, 'south')).toContainText(new RegExp(alone));
-        expect(await onPlates(page)).toEqual([]);
+        expect(await layoutDefects(page)).toEqual([]);
       });
 
       test(`the receipt shown for an in-flight payment has no overflowing text (language: ${id}) @prove`, async ({

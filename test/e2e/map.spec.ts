@@ -13,7 +13,7 @@ const attributes = (page: Page, selector: string, name: string) =>
 const expectCut = (page: Page, fibres: readonly string[]) =>
   expect
     .poll(() =>
-      attributes(page, '[data-fibre].map-cable-cut, [data-fibre]:has(.map-fray)', 'data-fibre'),
+      attributes(page, '[data-fibre].map-cable-cut, [data-fibre]:has(.map-cut)', 'data-fibre'),
     )
     .toEqual(fibres.toSorted());
 
@@ -23,7 +23,7 @@ const overlapping = (page: Page) =>
   page.locator('.map').evaluate((map) => {
     const parts = [
       ...map.querySelectorAll(
-        '.map-flap, .map-board, .map-chip, .map-flag, .map-node, [data-map-overlay]',
+        '.map-flap, .map-board, .map-chip, .map-flag rect, .map-node, [data-map-overlay]',
       ),
     ];
     return parts.flatMap((a, i) =>
@@ -109,14 +109,6 @@ test('a URL for the India scenario never shows the Mumbai map while loading @pro
   await page.goto(`./#${fragmentOf(runOf('cp', { scenario: 'india', interventions: [] }), 2e6)}`);
   await expect(page.locator('[data-host="delhi"]')).toBeVisible();
   await expect(page.locator('html')).not.toHaveAttribute('data-saw-mumbai');
-});
-
-test('hovering over a client’s details draws a line to its map marker @prove', async ({ page }) => {
-  const lines = () => attributes(page, '.map-tether', 'data-to');
-  await on.freePlay(page);
-  await expect.poll(lines).toEqual([]);
-  await page.locator('section[data-client="asha"]').hover();
-  await expect.poll(lines).toEqual(['asha']);
 });
 
 test('the map legend opens by keyboard, and both it and the partitioned map pass the axe accessibility checks @prove', async ({

@@ -30,7 +30,7 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
           const side = words.map.groupCount({ name: groupName(words, name), count: hosts.length });
           await expect(bubble(visit)).toContainText(side);
         }
-        await expect(page.locator('.map-half .map-tint')).not.toHaveCount(0);
+        await expect(page.locator('.map-hull')).not.toHaveCount(0);
         await expectCut(visit, []);
       });
       await expectCut(visit, fibres);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { COUNTRY, STATES } from '../../src/atlas/india.ts';
+import { COUNTRY } from '../../src/atlas/india.ts';
 import {
   INDIA_CUTS,
   INDIA_FIBRES,
@@ -14,7 +14,8 @@ import { nearestPlace, pointOnCable } from '../../src/render/cable-curve.ts';
 import { distance, insidePolygon, overlaps } from '../../src/render/geometry.ts';
 import { layOut } from '../../src/render/layout.ts';
 import { straightStroke } from '../../src/render/straight-stroke.ts';
-import { washesOf } from '../../src/render/wash.ts';
+import { withPlaceNames } from '../../src/render/place-names.ts';
+import { misplacedNodes } from '../render/misplaced-nodes.ts';
 import { groupsOf } from '../../src/worker/shared/groups.ts';
 
 const atlas = countryAtlasOf(india);
@@ -24,6 +25,8 @@ const NAMES: Record<string, string[]> = {
   Hindi: ['मुंबई', 'दिल्ली', 'बेंगलुरु'],
 };
 const SIZES: [number, number][] = [
+  [760, 616],
+  [360, 288],
   [704, 660],
   [792, 840],
   [1056, 1020],
@@ -112,7 +115,7 @@ describe.each(VIEWPORTS)(
       }
     });
 
-    test('with Delhi isolated, the two sides of the partition are shaded with different patterns', () => {
+    test('with Delhi isolated, each node lies in its own side’s hull and in no other', () => {
       const cut = INDIA_CUTS[0]!.fibres;
       const joined = withJunctions(
         groupsOf(india, cut, 'cp'),
@@ -123,15 +126,21 @@ describe.each(VIEWPORTS)(
       expect(
         joined.map(({ hosts }) => hosts.filter((host) => !INDIA_HOSTS.includes(host))),
       ).toEqual([['delhi'], ['mumbai', 'bengaluru', 'indore']]);
-      const washes = washesOf(layout, joined, new Map(cut.map((fibre) => [fibre, 500])));
-      const patternAt = (host: string): number[] =>
-        washes.areas
-          .filter(({ area }) =>
-            (area ?? []).some((ring) => insidePolygon(layout.nodes[host]!, ring)),
-          )
-          .map(({ pattern }) => pattern);
-      expect(patternAt('delhi')).toEqual([1]);
-      for (const host of ['bengaluru', 'indore']) expect(patternAt(host)).toEqual([2]);
+      expect(misplacedNodes(layout, joined)).toEqual([]);
+    });
+
+    test('the whole outline of India is inside the viewport', () => {
+      const points = layout.lands
+        .filter(({ kind }) => kind === 'country')
+        .flatMap(({ ring }) => ring);
+      expect(points.length).toBeGreaterThan(100);
+      expect(points.filter(({ x, y }) => x < 0 || y < 0 || x > width || y > height)).toHaveLength(
+        0,
+      );
+    });
+
+    test('there is room for the name of Indore, which has a client but no replica', () => {
+      expect(withPlaceNames(layout, [{ node: 'indore', name: 'Indore' }]).names).toHaveLength(1);
     });
   },
 );
@@ -172,7 +181,6 @@ test('the map’s outline of India includes border regions such as Aksai Chin an
     expect([lon, lat, inside(lon, lat)]).toEqual([lon, lat, false]);
   }
   expect(islands.length).toBeGreaterThan(10);
-  expect(STATES.length).toBeGreaterThan(60);
 });
 
 test('the India map is chosen only for scenarios whose sites span India', () => {

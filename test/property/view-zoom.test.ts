@@ -14,21 +14,15 @@ import type { Point, Rect } from '../../src/render/geometry.ts';
 import { connectedComponents } from '../../src/render/groups.ts';
 import { layOut } from '../../src/render/layout.ts';
 import type { MapLayout } from '../../src/render/layout.ts';
-import { placePlates } from '../../src/render/plates.ts';
+import { placeChips, placeCounter } from '../../src/render/plates.ts';
 import type { Plates } from '../../src/render/plates.ts';
 import { obstaclesOf } from '../../src/render/spots.ts';
 import { crossings, strokeCuts, SNAP } from '../../src/render/stroke.ts';
 import { CLOSEST, isWholeMap, moved, panned, WHOLE, zoomedView } from '../../src/render/view.ts';
 import type { MapViewTransform } from '../../src/render/view.ts';
-import { washesOf } from '../../src/render/wash.ts';
+import { misplacedNodes } from '../render/misplaced-nodes.ts';
 import { carriedPlates, settledPlates } from '../../src/render/zoomed-plates.ts';
-import {
-  panIntoViewport,
-  seenAt,
-  shownPlace,
-  zoomedLayout,
-  zoomedWashes,
-} from '../../src/render/zoomed.ts';
+import { panIntoViewport, seenAt, shownPlace, zoomedLayout } from '../../src/render/zoomed.ts';
 import { forAll } from '../for-all.ts';
 
 const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({
@@ -234,34 +228,19 @@ describe('dragging across a zoomed map to cut links', () => {
 
 describe('the map’s shading of each side of a partition', () => {
   test.each([ISLAND, WEST])(
-    'covers the same area of the map at every zoom level (cut links include %s)',
+    'covers that side’s nodes and no others at every zoom level (cut links include %s)',
     (...fibres) => {
       const cut = new Set(fibres);
-      const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
       const groups = connectedComponents(HOSTS, LAYOUTS[0]?.cables ?? [], cut).map((hosts, i) => ({
         hosts,
         pattern: ([1, 2, 3] as const)[i] ?? 3,
       }));
       for (const whole of LAYOUTS) {
-        const washes = washesOf(whole, groups, cutAt);
-        expect(zoomedWashes(washes, WHOLE, whole)).toBe(washes);
         for (const k of [1.3, 2.5, CLOSEST]) {
           for (const at of Object.values(whole.nodes)) {
             const view = zoomedView(WHOLE, { x: at.x / whole.width, y: at.y / whole.height }, k);
             const closer = zoomedLayout(whole, view);
-            const closerWashes = zoomedWashes(washes, view, closer);
-            for (const { land, pattern, area } of closerWashes.areas) {
-              // Each shaded area is clipped to a landmass, so the zoomed layout must still contain that landmass.
-              const shape = closer.lands.find(({ id }) => id === land);
-              expect(shape).toBeDefined();
-              for (const host of shape?.hosts ?? []) {
-                const node = closer.nodes[host];
-                const own = groups.find((group) => group.hosts.includes(host))?.pattern;
-                if (!node || area === null) continue;
-                const covered = area.filter((ring) => insidePolygon(node, ring)).length % 2 === 1;
-                expect(covered).toBe(own === pattern);
-              }
-            }
+            expect(misplacedNodes(closer, groups)).toEqual([]);
           }
         }
       }
@@ -283,7 +262,18 @@ describe('the labels of a partition’s sides on the zoomable map', () => {
       hosts,
     }));
     const counter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
-    return { whole, plates: placePlates(whole, { chips, counter }, ['bkc'], []) };
+    const sides = placeChips(whole, chips, []);
+    return {
+      whole,
+      plates: {
+        chips: sides,
+        counter: placeCounter(
+          whole,
+          counter,
+          sides.map(({ rect }) => rect),
+        ),
+      },
+    };
   });
 
   const platesAt = (index: number): { whole: MapLayout; plates: Plates } => {
@@ -324,12 +314,12 @@ describe('the labels of a partition’s sides on the zoomable map', () => {
       const { whole, plates } = platesAt(index);
       const layout = zoomedLayout(whole, view);
       const carried = carriedPlates(plates, 'nariman-point', whole, layout);
-      const settled = settledPlates(layout, carried, 'nariman-point', ['bkc'], [button]);
+      const settled = settledPlates(layout, carried, 'nariman-point', [button]);
       const frame = { x: 0, y: 0, width: layout.width, height: layout.height };
       const rects = settled.chips.map(({ rect }) => rect);
       for (const rect of rects) {
         expect(contains(frame, rect)).toBe(true);
-        for (const other of [...obstaclesOf(layout, ['bkc']), button]) {
+        for (const other of [...obstaclesOf(layout), button]) {
           expect(overlaps(rect, other)).toBe(false);
         }
         expect(rects.filter((other) => overlaps(other, rect))).toHaveLength(1);
@@ -351,7 +341,7 @@ describe('the labels of a partition’s sides on the zoomable map', () => {
 
   test('the labels keep their original positions when the map is not zoomed', () => {
     for (const { whole, plates } of plated) {
-      expect(settledPlates(whole, plates, 'nariman-point', ['bkc'], [])).toEqual(plates);
+      expect(settledPlates(whole, plates, 'nariman-point', [])).toEqual(plates);
     }
   });
 });

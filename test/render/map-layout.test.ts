@@ -15,9 +15,10 @@ import type { Point, Rect } from '../../src/render/geometry.ts';
 import { clockwise, smoothed } from '../../src/render/coast.ts';
 import { connectedComponents } from '../../src/render/groups.ts';
 import { layOut } from '../../src/render/layout.ts';
-import { bubbleCorner, placePlates } from '../../src/render/plates.ts';
+import { bubbleCorner, placeChips, placeCounter } from '../../src/render/plates.ts';
 import { fitTo, textWidth } from '../../src/render/text-width.ts';
-import { washesOf } from '../../src/render/wash.ts';
+import { hullsOf } from '../../src/render/hulls.ts';
+import { misplacedNodes } from './misplaced-nodes.ts';
 import { en } from '../../src/i18n/en.ts';
 import { groupName } from '../../src/i18n/names.ts';
 
@@ -38,6 +39,8 @@ const NAMES: Record<string, Record<string, [name: string, short: string]>> = {
   },
 };
 const SIZES: [number, number][] = [
+  [760, 616],
+  [360, 288],
   [704, 660],
   [792, 840],
   [1056, 1020],
@@ -87,6 +90,26 @@ describe.each(VIEWPORTS)(
       }
     });
 
+    test('each replica label is nearer to its own node than to any other', () => {
+      for (const { host, rect } of layout.signs) {
+        const [nearest] = Object.entries(layout.nodes).toSorted(
+          ([, a], [, b]) => distanceToRect(a, rect) - distanceToRect(b, rect),
+        );
+        expect(nearest![0]).toBe(host);
+      }
+    });
+
+    test('replica labels keep their places from ₹0 to ₹90,000', () => {
+      for (const value of ['₹0', '₹90,000']) {
+        const { signs } = layOut(
+          MUMBAI,
+          { width, height },
+          texts.map((text) => ({ ...text, value })),
+        );
+        expect(signs.map(({ rect }) => rect)).toEqual(layout.signs.map(({ rect }) => rect));
+      }
+    });
+
     test('client markers are in the viewport and overlap neither replica labels nor each other', () => {
       const pins = layout.people.map(({ pin }) => squareAround(pin, 0.82 * layout.unit));
       expect(pins).toHaveLength(2);
@@ -98,7 +121,10 @@ describe.each(VIEWPORTS)(
     });
 
     test('every node lies on its own landmass', () => {
-      for (const land of MUMBAI.rings) {
+      for (const land of [
+        { id: 'mainland', hosts: ['vashi'] },
+        { id: 'salsette', hosts: ['nariman-point', 'worli', 'bkc', 'andheri'] },
+      ]) {
         const shape = layout.lands.find(({ id }) => id === land.id);
         for (const host of land.hosts) {
           const node = layout.nodes[host];
@@ -141,7 +167,11 @@ describe.each(VIEWPORTS)(
         }));
         const counter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
         const corner: Rect = { x: width - 100, y: 0, width: 100, height: 44 };
-        const plates = placePlates(layout, { chips, counter }, ['bkc'], [corner]);
+        const sides = placeChips(layout, chips, [corner]);
+        const plates = {
+          chips: sides,
+          counter: placeCounter(layout, counter, [corner, ...sides.map(({ rect }) => rect)]),
+        };
         const placed = [
           ...plates.chips.map(({ rect }) => rect),
           ...(plates.counter ? [plates.counter] : []),
@@ -183,30 +213,13 @@ describe.each(VIEWPORTS)(
       ['the island city', ISLAND],
       ['the western suburbs', WEST],
       ['the island city and Navi Mumbai', [...ISLAND, ...NAVI]],
-    ])('with %s cut off, each site lies in the area shaded for its own side', (_, fibres) => {
-      const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
+    ])('with %s cut off, each site lies in its own side’s hull and in no other', (_, fibres) => {
       const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
       const groups = parts.map((hosts, i) => ({ hosts, pattern: ([1, 2, 3] as const)[i] ?? 3 }));
-      const washes = washesOf(layout, groups, cutAt);
-      for (const land of layout.lands.filter(({ id }) => id === 'salsette' || id === 'mainland')) {
-        for (const host of land.hosts) {
-          const node = layout.nodes[host] ?? { x: -1, y: -1 };
-          const covering = washes.areas
-            .filter(
-              (wash) => wash.land === land.id && (wash.area === null || covers(wash.area, node)),
-            )
-            .map(({ pattern }) => pattern);
-          expect(covering).toEqual(
-            groups.filter(({ hosts }) => hosts.includes(host)).map(({ pattern }) => pattern),
-          );
-        }
-      }
+      expect(misplacedNodes(layout, groups)).toEqual([]);
     });
   },
 );
-
-const covers = (rings: readonly (readonly Point[])[], p: Point): boolean =>
-  rings.filter((ring) => insidePolygon(p, ring)).length % 2 === 1;
 
 test('no area of the map is shaded when there is no partition', () => {
   const texts = Object.keys(MUMBAI.hosts).map((host) => ({
@@ -217,7 +230,7 @@ test('no area of the map is shaded when there is no partition', () => {
   }));
   const layout = layOut(MUMBAI, { width: 704, height: 660 }, texts);
   const all = [{ hosts: Object.keys(MUMBAI.hosts), pattern: 2 as const }];
-  expect(washesOf(layout, all, new Map())).toEqual({ areas: [], seams: [] });
+  expect(hullsOf(layout, all)).toEqual([]);
 });
 
 test('a polygon keeps most of its area when it is ordered clockwise and smoothed', () => {
@@ -273,7 +286,7 @@ test.each([
     // The corner of the map that the language and Skip buttons cover during the guided intro.
     const corner: Rect = { x: 250, y: height - 56, width: 110, height: 56 };
     const reserved = alone ? [] : [corner];
-    const placed = placePlates(layout, { chips, counter: null }, ['bkc'], reserved).chips;
+    const placed = placeChips(layout, chips, reserved);
     expect(placed).toHaveLength(2);
     const heights = Object.fromEntries(placed.map(({ chip, rect }) => [chip.group, rect.y]));
     if (alone) expect(heights['North']).toBeLessThan(heights['South']!);
@@ -320,16 +333,13 @@ test.each(
       hosts,
     }));
     const corner: Rect = { x: 280, y: height - 56, width: 110, height: 56 };
-    const counter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
-    for (const reached of [counter, null]) {
-      const placed = placePlates(layout, { chips, counter: reached }, ['bkc'], [corner]).chips;
-      const heights = Object.fromEntries(placed.map(({ chip, rect }) => [chip.group, rect.y]));
-      expect(heights['South']).toBeGreaterThan(heights['North']!);
-    }
+    const placed = placeChips(layout, chips, [corner]);
+    const heights = Object.fromEntries(placed.map(({ chip, rect }) => [chip.group, rect.y]));
+    expect(heights['South']).toBeGreaterThan(heights['North']!);
   },
 );
 
-/** Font widths relative to Noto Sans (1); 1.28 is a monospace font. */
+/** Font widths relative to the page’s font (1); 1.28 is a monospace font. */
 describe.each([1, 1.1, 1.2, 1.28])(
   'the map layout with a font %f times as wide as the default',
   (times) => {
@@ -367,8 +377,8 @@ describe.each([1, 1.1, 1.2, 1.28])(
           { width: 390, height: 437 },
         ]) {
           const layout = layOut(MUMBAI, size, texts);
-          const placed = placePlates(layout, { chips, counter: null }, ['bkc'], []).chips;
-          expect(placed.map(({ copies }) => copies)).toEqual(chips.map(() => expect.any(String)));
+          const placed = placeChips(layout, chips, []);
+          expect(placed.map(({ form }) => form.count)).toEqual(chips.map(() => expect.any(String)));
         }
       },
     );

@@ -13,10 +13,9 @@ import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { stableMapSummary } from '../../src/ui/page/map/stable-summary.ts';
 import { atlasOf } from '../../src/ui/map/scenario-atlas.ts';
 import { joinedChips, unreachable } from '../../src/ui/map/map-selectors.ts';
-import { insidePolygon } from '../../src/render/geometry.ts';
 import { layOut } from '../../src/render/layout.ts';
 import { textWidth } from '../../src/render/text-width.ts';
-import { washesOf } from '../../src/render/wash.ts';
+import { misplacedNodes } from '../render/misplaced-nodes.ts';
 import { en } from '../../src/i18n/en.ts';
 import { hiLatn } from '../../src/i18n/hi-latn.ts';
 import { hi } from '../../src/i18n/hi.ts';
@@ -128,7 +127,7 @@ test('on the map, a host that has no replica is labelled “no replica” and is
     role: 'member' as const,
     term: 0,
     value: i === 1 ? 600 : i === 3 ? 500 : i === 4 ? 600 : null,
-    stale: true,
+    stale: i !== 3,
   }));
   const known = { ...state, slice: { ...state.slice, keepers } };
   const { signs } = mapModel(en, known, replicas, false);
@@ -208,7 +207,7 @@ describe('whether a side of a partition has a majority depends only on its votin
     expect(liveText(en, state)).toMatch(/^Mumbai, kolkata, Chennai and Bengaluru cut off\./);
     const { chips } = mapModel(en, state, [], false);
     expect(chips.map(({ copies, statement }) => [copies, statement?.full])).toEqual([
-      ['2 of 3 votes', undefined],
+      ['2 of 3 votes', 'has a quorum'],
       ['1 of 3 votes', 'must refuse'],
     ]);
   });
@@ -266,14 +265,8 @@ describe('shading the map by partition side', () => {
     const layout = layOut(atlas, SIZE, texts);
     expect(layout.cables).toHaveLength(scenario.fibres.length);
     const { chips } = joinedChips(model, layout);
-    const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
-    const { areas } = washesOf(layout, chips, cutAt);
-    expect(new Set(areas.map(({ pattern }) => pattern)).size).toBe(2);
-    for (const [node, at] of Object.entries(layout.nodes)) {
-      const here = areas.filter(({ area }) => !area || area.some((one) => insidePolygon(at, one)));
-      const side = chips.find(({ hosts }) => hosts.includes(node));
-      expect(here.map(({ pattern }) => pattern)).toContain(side?.pattern);
-    }
+    expect(chips).toHaveLength(2);
+    expect(misplacedNodes(layout, chips)).toEqual([]);
     // The first two hosts share a site, so cutting links must not separate them.
     const [first, second] = scenario.hosts;
     expect(unreachable(layout, first!.id, new Set(fibres)).has(second!.id)).toBe(false);

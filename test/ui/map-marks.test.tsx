@@ -1,6 +1,7 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
+import type { SignModel } from '../../src/render/map-model.ts';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
 import { CLOSED, isBetSettled } from '../../src/store/lesson/progress.ts';
 import type { LessonProgress } from '../../src/store/lesson/progress.ts';
@@ -82,7 +83,7 @@ describe('on the map, a replica', () => {
   test('on the minority side of a partition is marked as refusing requests under CP, but not under AP', () => {
     const cp = appAt('cp', { interventions: [CUT] });
     expect(lamps(cp)).toEqual(['refusing', 'refusing', 'running', 'running', 'running']);
-    expect(modelOf(cp).signs[1]?.label).toBe('Worli: ₹600, must refuse');
+    expect(modelOf(cp).signs[1]?.label).toBe('Worli: Refuses, ₹600');
     expect(modelOf(cp).chips.map(({ copies }) => copies)).toEqual([
       '2 of 5 replicas',
       '3 of 5 replicas',
@@ -137,7 +138,7 @@ test('in a lesson, the map marks replicas as unavailable only after the user has
     act(() =>
       shell.screen.setState({ betSettled: isBetSettled({ ...CLOSED, lesson, ...progress }) }),
     );
-    return screen.queryAllByRole('button', { name: /must refuse/ }).length;
+    return screen.queryAllByRole('button', { name: /Refuses/ }).length;
   };
   expect(markedAt({ step: step - 1, phase: 'over' })).toBe(0);
   expect(markedAt({ step, phase: 'waiting' })).toBe(0);
@@ -231,23 +232,98 @@ describe('the map of an overloaded service', () => {
   });
 });
 
-test.each([
-  [
-    { settings: [crowd(12)] },
-    'The map shows the phones’ wallet. The dashboard judges all 7 wallets.',
-  ],
-  [
-    { scenario: 'mumbai-island-cut' },
-    'The map shows one wallet. The dashboard judges all 5 wallets.',
-  ],
-  [{}, undefined],
-])(
-  'a note says that the map shows only one wallet if the run has several (run options: %j)',
-  async (run, note) => {
-    await show(appAt('cp', run, 0));
-    expect(screen.queryByText(/^The map shows/)?.textContent).toBe(note);
-  },
-);
+describe('under light traffic', () => {
+  const settings = [{ path: 'traffic', value: 'light' }];
+  const HEAL: Intervention = { kind: 'heal', at: 9e6, fibres: CUT.fibres };
+
+  /** The distinct values of `read` over a second of the run, sampled often enough to catch replication lag. */
+  function seenFrom(at: ReturnType<typeof appAt>, read: (sign: SignModel) => unknown) {
+    const { simulation } = at;
+    const seen = new Set<string>();
+    for (let step = 0; step < 100; step++) {
+      simulation.runUntil(simulation.now + 10_000);
+      seen.add(
+        modelOf({ ...at, frame: takePicture(simulation) })
+          .signs.map(read)
+          .join(),
+      );
+    }
+    return [...seen];
+  }
+
+  test.each(['cp', 'ap'] as const)(
+    'replication lag changes no label’s colour or stale mark (%s)',
+    (mode) => {
+      expect(seenFrom(appAt(mode, { settings }), ({ side, stale }) => side ?? stale)).toEqual([
+        'false,false,false,false,false',
+      ]);
+      expect(seenFrom(appAt(mode, { settings, interventions: [CUT] }), ({ side }) => side)).toEqual(
+        ['1,1,2,2,2'],
+      );
+    },
+  );
+
+  test('the sides’ labels tell CP from AP', () => {
+    const said = (mode: Mode) =>
+      modelOf(appAt(mode, { settings, interventions: [CUT] }, 8e6)).chips.map(({ statement }) =>
+        `${statement?.full}: ${statement?.detail}`.replace(/₹[\d,]+/, 'value'),
+      );
+    expect(said('cp')).toEqual([
+      'must refuse: its value is stale',
+      'has a quorum: its value is current',
+    ]);
+    expect(said('ap')).toEqual([
+      'answers alone: its value is stale',
+      'answers alone: its value is stale',
+    ]);
+  });
+
+  test('after a repair the replicas converge, and the losing side’s label counts the dashboard’s lost writes', () => {
+    const run = { settings, interventions: [CUT, HEAL] };
+    const at = appAt('ap', run, 14e6);
+    const { signs, chips } = modelOf(at);
+    expect(signs.filter(({ side, value }) => side ?? value !== signs[0]!.value)).toEqual([]);
+    expect(chips.map(({ statement }) => statement!.full).toSorted()).toEqual([
+      `${at.state.slice.outcomes.lostWrite} payments lost`,
+      'nothing lost',
+    ]);
+    expect(modelOf(appAt('cp', run, 14e6)).chips).toEqual([]);
+  });
+
+  test('at full speed, real messages stay on the map for a second, and none passes a cut', () => {
+    const speed = { auto: false, factor: 1, because: 'chosen' } as const;
+    const { app, simulation, state } = appAt('ap', { settings, interventions: [CUT] }, 3e6, {
+      speed,
+      playing: true,
+    });
+    const source = createFrameSource({ ...app, frame: () => takePicture(simulation) }, en);
+    const real = new Set<number>();
+    const frames = Array.from({ length: 150 }, () => {
+      simulation.runUntil(simulation.now + 20_000);
+      for (const { id } of simulation.flights(1e6)) real.add(id);
+      return source()!.dots;
+    });
+    const dots = frames.flat();
+    expect(dots.filter(({ id }) => !real.has(id))).toEqual([]);
+    expect(dots.filter(({ id, died }) => id === dots[0]!.id && !died).length).toBeGreaterThan(50);
+    const beyondCut = dots.flatMap(({ at, heading, died }) => {
+      const cut = 'fibre' in at ? state.slice.cuts[at.fibre] : undefined;
+      return cut === undefined ? [] : `${Math.sign(heading * (at.where - cut))} ${died}`;
+    });
+    expect(new Set(beyondCut)).toEqual(new Set(['-1 false', '0 true']));
+  });
+});
+
+test('sides that hold the same value and both answer keep the plain colour', () => {
+  expect(modelOf(appAt('ap', { interventions: [CUT] })).signs.filter(({ side }) => side)).toEqual(
+    [],
+  );
+});
+
+test('the map names a place that has a client but no replica', async () => {
+  await show(appAt('cp', { scenario: 'india' }, 0));
+  expect(await screen.findByText('Indore')).toBeInTheDocument();
+});
 
 test('messages on the map are labelled with their type, such as RequestVote, in slow motion but not at full speed', () => {
   const names = (mode: Mode, factor: number) => {
@@ -292,15 +368,26 @@ test('a replica’s map label animates occasional changes of its value but not r
 });
 
 test.each(LANGUAGE_CHOICES)(
-  'in the language $name, the map legend shows every symbol',
+  'in the language $name, the map legend shows the symbols that are on the map, and no others',
   async ({ id }) => {
-    const { words } = await show(appAt('cp', {}, 0), id);
+    const { words } = await show(appAt('cp', { interventions: [CUT] }), id);
     const { marks } = await loadLegendWords(id);
     const button = get.button(words.map.legend);
     fireEvent.click(button);
     const legend = await find.dialog(words.map.legend);
     await waitFor(() => expect(legend).toHaveFocus());
-    for (const text of Object.values(marks))
+    for (const text of [marks.satellite, marks.crashed, marks.breaker])
+      expect(within(legend).queryByText(text)).toBeNull();
+    await within(legend).findByText(marks.sides);
+    for (const text of [
+      marks.sign,
+      marks.diverged,
+      marks.refusing,
+      marks.leader,
+      marks.cut,
+      marks.sides,
+      marks.lost,
+    ])
       expect(
         within(legend).getByText(text).querySelector('svg :is(path, rect, circle)'),
       ).not.toBeNull();

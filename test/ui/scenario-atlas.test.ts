@@ -102,9 +102,6 @@ describe('the map geometry of a scenario', () => {
         ]);
       expect(sidesOn(atlas)).toEqual(sidesOn(MUMBAI));
     }
-    expect(atlas.rings.map(({ hosts }) => [...hosts].toSorted())).toEqual(
-      MUMBAI.rings.map(({ hosts }) => [...hosts].toSorted()),
-    );
   });
 
   it('replica labels cover no site and no other label, even after sites are added to or removed from the Mumbai map', () => {

@@ -31,6 +31,15 @@ describe('the sides of a partition, as labelled in the UI', () => {
     expect(called({ ...mumbai, cuts: [odd] }, around)).toContain('BKC');
   });
 
+  it('on the map of India, a side is named by its cities even if the scenario calls it north', () => {
+    const [cut] = india.cuts;
+    const groups = cut!.groups.map((group, i) => ({ ...group, name: ['north', 'south'][i]! }));
+    expect(called({ ...india, cuts: [{ ...cut!, groups }] }, cut!.fibres)).toEqual([
+      'Mumbai and Bengaluru',
+      'Delhi',
+    ]);
+  });
+
   it('an isolated site is called by its name, without a host count, when all hosts are in one city', () => {
     const west = mumbai.fibres.filter(({ a, b }) => [a, b].includes('worli')).map(({ id }) => id);
     expect(called(mumbai, west)).toContain('Worli');

@@ -43,10 +43,11 @@ function valueOf(
   const holding = copies.filter(({ value, refusal }) => value !== map.noCopy && !refusal);
   const [first = copies[0]!, ...others] = holding;
   const room = first.room === undefined ? {} : { room: first.room };
-  // Replicas that are equally stale or fresh, on one side, differ only while a write is on its way.
-  const isAlike = ({ value, side, stale, lamp, room: worded }: SignModel): boolean =>
-    value === first.value ||
-    (worded === undefined && side === first.side && stale === first.stale && lamp === first.lamp);
+  // Replicas on one side that are equally stale or fresh hold different numbers only while a write is on its way.
+  const isNumber = (one: SignModel): boolean => one.room === undefined && /\d/.test(one.value);
+  const isAlike = (one: SignModel): boolean =>
+    one.value === first.value ||
+    ([one, first].every(isNumber) && one.side === first.side && one.stale === first.stale);
   if (others.every(isAlike)) return { value: first.value, ...room };
   const longest = holding
     .map((replica) => replica.room ?? replica.value)

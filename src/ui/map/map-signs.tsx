@@ -149,6 +149,24 @@ const SMALL_LAMP = 0.76;
 const lampsOf = ({ copies, lamp }: SignModel): readonly SignModel['lamp'][] =>
   copies?.map((replica) => replica.lamp) ?? [lamp];
 
+function Lamps(props: {
+  lamps: readonly SignModel['lamp'][];
+  right: number;
+  middle: number;
+  unit: number;
+}) {
+  const { lamps, right, middle, unit } = props;
+  return lamps.map((lamp, i, all) => (
+    <StatusLamp
+      key={i}
+      x={right - 0.68 * unit - (all.length - 1 - i) * LAMP_STEP * unit}
+      y={middle + (all.length === 1 ? 0 : i % 2 === 0 ? 0.25 : -0.38) * unit}
+      unit={all.length === 1 ? unit : SMALL_LAMP * unit}
+      lamp={lamp}
+    />
+  ));
+}
+
 export function SignBoard({
   box,
   sign,
@@ -230,15 +248,7 @@ export function SignBoard({
       )}
       <LagBar box={box} unit={unit} lag={sign.status?.lag} />
       <StatusLines sign={sign} x={x + box.inset} y={valueEnd} line={statusLine} />
-      {lamps.map((lamp, i, all) => (
-        <StatusLamp
-          key={i}
-          x={right - 0.68 * unit - (all.length - 1 - i) * LAMP_STEP * unit}
-          y={middle + (all.length === 1 ? 0 : i % 2 === 0 ? 0.25 : -0.38) * unit}
-          unit={all.length === 1 ? unit : SMALL_LAMP * unit}
-          lamp={lamp}
-        />
-      ))}
+      <Lamps {...{ lamps, right, middle, unit }} />
     </g>
   );
 }

@@ -34,13 +34,11 @@ function sitesOfSide(scenario: Scenario, id: string): string[] | undefined {
   const side = scenario.cuts
     .flatMap(({ fibres }) => sidesOf(scenario, fibres))
     .find(({ name }) => name === id);
-  return (
-    side && [
-      ...new Set(
-        scenario.hosts.filter((host) => side.hosts.includes(host.id)).map(({ site }) => site),
-      ),
-    ]
+  const region = scenario.sites.filter((site) => site.region === id).map((site) => site.id);
+  const hosts = scenario.hosts.filter(
+    (host) => side?.hosts.includes(host.id) ?? region.includes(host.site),
   );
+  return hosts.length > 0 ? [...new Set(hosts.map(({ site }) => site))] : undefined;
 }
 
 /** A partition side's title lists at most this many places. With more, it shows the first place and "+N". */

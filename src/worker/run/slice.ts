@@ -211,8 +211,9 @@ export function takeSlice(
   const groups = groupsIn(simulation, Object.keys(cuts), scenario);
   const operations = part ? simulation.history.filter(isAbout(focus)) : simulation.history;
   const flows = focus.isFlow || focus.isBehindFlows ? simulation.flows?.seen(service) : undefined;
+  const figures = figuresOf(simulation, scenario, measured);
   return {
-    ...figuresOf(simulation, scenario, measured),
+    ...figures,
     prefixHash: simulation.prefixHash(),
     traceHash: simulation.traceHash(),
     operations,
@@ -235,7 +236,7 @@ export function takeSlice(
     keepers: simulation.keepers(service, focus.key),
     groups,
     ...refusingIn(simulation, scenario, groups),
-    ...repairOf(simulation, scenario, { periods, lostWrites }),
+    ...repairOf(simulation, scenario, measured, figures.outcomes),
     ...skippedOf(simulation),
     ...(focus.settings.policy && {
       policyChanges: simulation.policyChanges.slice(-POLICY_CHANGES),

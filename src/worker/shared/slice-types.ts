@@ -52,7 +52,7 @@ export interface Group {
 }
 
 export interface RepairedSide extends Group {
-  /** How many of the writes that this side acknowledged during the partition were lost. */
+  /** How many of the window's lost writes this side had acknowledged. */
   readonly lost: number;
   /** The first few of them, the user's own first. */
   readonly examples: readonly OperationRecord[];

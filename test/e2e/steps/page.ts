@@ -66,10 +66,10 @@ export const sign = ({ page, words }: Visit, host: string, facts: SignFacts): Lo
     page.getByRole('button', {
       name: words.map.sign({
         place,
-        value: rupees(facts.rupees),
+        value: (facts.refusing ? `${words.map.refuses}, ` : '') + rupees(facts.rupees),
         leads: facts.leads ? words.map.leader : undefined,
         stale: facts.stale ?? false,
-        lamp: facts.refusing ? 'refusing' : 'running',
+        lamp: 'running',
       }),
       exact: true,
     });

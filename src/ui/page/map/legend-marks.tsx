@@ -133,6 +133,20 @@ const SIDES_LAYOUT = {
   nodes: { a: { ...MIDDLE, x: 22 }, b: { ...MIDDLE, x: 62 } },
 };
 
+function pin(words: Messages): ReactNode {
+  const layout = {
+    ...SAMPLE_LAYOUT,
+    people: [{ client: '', foot: { x: 20, y: 28 }, pin: MIDDLE }],
+  };
+  const person = {
+    client: '',
+    initial: personInitial(words, 'asha'),
+    shape: 'disc',
+    label: '',
+  } as const;
+  return <MapPeople layout={layout} people={[person]} carried={null} onEnter={undefined} />;
+}
+
 function sample(mark: Mark, words: Messages): ReactNode {
   if (isOnCable(mark)) return onCable(mark);
   switch (mark) {
@@ -201,19 +215,8 @@ function sample(mark: Mark, words: Messages): ReactNode {
         />
       );
     }
-    case 'person': {
-      const layout = {
-        ...SAMPLE_LAYOUT,
-        people: [{ client: '', foot: { x: 20, y: 28 }, pin: MIDDLE }],
-      };
-      const person = {
-        client: '',
-        initial: personInitial(words, 'asha'),
-        shape: 'disc',
-        label: '',
-      } as const;
-      return <MapPeople layout={layout} people={[person]} carried={null} onEnter={undefined} />;
-    }
+    case 'person':
+      return pin(words);
     case 'answered':
     case 'refused':
     case 'unknown':

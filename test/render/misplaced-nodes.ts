@@ -1,0 +1,20 @@
+import { insidePolygon, nearestOnSegment } from '../../src/render/geometry.ts';
+import { hullsOf } from '../../src/render/hulls.ts';
+import type { HullSide } from '../../src/render/hulls.ts';
+import type { MapLayout } from '../../src/render/layout.ts';
+
+/** The nodes that lie outside their own side's hull, or inside another side's. */
+export function misplacedNodes(layout: MapLayout, sides: readonly HullSide[]): string[] {
+  const hulls = hullsOf(layout, sides);
+  return Object.entries(layout.nodes).flatMap(([node, at]) =>
+    sides.flatMap(({ hosts }, side) => {
+      const { ring, lines, radius } = hulls[side]!;
+      const isCovered =
+        insidePolygon(at, ring) ||
+        [[...ring, ...ring.slice(0, 1)], ...lines].some((line) =>
+          line.slice(1).some((p, i) => nearestOnSegment(at, line[i]!, p).distance < radius),
+        );
+      return isCovered === hosts.includes(node) ? [] : [node];
+    }),
+  );
+}
