@@ -52,6 +52,7 @@ export { SECOND, parentOperation } from './model.ts';
 export { isSameRunPart } from './scenario/same.ts';
 export { KINDS } from './datatypes/index.ts';
 export { TRAFFIC, TRAFFIC_CROWDS, trafficOf } from './scenario/traffic.ts';
+export { raftTiming } from './protocol/raft/timing.ts';
 export { isSerial } from './validation/level.ts';
 export { modeAt } from './scenario/presets.ts';
 export { allowsSerial, serialLevelIn } from './scenario/serial.ts';

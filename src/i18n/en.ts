@@ -3,6 +3,7 @@ import { en as places } from './page/places/en.ts';
 import { en as navigation } from './page/navigation/en.ts';
 import { en as opening } from './page/opening/en.ts';
 import { en as rule } from './page/mode/en.ts';
+import { en as caption } from './page/caption/en.ts';
 import { en as answers } from './page/answers/en.ts';
 import { en as outcomes } from './page/outcomes/en.ts';
 import { en as controls } from './page/controls/en.ts';
@@ -12,6 +13,7 @@ export const en = {
   ...navigation,
   ...opening,
   ...rule,
+  ...caption,
   ...answers,
   ...outcomes,
   ...controls,

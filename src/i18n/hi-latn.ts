@@ -3,6 +3,7 @@ import { hiLatn as places } from './page/places/hi-latn.ts';
 import { hiLatn as navigation } from './page/navigation/hi-latn.ts';
 import { hiLatn as opening } from './page/opening/hi-latn.ts';
 import { hiLatn as rule } from './page/mode/hi-latn.ts';
+import { hiLatn as caption } from './page/caption/hi-latn.ts';
 import { hiLatn as answers } from './page/answers/hi-latn.ts';
 import { hiLatn as outcomes } from './page/outcomes/hi-latn.ts';
 import { hiLatn as controls } from './page/controls/hi-latn.ts';
@@ -13,6 +14,7 @@ export const hiLatn: Messages = {
   ...navigation,
   ...opening,
   ...rule,
+  ...caption,
   ...answers,
   ...outcomes,
   ...controls,

@@ -3,6 +3,7 @@ import { hi as places } from './page/places/hi.ts';
 import { hi as navigation } from './page/navigation/hi.ts';
 import { hi as opening } from './page/opening/hi.ts';
 import { hi as rule } from './page/mode/hi.ts';
+import { hi as caption } from './page/caption/hi.ts';
 import { hi as answers } from './page/answers/hi.ts';
 import { hi as outcomes } from './page/outcomes/hi.ts';
 import { hi as controls } from './page/controls/hi.ts';
@@ -13,6 +14,7 @@ export const hi: Messages = {
   ...navigation,
   ...opening,
   ...rule,
+  ...caption,
   ...answers,
   ...outcomes,
   ...controls,

@@ -115,7 +115,7 @@ test('after the guided intro is skipped, the page shows only the main playground
   }
   await expect(consistency(visit)).toHaveText(live.consistency.noAnswers);
   for (const name of ROWS) await expect(row(visit, name)).toBeVisible();
-  await expect(on.caption(visit)).toHaveText(`${words.free.joined} ${words.free.act}`);
+  await expect(on.caption(visit)).toContainText(words.free.act);
   await expect(on.modeRadio(visit, 'cp')).toBeChecked();
   await expect(page.locator('footer.bar')).toBeVisible();
   await expect(page.locator('main.stage > *:visible')).toHaveCount(3);

@@ -40,7 +40,7 @@ test('@touch on the India map, dragging across network links partitions Delhi', 
   await expect(on.chip({ page }, 'delhi')).toContainText('3 of 9 replicas');
 
   await on.button({ page }, words.bar.undo).click();
-  await expect(on.caption({ page })).toHaveText(`${words.free.joined} ${words.free.act}`);
+  await expect(on.caption({ page })).toContainText(words.free.act);
   await page.keyboard.press('2');
   await expect(page.getByText(/Rerouted via Bengaluru, \+28\s*ms/)).toBeVisible();
   await expect(on.caption({ page })).toContainText('messages go the long way round');
@@ -107,7 +107,7 @@ test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and the
   const node = replayed(run, 4_000_000);
   expect(node.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
   await openRun(page, run, 4_000_000);
-  await expect(on.caption({ page })).toContainText('Every side answers alone.');
+  await expect(on.caption({ page })).toContainText('One wallet, two balances.');
   for (const letter of ['R', 'W'] as const) {
     await expect(quorum({ page }, letter)).toHaveValue('LOCAL_QUORUM');
   }

@@ -234,7 +234,7 @@ test.describe('the prerendered page, before the app’s script has loaded', () =
     const { visit, letScriptCome } = await beforeScript(page);
     await on.earlySkip(visit).check({ force: true });
     letScriptCome();
-    await expect(on.caption(visit)).toHaveText(`${en.free.joined} ${en.free.cutOne}`);
+    await expect(on.caption(visit)).toContainText(en.free.cutOne);
   });
 });
 

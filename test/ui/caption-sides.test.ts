@@ -59,7 +59,8 @@ function pageOf(scenario: Scenario, fibres: readonly string[], crashed: readonly
   const slice = takeSlice(simulation, run);
   const first = initialState(NOTHING_SAVED, false);
   const state: State = { ...first, openingStep: null, scenario, run, mode, slice, playhead: 1000 };
-  return { state, says: captionText(en, state).main };
+  const { main, small } = captionText(en, state);
+  return { state, says: small ?? main };
 }
 
 const CITIES: readonly Place[] = [
@@ -185,7 +186,7 @@ test('the map’s caption reports an isolated site that has no replica, even if 
   expect(says).toBe('Indore is cut off. Whoever is there reaches no replica.');
   expect(liveText(en, state)).toBe(says);
   for (const words of [hi, hiLatn]) {
-    expect(captionText(words, state).main).toContain(words.places.indore);
+    expect(captionText(words, state).small).toContain(words.places.indore);
   }
   expect(pageOf(india, ['mumbai-delhi']).says).toContain('the long way round');
 });

@@ -214,7 +214,7 @@ test('after a switch to CP, the caption stops explaining earlier AP violations',
     house.actions.showRun(runOf({ mode: 'ap', settings: TRAFFIC, interventions }), ms(8000)),
   );
   house.until(({ slice }) => slice.switched === 'cp' && slice.violations.length > 0);
-  expect(document.querySelector('.caption')).toHaveTextContent(/^Every replica can reach/);
+  expect(document.querySelector('.caption')).toHaveTextContent(/Drag across cables to partition/);
 });
 
 test.each([
@@ -255,9 +255,9 @@ test('the dashboard explains the violation that the user caused, even if backgro
 });
 
 test.each([
-  ['cp', /^Every replica can reach every other/],
-  ['ap', /^No partition, yet new violations: replication lags/],
-  ['tunable', /^No partition, yet new violations: a quorum is not a lock/],
+  ['cp', /Drag across cables to partition/],
+  ['ap', /^Replication lag causes stale reads/],
+  ['tunable', /^A quorum is not a lock/],
 ] as const)(
   'without a partition, the dashboard’s caption reports a healthy network or explains the violations: %s mode, %s',
   async (mode, caption) => {

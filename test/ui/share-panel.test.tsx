@@ -93,7 +93,7 @@ it('a read-only share link shows its title and blocks changes to the run until �
   expect(await screen.findByText(/Press “Make my own copy” to change it/)).toBeVisible();
   expect(house.state().run.interventions).toEqual([]);
   expect(document.querySelector('.caption')).toHaveTextContent(
-    /^Every replica can reach every other\.$/,
+    /^One wallet, 5 replicas\.\s?Every replica can reach every other\.$/,
   );
   click('Compare the modes', banner);
   house.until(({ comparedRuns }) => comparedRuns.length > 0);

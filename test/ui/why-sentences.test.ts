@@ -120,11 +120,11 @@ test('under AP with W = ALL, the caption says that payments are refused during a
       slice: takeSlice(simulation, run),
     });
   };
-  expect(said([]).main).toBe(
+  expect(said([]).small).toBe(
     'Network partition: South Mumbai is cut off. Every side answers alone.',
   );
   expect(said([{ path: 'services.main.write', value: 'ALL' }])).toMatchObject({
-    main: 'No side has a write quorum, so payments are refused. Reads are still answered.',
+    small: 'No side has a write quorum, so payments are refused. Reads are still answered.',
   });
 });
 
@@ -175,7 +175,7 @@ test('after the guided intro, the caption reports each kind of fault and whether
     } as const;
     const { scenario } = simulation;
     const slice = takeSlice(simulation, run);
-    return captionText(en, { ...state, mode, scenario, run, playhead: until, slice }).main;
+    return captionText(en, { ...state, mode, scenario, run, playhead: until, slice }).small!;
   };
   const crash = (host: string, at: number) => ({ kind: 'crash', host, at }) as const;
   const three = [crash('andheri', ms(1600)), crash('vashi', ms(1601)), crash('bkc', ms(1602))];
@@ -187,17 +187,17 @@ test('after the guided intro, the caption reports each kind of fault and whether
   );
   expect(said('ap', three)).toBe('BKC, Andheri and Vashi are out of action: 2 of 5 replicas work.');
   const back = { kind: 'restart', host: 'worli', at: ms(1700) } as const;
-  expect(said('cp', [crash('worli', ms(1600)), back])).toBe(`${en.free.joined} ${en.free.act}`);
+  expect(said('cp', [crash('worli', ms(1600)), back])).toBe(en.free.act);
   expect(said('cp', [{ kind: 'pause', host: 'vashi', at: ms(1600) }])).toBe(
     'Vashi is out of action: 4 of 5 replicas work.',
   );
   expect(said('cp', [{ kind: 'block', pairs: [['bkc', 'vashi']], at: ms(1600) }])).toBe(
-    en.free.notAllHear,
+    'Nothing from BKC reaches Vashi.',
   );
   const fibres = ['harbour'];
   const storm: Intervention = { kind: 'storm', fibres, duration: ms(5000), at: ms(1600) };
   expect(said('cp', [storm])).toBe(en.free.rough);
-  expect(said('cp', [storm], ms(8000))).toBe(`${en.free.joined} ${en.free.act}`);
+  expect(said('cp', [storm], ms(8000))).toBe(en.free.act);
   // With two of its three replicas down, the larger side has no majority either.
   const cut = { kind: 'cut', at: ms(1500), fibres: ISLAND } as const;
   expect(said('cp', [cut])).toContain('The south has no majority');

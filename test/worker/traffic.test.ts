@@ -156,6 +156,23 @@ describe('playback speed with background traffic', () => {
     },
   );
 
+  it.each(['mumbai', 'india'])(
+    'slows down for each stage of an election on %s, and no longer',
+    (scenarioName) => {
+      const { app, state, frame } = playground(scenarioName);
+      app.actions.intervene({ kind: 'crash', host: state().slice.leader! });
+      const frames = new Map<string | undefined, number>();
+      for (let shown = 0; shown < 400 && (frames.get('elected') ?? 0) < 20; shown++) {
+        frame(50);
+        const phase = state().slice.election?.phase.replace('rivals', 'vote');
+        frames.set(phase, (frames.get(phase) ?? 0) + 1);
+      }
+      for (const phase of ['waiting', 'pre-vote', 'vote', 'elected'])
+        expect(frames.get(phase), phase).toBeGreaterThanOrEqual(15);
+      expect(state().speed.factor).toBe(1);
+    },
+  );
+
   it('still slows down for a payment made by the user', () => {
     const { app, state, until } = playground();
     app.actions.pay('asha', 100);

@@ -11,10 +11,16 @@ export class Moments implements Observer {
   times = new ChunkedList<Micros>();
   /** Times at which a replica became leader or stepped down, ascending. */
   led: readonly Micros[] = [];
+  /** When a leader was last elected, not counting the first of the run. */
+  reelectedAt: Micros | null = null;
+  /** When a Paxos proposer last lost a round to a rival. */
+  contendedAt: Micros | null = null;
   private last: Micros = -1;
 
   noted(now: Micros, _slot: Slot, { kind }: { readonly kind: string }): void {
     if (this.last !== now) this.times.push((this.last = now));
+    if (kind === 'paxos-lost') this.contendedAt = now;
+    if (kind === 'became-leader' && this.led.length > 0) this.reelectedAt = now;
     if (kind === 'became-leader' || kind === 'stepped-down') this.led = [...this.led, now];
   }
 
@@ -23,6 +29,8 @@ export class Moments implements Observer {
     copy.times = this.times.clone();
     copy.last = this.last;
     copy.led = this.led;
+    copy.reelectedAt = this.reelectedAt;
+    copy.contendedAt = this.contendedAt;
     return copy;
   }
 }

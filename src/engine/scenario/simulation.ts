@@ -121,7 +121,7 @@ export interface Simulation {
   /** Protocol events reported by replicas. Empty unless the simulation was created with the `notes` option. */
   readonly notes: readonly NoteRecord[];
   /** Times of protocol events and of leader changes. Empty if the event log is off. */
-  readonly moments: Pick<Moments, 'times' | 'led'>;
+  readonly moments: Pick<Moments, 'times' | 'led' | 'reelectedAt' | 'contendedAt'>;
   /** Every change that an adaptive consistency policy has made so far, oldest first. */
   readonly policyChanges: readonly PolicyChange[];
   /** The most recent events of the bounded event log, oldest first. */

@@ -236,6 +236,14 @@ export const PANEL_LABELS = {
       means: 'आगे-पीछे जाइए, एक इवेंट से दूसरे पर, और छोड़ी हुई branch फिर खोलिए',
     },
   },
+  elections: {
+    en: { title: 'Raft elections', means: 'Election timeout and heartbeat; crash the leader' },
+    'hi-Latn': {
+      title: 'Raft elections',
+      means: 'Election timeout aur heartbeat; leader ka crash',
+    },
+    hi: { title: 'Raft के चुनाव', means: 'Election timeout और heartbeat; leader का crash' },
+  },
   tunable: {
     en: {
       title: 'Quorum settings',

@@ -11,6 +11,19 @@ export const en = {
     `The mode now is ${p.rule}. Change a number here and the same requests and cuts are replayed in Tunable mode.`,
   locked:
     'This system’s mode is fixed: it always uses a majority quorum, so R and W cannot be set.',
+  elections: {
+    title: 'Raft elections',
+    lead: 'A short election timeout replaces a lost leader sooner, but may mistake a slow leader for a lost one. Keep the heartbeat well below it.',
+    timeout: 'Election timeout',
+    timeoutMeans: 'how long a follower waits for the leader',
+    range: (p: { min: number; max: number }) => `${duration(p.min)} to ${duration(p.max)}`,
+    heartbeat: 'Heartbeat',
+    heartbeatMeans: 'how often the leader says that it is alive',
+    replays:
+      'A change replays the run from the start, so the first election may end later, or with another leader.',
+    notRaft: 'This mode has no leader. These settings apply under CP.',
+    crash: 'Crash the leader',
+  },
   presetsTitle: 'Presets for five replicas',
   presets: {
     profiles: {

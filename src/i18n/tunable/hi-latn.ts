@@ -13,6 +13,19 @@ export const hiLatn: TunableMessages = {
     `Abhi mode ${p.rule} hai. Agar yahan koi number badlenge, toh wahi requests aur cuts Tunable mode mein phir chalenge.`,
   locked:
     'Is system ka mode tay hai: yeh hamesha majority quorum se chalta hai, isliye R aur W nahi badal sakte.',
+  elections: {
+    title: 'Raft elections',
+    lead: 'Election timeout chhota ho toh naya leader jaldi milta hai, par dheeme leader ko bhi band samjha ja sakta hai. Heartbeat ko isse kaafi kam rakhiye.',
+    timeout: 'Election timeout',
+    timeoutMeans: 'follower kitni der leader ka wait kare',
+    range: (p) => `${duration(p.min)} se ${duration(p.max)}`,
+    heartbeat: 'Heartbeat',
+    heartbeatMeans: 'leader kitni der mein apni khabar de',
+    replays:
+      'Badalne par run shuru se dobara chalta hai, isliye pehla election der se ho sakta hai, ya leader koi aur ban sakta hai.',
+    notRaft: 'Is mode mein leader nahi hota. Yeh settings CP mein lagti hain.',
+    crash: 'Leader ko crash kijiye',
+  },
   presetsTitle: 'Paanch replicas ke liye presets',
   presets: {
     profiles: {

@@ -10,6 +10,19 @@ export const hi: TunableMessages = {
   notOn: (p) =>
     `अभी mode ${p.rule} है। अगर यहाँ कोई नंबर बदलेंगे, तो वही रिक्वेस्ट और कट Tunable mode में फिर चलेंगे।`,
   locked: 'इस सिस्टम का mode तय है: यह हमेशा majority quorum से चलता है, इसलिए R और W नहीं बदल सकते।',
+  elections: {
+    title: 'Raft के चुनाव',
+    lead: 'Election timeout छोटा हो तो नया leader जल्दी मिलता है, पर धीमे leader को भी बंद समझा जा सकता है। Heartbeat को इससे काफ़ी कम रखिए।',
+    timeout: 'Election timeout',
+    timeoutMeans: 'follower कितनी देर leader का इंतज़ार करे',
+    range: (p) => `${duration(p.min)} से ${duration(p.max)}`,
+    heartbeat: 'Heartbeat',
+    heartbeatMeans: 'leader कितनी देर में अपनी ख़बर दे',
+    replays:
+      'बदलने पर रन शुरू से दोबारा चलता है, इसलिए पहला चुनाव देर से हो सकता है, या leader कोई और बन सकता है।',
+    notRaft: 'इस mode में leader नहीं होता। ये सेटिंग CP में लगती हैं।',
+    crash: 'Leader को crash कीजिए',
+  },
   presetsTitle: 'पाँच replica के लिए preset',
   presets: {
     profiles: {

@@ -1,10 +1,10 @@
 /**
- * Chooses the automatic playback speed. Playback slows for the user's operations. Without background traffic, it also
+ * Chooses the automatic playback speed. Playback slows for the user's operations and for elections. Without background traffic, it also
  * slows after a cut, repair or mode change, and fast-forwards while idle.
  */
 import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Outlook } from '../../worker/shared/messages.ts';
-import { agreesOnBlocks } from '../../engine/internal.ts';
+import { agreesOnBlocks, raftTiming } from '../../engine/internal.ts';
 import { focusOf } from './focus.ts';
 import type { Speed } from '../state/state.ts';
 
@@ -32,6 +32,8 @@ export interface PaceInput extends Tempo {
   readonly outlook: Outlook | null;
   /** Time of the last cut, repair or mode change at or before the playhead. */
   readonly changedAt: Micros | null;
+  /** The speed for an election in progress, if playback should follow it. */
+  readonly electionFactor?: number;
 }
 
 export interface Tempo {
@@ -90,6 +92,16 @@ export const tempoOf = (scenario: Scenario): Tempo => ({
     agreesOnBlocks(focusOf(scenario).settings.mode),
 });
 
+/** The shortest election timeout lasts this many real seconds. */
+const TIMEOUT_SECONDS = 2;
+
+/** A speed that leaves a second or two for each stage's sentence. */
+export function electionSpeed(scenario: Scenario, stage: NonNullable<Outlook['election']>): number {
+  if (stage === 'voting') return slowMotionFactor(scenario);
+  const { electionTimeoutMin } = raftTiming(focusOf(scenario).settings.raft);
+  return 1 / Math.ceil((TIMEOUT_SECONDS * 1e6) / electionTimeoutMin);
+}
+
 export const modeAndSettingsKey = ({ mode, settings }: Run): string =>
   JSON.stringify([mode, settings]);
 
@@ -112,6 +124,7 @@ function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
   if (outlook && (outlook.userMessageInFlight || (outlook.userOperationOpen && !input.patient))) {
     return { factor: input.handFactor, because: 'hand' };
   }
+  if (input.electionFactor) return { factor: input.electionFactor, because: 'election' };
   if (changedAt !== null && playhead - changedAt < AFTERMATH) {
     return { factor: AFTERMATH_FACTOR, because: 'aftermath' };
   }
@@ -124,7 +137,7 @@ function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
  */
 function shorten(pace: Pace, input: PaceInput, factor: number): Pace['wait'] {
   const { outlook, playhead } = input;
-  if (!outlook || outlook.userMessageInFlight || input.busy) return null;
+  if (!outlook || outlook.userMessageInFlight || input.busy || input.electionFactor) return null;
   if (pace.wait && pace.wait.until > playhead && outlook.nextMoment === pace.wait.until) {
     return pace.wait;
   }

@@ -1,7 +1,14 @@
 import { LIMITS } from '../../engine/index.ts';
 import type { Intervention, Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Outlook } from '../../worker/shared/messages.ts';
-import { STANDING, lastChange, nextPace, modeAndSettingsKey, tempoOf } from './pace.ts';
+import {
+  STANDING,
+  electionSpeed,
+  lastChange,
+  nextPace,
+  modeAndSettingsKey,
+  tempoOf,
+} from './pace.ts';
 import type { Pace, Tempo } from './pace.ts';
 import type { Speed } from '../state/state.ts';
 
@@ -22,12 +29,17 @@ export const hopTo = (next: Micros, playhead: Micros, gate: Micros): Micros =>
 /** After a slow frame, playback makes up for at most this much lost real time. */
 const OWED_MS = 100;
 
+/** Elections after one fault are slowed for at most this much real time, since votes can split again and again. */
+const ELECTIONS_MS = 15_000;
+
 interface Here {
   readonly playhead: Micros;
   readonly scenario: Scenario;
   readonly interventions: readonly Intervention[];
   readonly outlook: Outlook;
   readonly inLesson: boolean;
+  /** True if the caption narrates elections. */
+  readonly inPlayground: boolean;
 }
 
 export class Pacing {
@@ -35,6 +47,8 @@ export class Pacing {
   private tempo: (Tempo & { readonly of: Scenario }) | null = null;
   private owedMs = 0;
   private ruleChangedAt: Micros | null = null;
+  /** The real time spent on elections since the intervention at `change`, up to `playhead`. */
+  private slowed = { change: null as Micros | null, playhead: 0, ms: 0 };
 
   get speed(): Speed {
     return this.pace.speed;
@@ -65,7 +79,21 @@ export class Pacing {
     this.owedMs = 0;
   }
 
-  advance({ playhead, scenario, interventions, outlook, inLesson }: Here): Micros {
+  private followElection(
+    { playhead, scenario, outlook, inPlayground }: Here,
+    change: Micros | null,
+  ) {
+    if (!inPlayground || !outlook.election) return {};
+    const { slowed } = this;
+    const spent = slowed.change === change && slowed.playhead <= playhead ? slowed.ms : 0;
+    this.slowed = { change, playhead, ms: spent + this.owedMs };
+    return spent < ELECTIONS_MS
+      ? { electionFactor: electionSpeed(scenario, outlook.election) }
+      : {};
+  }
+
+  advance(here: Here): Micros {
+    const { playhead, scenario, interventions, outlook, inLesson } = here;
     const change = lastChange([...scenario.timeline, ...interventions], playhead);
     const { ruleChangedAt } = this;
     const latest = ruleChangedAt === null ? change : Math.max(change ?? 0, ruleChangedAt);
@@ -75,7 +103,14 @@ export class Pacing {
     // would finish to show the effect. Lessons always keep the slow motion.
     const hasTraffic = this.tempo.busy && scenario.crowd !== undefined;
     const changedAt = hasTraffic && !inLesson ? null : latest;
-    this.pace = nextPace(this.pace, { playhead, outlook, changedAt, ...this.tempo }, this.owedMs);
+    const input = {
+      playhead,
+      outlook,
+      changedAt,
+      ...this.tempo,
+      ...this.followElection(here, change),
+    };
+    this.pace = nextPace(this.pace, input, this.owedMs);
     return this.owedMs * 1000 * this.pace.factor;
   }
 }

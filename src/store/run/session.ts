@@ -6,6 +6,7 @@ import type { EngineClient } from '../../worker/client/client.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
 import { mainService } from '../../worker/shared/groups.ts';
+import { playgroundOf } from '../state/destinations.ts';
 import { withFocus } from './focus.ts';
 import type {
   InterventionResult,
@@ -324,6 +325,7 @@ export class RunSession {
       interventions: this.checkpoint?.run.interventions ?? [],
       outlook: ahead?.(this.view.outlook) ?? this.view.outlook,
       inLesson: lesson !== null,
+      inPlayground: playgroundOf(this.store.getState()) !== null,
     });
     this.time = Math.min(gate, RUN_END, this.time + moved);
     if (this.time < RUN_END) return;

@@ -29,6 +29,7 @@ export const PANELS = {
   ladder: { place: 'look', ofOneRun: true },
   crowd: { place: 'change', freePlayOnly: true, modeless: true },
   tunable: { place: 'change', ofOneRun: true },
+  elections: { place: 'change', freePlayOnly: true, ofOneRun: true },
   mistakes: { place: 'change', freePlayOnly: true, ofOneRun: true, modeless: true },
   editor: { place: 'change', key: 'o' },
   open: { place: 'change' },

@@ -44,7 +44,7 @@ export interface Speed {
   /** Simulated seconds per real second. While the speed is changing gradually, this is the target. */
   readonly factor: number;
   /** Why this speed was chosen. Selects the label of the speed button. */
-  readonly because: 'hand' | 'aftermath' | 'wait' | 'calm' | 'chosen';
+  readonly because: 'hand' | 'election' | 'aftermath' | 'wait' | 'calm' | 'chosen';
 }
 
 export interface TimeState {

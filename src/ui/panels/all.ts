@@ -72,6 +72,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   systems: { fetch: async () => (await import('./systems/systems-panel.tsx')).SystemsPanel },
   system: { fetch: async () => (await import('./systems/system-panel.tsx')).SystemPanel },
   time: { fetch: async () => (await import('./timeline/time-panel.tsx')).TimePanel },
+  elections: { fetch: async () => (await import('./tunable/elections.tsx')).ElectionsPanel },
   tunable: { fetch: async () => (await import('./tunable/tunable.tsx')).TunablePanel },
   why: withPanelWords(WhyPanel),
 };

@@ -4,6 +4,7 @@
  */
 import type { Intervention, Micros, OperationId, Simulation } from '../../engine/index.ts';
 import type { Outlook } from '../shared/messages.ts';
+import { electionOutlook } from './election.ts';
 import { userOperationMap, servesUserOperation } from './picture.ts';
 
 class Moments {
@@ -89,6 +90,7 @@ export class Horizon {
     const flights = userOps.size > 0 ? shown.flights(0) : [];
     return {
       until,
+      ...electionOutlook(shown),
       userOperationOpen: [...userOps.values()].some((record) => record.outcome === null),
       userMessageInFlight: flights.some(
         (f) => f.fate === 'flying' && servesUserOperation(f, userOps),

@@ -13,6 +13,7 @@ import { asOf, skippedIn } from '../../engine/index.ts';
 import { groupsIn, mainService } from '../shared/groups.ts';
 import { blockTreeOf } from './block-tree.ts';
 import { congestionOf } from './congestion.ts';
+import { situationOf } from './situation.ts';
 import { holdingsOf } from './holdings.ts';
 import { isAbout, phoneKeyOf, focusOf, measuredPart } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
@@ -250,6 +251,7 @@ export function takeSlice(
     ...(flows && { flows }),
     ...holdingsOf(simulation, focus, operations, flows),
     ...blockTreeOf(simulation, service),
+    ...situationOf(simulation, focus, groups),
     leader: leaderOf(simulation, focus),
     meters: { ...measures, queues: simulation.queues },
     gathering: gatheringOf(simulation),

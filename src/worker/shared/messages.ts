@@ -159,6 +159,8 @@ export interface Outlook {
   readonly until: Micros;
   readonly userOperationOpen: boolean;
   readonly userMessageInFlight: boolean;
+  /** Set during a Raft election: replicas are waiting for a timeout, or votes are on their way. */
+  readonly election?: 'waiting' | 'voting';
   /** The next time at which automatic playback should slow down for an event, or null if none is known. */
   readonly nextMoment: Micros | null;
   /** The next time at which playback should slow down for a user's operation, or null if none is known. */

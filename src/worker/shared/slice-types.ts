@@ -22,6 +22,7 @@ import type {
 } from '../../engine/index.ts';
 import type { FlowsSeen, PolicyChange, ReplicaBlocks } from '../../engine/internal.ts';
 import type { Figures } from './metrics.ts';
+import type { Situation } from './situation.ts';
 import type { StockSales } from './sold.ts';
 
 /** A saved alternative run, created when the user intervenes at an earlier time, undoes or changes the mode. */
@@ -100,7 +101,7 @@ export type Meters = Omit<
 };
 
 /** Everything that the UI shows about a run, except the map's animation frames. */
-export interface RunSummary extends Holdings, Figures {
+export interface RunSummary extends Situation, Holdings, Figures {
   readonly prefixHash: number;
   readonly traceHash: string;
   readonly operations: readonly OperationRecord[];

@@ -1,4 +1,5 @@
 import { SECOND } from '../../model.ts';
+import { raftTiming } from './timing.ts';
 import type { Micros, ReplicaId } from '../../model.ts';
 import type { BreakerSettings } from './breakers.ts';
 import type { LedgerBug, RaftBug } from './bugs.ts';
@@ -90,16 +91,15 @@ function leaseOf({ reads, bug, driftBound = DRIFT_BOUND }: RaftSettings, timeout
   return Math.floor((timeout * (SECOND - driftBound)) / (SECOND + driftBound));
 }
 
-/** Fills in the defaults: timeouts of 150-300 ms (§9.3), heartbeats every 50 ms. */
 export function raftConfig(members: readonly ReplicaId[], settings: RaftSettings = {}): RaftConfig {
-  const electionTimeoutMin = settings.electionTimeoutMin ?? 150_000;
+  const { electionTimeoutMin, electionTimeoutMax, heartbeat } = raftTiming(settings);
   return {
     members,
     voters: settings.voters ?? members,
     membership: settings.membership ?? 'joint',
     electionTimeoutMin,
-    electionTimeoutMax: settings.electionTimeoutMax ?? 300_000,
-    heartbeat: settings.heartbeat ?? 50_000,
+    electionTimeoutMax,
+    heartbeat,
     preVote: settings.preVote ?? true,
     checkQuorum: settings.checkQuorum ?? true,
     gather: settings.gather ?? 100_000,

@@ -31,7 +31,7 @@ export const en = {
     here: (p: { millis: string }) => `1 s here = ${p.millis} there`,
     waiting: 'waiting for you',
     auto: 'Auto',
-    autoMeans: 'Slows down when something you touched is on its way.',
+    autoMeans: 'Slows down for your own requests, and for the playground’s elections.',
   },
   notices: {
     rerouted: (p: { via: string; extra: number }) =>

@@ -31,7 +31,7 @@ export const hiLatn: ControlMessages = {
     here: (p) => `yahan 1 s = wahan ${p.millis}`,
     waiting: 'aapka intezaar',
     auto: 'Auto',
-    autoMeans: 'Aapne jo kiya, uska message raaste mein ho, toh speed apne aap kam.',
+    autoMeans: 'Aapki requests aur playground ke elections ke dauraan dheema chalta hai.',
   },
   notices: {
     rerouted: (p) => `Ab ${p.via} ke raaste, +${duration(p.extra)}.`,

@@ -31,7 +31,7 @@ export const hi: ControlMessages = {
     here: (p) => `यहाँ 1 s = वहाँ ${p.millis}`,
     waiting: 'आपका इंतज़ार',
     auto: 'ऑटो',
-    autoMeans: 'आपने जो किया, उसका मैसेज रास्ते में हो, तो स्पीड अपने आप कम।',
+    autoMeans: 'आपकी रिक्वेस्ट और playground के चुनाव के दौरान धीमा चलता है।',
   },
   notices: {
     rerouted: (p) => `अब ${p.via} के रास्ते, +${duration(p.extra)}।`,

@@ -11,10 +11,9 @@ export const en = {
     /** A prompt that is appended to the caption whenever the user is allowed to intervene in the run. */
     act: 'Cut a cable, or let someone pay.',
     cutOne: 'Drag across cables to partition the network.',
-    lag: 'No partition, yet new violations: replication lags, so a replica answers from an old value.',
-    localSerial:
-      'No partition, yet new violations: at LOCAL_SERIAL each region runs its own Paxos.',
-    race: 'No partition, yet new violations: a quorum is not a lock, so two writes start from the same value.',
+    lag: 'No partition, but a write takes time to reach every replica. Until then, some answer with the old value.',
+    localSerial: 'No partition, yet anomalies: at LOCAL_SERIAL each region runs its own Paxos.',
+    race: 'No partition, but two writes can read the same value, and then one overwrites the other.',
     outOfAction: (p: {
       names: string;
       many: boolean;
@@ -25,7 +24,7 @@ export const en = {
       tooFew: boolean;
     }) =>
       `${p.names} ${p.many ? 'are' : 'is'} out of action: ${p.works} of ${p.of} replicas${p.voting ? ' with a vote' : ''} work${p.tooFew ? ', too few to decide' : ''}.`,
-    notAllHear: 'No cable is cut, but not every replica hears every other.',
+    notAllHear: 'Not every replica hears every other.',
     rough: 'No cable is cut, but some are slow or lose messages.',
     rerouted: (p: { cables: number }) => `${cablesCut(p.cables)}: messages go the long way round.`,
     /** The message for a partition that cuts off only sites without replicas, so all replicas stay connected. */

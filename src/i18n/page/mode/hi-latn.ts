@@ -15,13 +15,13 @@ export const hiLatn: ModeMessages = {
     joined: 'Sab replicas aapas mein jude hain.',
     act: 'Ek cable kaatiye, ya kisi ka payment kijiye.',
     cutOne: 'Partition ke liye cables ke aar-paar line kheenchiye.',
-    lag: 'Partition nahi, phir bhi naye violations: replication lag ke kaaran replica purani value se jawab deta hai.',
+    lag: 'Partition nahi hai, par write ko har replica tak pahunchne mein samay lagta hai. Tab tak purani value mil sakti hai.',
     localSerial:
-      'Partition nahi, phir bhi naye violations: LOCAL_SERIAL par har region apna alag Paxos chalata hai.',
-    race: 'Partition nahi, phir bhi naye violations: quorum koi lock nahi hai, isliye do writes ek hi value se shuru hote hain.',
+      'Partition nahi, phir bhi anomalies: LOCAL_SERIAL par har region apna alag Paxos chalata hai.',
+    race: 'Partition nahi hai, par do writes ek hi value padh sakte hain, aur phir ek doosre ko mita deta hai.',
     outOfAction: (p) =>
       `${p.names} band. ${p.voting ? 'Vote wale chalu' : 'Chalu'} replicas: ${p.of} mein se ${p.works}${p.tooFew ? ', tay karne ke liye kam' : ''}.`,
-    notAllHear: 'Koi cable kati nahi, par har replica har doosre ko nahi sun pa raha.',
+    notAllHear: 'Har replica har doosre ko nahi sun pa raha.',
     rough: 'Koi cable kati nahi, par kuch dheemi hain ya messages kho deti hain.',
     rerouted: (p) =>
       `${cablesCut(p.cables)}, messages lambe raaste se ja rahe hain. Sab ab bhi jude hain.`,

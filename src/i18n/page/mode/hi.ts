@@ -15,13 +15,12 @@ export const hi: ModeMessages = {
     joined: 'सब replica आपस में जुड़े हैं।',
     act: 'एक केबल काटिए, या किसी का पेमेंट कीजिए।',
     cutOne: 'Partition के लिए केबलों के आर-पार लाइन खींचिए।',
-    lag: 'Partition नहीं, फिर भी नए violations: replication lag के कारण replica पुरानी वैल्यू से जवाब देता है।',
-    localSerial:
-      'Partition नहीं, फिर भी नए violations: LOCAL_SERIAL पर हर region अपना अलग Paxos चलाता है।',
-    race: 'Partition नहीं, फिर भी नए violations: quorum कोई lock नहीं है, इसलिए दो write एक ही वैल्यू से शुरू होते हैं।',
+    lag: 'Partition नहीं है, पर write को हर replica तक पहुँचने में समय लगता है। तब तक पुरानी वैल्यू मिल सकती है।',
+    localSerial: 'Partition नहीं, फिर भी anomaly: LOCAL_SERIAL पर हर region अपना अलग Paxos चलाता है।',
+    race: 'Partition नहीं है, पर दो write एक ही वैल्यू पढ़ सकते हैं, और फिर एक दूसरे को मिटा देता है।',
     outOfAction: (p) =>
       `${p.names} बंद। ${p.voting ? 'वोट वाले ' : ''}चालू replica: ${p.of} में से ${p.works}${p.tooFew ? ', तय करने के लिए कम' : ''}।`,
-    notAllHear: 'कोई केबल कटी नहीं, पर हर replica हर दूसरे को नहीं सुन पा रहा।',
+    notAllHear: 'हर replica हर दूसरे को नहीं सुन पा रहा।',
     rough: 'कोई केबल कटी नहीं, पर कुछ धीमी हैं या मैसेज खो देती हैं।',
     rerouted: (p) => `${cablesCut(p.cables)}, मैसेज लंबे रास्ते से जा रहे हैं। सब अब भी जुड़े हैं।`,
     stranded: (p) => `${p.names} बाक़ी से अलग। वहाँ से किसी replica तक पहुँच नहीं।`,

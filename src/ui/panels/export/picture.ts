@@ -59,8 +59,10 @@ export const headingOf = (words: Messages, state: State, index: number): string 
   `${index + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`;
 
 /** Returns the image's caption. It is worded as for a read-only run, so that it never tells the reader to click. */
-const captionOf = (words: Messages, state: State): string =>
-  captionText(words, { ...state, lock: 'play' }).main;
+function captionOf(words: Messages, state: State): string {
+  const { main, small } = captionText(words, { ...state, lock: 'play' });
+  return small === null ? main : `${main} ${small}`;
+}
 
 function above(words: Messages, state: State, heading: string | null): readonly TextBlock[] {
   const caption = captionOf(words, state);

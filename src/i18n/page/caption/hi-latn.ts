@@ -1,0 +1,80 @@
+import { duration, plural, rupees } from '../../format.ts';
+import { inWords } from '../../grammar/hi-latn.ts';
+import type { CaptionMessages } from './en.ts';
+
+export const hiLatn: CaptionMessages = {
+  headline: {
+    oneWallet: (p) => `Ek wallet, ${plural(p.n, 'replica')}.`,
+    busiest: (p) => `${p.n} mein se sabse busy wallet.`,
+    oneOf: (p) => `Map par ${p.n} mein se ek wallet hai.`,
+    lag: 'Replication lag se stale reads.',
+    race: 'Quorum koi lock nahi hai.',
+    anomalies: 'Kuch jawab galat mile.',
+    contended: 'Contention se requests timeout.',
+    overloaded: 'Overload: requests mana ho rahi hain.',
+    rareHeartbeats: 'Heartbeat bahut der se aata hai.',
+    partition: 'Network kat gaya hai.',
+    balances: (p) => `Ek wallet, ${inWords(p.n).toLowerCase()} balance.`,
+    majority: 'Jawab sirf majority deti hai.',
+    quorum: 'Quorum nahi, toh jawab nahi.',
+    nobody: 'Kisi taraf jawab nahi milega.',
+    onlyReads: 'Reads chalu, payments band.',
+    someOnlyRead: 'Kuch replicas par sirf reads chalenge.',
+    splitBrain: 'Ek se zyada leader hain.',
+    down: (p) => `${p.n === 1 ? 'Ek replica band hai' : `${p.n} replicas band hain`}.`,
+    restGoOn: (p) => `${plural(p.n, 'replica')} band, baaki chal rahe hain.`,
+    tooFew: 'Jawab dene ke liye replicas kam hain.',
+    stranded: 'Clients ka connection kat gaya.',
+    oneWay: 'Messages ek hi taraf pahunchte hain.',
+    unheard: 'Kuch messages nahi pahunch rahe.',
+    rerouted: 'Raasta lamba hua, partition nahi.',
+    rough: 'Network ka bharosa nahi.',
+    leaderDown: 'Leader band ho gaya.',
+    leaderCutOff: 'Leader majority se kat gaya.',
+    noLeader: 'Abhi koi leader nahi hai.',
+    'pre-vote': 'Election timeout ho gaya.',
+    rivals: 'Kai candidates vote maang rahe hain.',
+    vote: (p) => `${p.name} vote maang raha hai.`,
+    elected: (p) => `${p.name} naya leader hai.`,
+    repaired: 'Kharabi theek ho gayi.',
+    lost: (p) => `Repair hua, par ${plural(p.n, 'payment')} gayab.`,
+    someWrong: 'Repair hua. Kuch jawab galat the.',
+    noneWrong: 'Repair hua. Koi jawab galat nahi tha.',
+  },
+  caption: {
+    contendedReads:
+      'Ek wallet ke SERIAL reads ek doosre ka Paxos round tod dete hain. R mein number chuniye: saadharan reads nahi takrate.',
+    contendedWrites:
+      'Ek wallet ke payments ek doosre ka Paxos round tod dete hain, aur deadline nikal jaati hai.',
+    overloaded:
+      'Replica jitna nipta sakta hai usse zyada kaam aa raha hai, isliye uski queue bhar gayi.',
+    rareHeartbeats: (p) =>
+      `Leader har ${duration(p.heartbeat)} mein heartbeat bhejta hai, par follower ka timeout ${duration(p.min)} mein hi ho sakta hai.`,
+    someOnlyRead:
+      'Network partition. Jahan sirf read quorum hai, wahan writes mana hain aur reads stale ho sakte hain.',
+    replicas: (p) => `${p.n} replicas`,
+    unheard: (p) => `${p.from} ke messages ${p.to} tak nahi pahunchte.`,
+    unanswered: 'Kuch requests ko jawab nahi mila.',
+    wrong: 'Kuch jawab galat mile.',
+    unansweredAndWrong: 'Kuch jawab mile nahi, kuch galat mile.',
+    lagGoesOn: 'Replication lag se anomalies ab bhi hoti hain.',
+    paidFromStale: (p) =>
+      `${p.name} ke ${rupees(p.amount)} jis ${rupees(p.had)} se kate, us balance mein ek confirm hua payment gina hi nahi tha.`,
+    lostUpdate: (p) => `Lost update: ${p.what}`,
+    allConfirmed: 'Har payment confirm hua tha.',
+    waiting: (p) =>
+      `${duration(p.min)} se ${duration(p.max)} tak heartbeat na mile, toh follower election shuru karta hai.`,
+    'pre-vote': (p) =>
+      `Leader ki khabar na mile, toh follower pehle poochta hai ki ${p.need} votes milenge ya nahi (PreVote).`,
+    rivals: (p) =>
+      `Term ${p.term} mein har replica ka ek vote hai. Kisi ko ${p.need} na mile (split vote), toh agle timeout par naya term shuru hoga.`,
+    vote: (p) =>
+      `Term ${p.term} ka election: majority ke liye ${p.need} votes chahiye, ab tak ${p.votes}.`,
+    elected: (p) =>
+      `Isne ${p.need} votes se term ${p.term} jeeta. Iske followers phir jawab de sakte hain.`,
+    catchingUp: 'Replicas phir jud gaye hain, par abhi sabki value ek nahi hui.',
+    lastWriteWins:
+      'Last write wins: replicas ne sabse naya balance rakha; jo payment usmein nahi tha, woh mit gaya.',
+    price: (p) => `Keemat availability ne chukayi: ${plural(p.n, 'request')} ko jawab nahi mila.`,
+  },
+};

@@ -1,0 +1,75 @@
+import { count, duration, rupees } from '../../format.ts';
+import { inWords } from '../../grammar/hi.ts';
+import type { CaptionMessages } from './en.ts';
+
+export const hi: CaptionMessages = {
+  headline: {
+    oneWallet: (p) => `एक वॉलेट, ${p.n} replica।`,
+    busiest: (p) => `${p.n} में से सबसे व्यस्त वॉलेट।`,
+    oneOf: (p) => `नक़्शे पर ${p.n} में से एक वॉलेट है।`,
+    lag: 'Replication lag से stale read।',
+    race: 'Quorum कोई lock नहीं है।',
+    anomalies: 'कुछ जवाब ग़लत मिले।',
+    contended: 'Contention से रिक्वेस्ट timeout।',
+    overloaded: 'Overload: रिक्वेस्ट मना हो रही हैं।',
+    rareHeartbeats: 'Heartbeat बहुत देर से आता है।',
+    partition: 'नेटवर्क कट गया है।',
+    balances: (p) => `एक वॉलेट, ${inWords(p.n)} बैलेंस।`,
+    majority: 'जवाब सिर्फ़ majority देती है।',
+    quorum: 'Quorum नहीं, तो जवाब नहीं।',
+    nobody: 'किसी तरफ़ जवाब नहीं मिलेगा।',
+    onlyReads: 'Read चालू, पेमेंट बंद।',
+    someOnlyRead: 'कुछ replica पर सिर्फ़ read चलेंगे।',
+    splitBrain: 'एक से ज़्यादा leader हैं।',
+    down: (p) => `${inWords(p.n)} replica बंद ${p.n === 1 ? 'है' : 'हैं'}।`,
+    restGoOn: (p) => `${inWords(p.n)} replica बंद, बाक़ी चल रहे हैं।`,
+    tooFew: 'जवाब देने के लिए replica कम हैं।',
+    stranded: 'ग्राहकों का संपर्क कट गया।',
+    oneWay: 'मैसेज एक ही तरफ़ पहुँचते हैं।',
+    unheard: 'कुछ मैसेज नहीं पहुँच रहे।',
+    rerouted: 'रास्ता लंबा हुआ, partition नहीं।',
+    rough: 'नेटवर्क का भरोसा नहीं।',
+    leaderDown: 'Leader बंद हो गया।',
+    leaderCutOff: 'Leader majority से कट गया।',
+    noLeader: 'अभी कोई leader नहीं है।',
+    'pre-vote': 'Election timeout हो गया।',
+    rivals: 'कई उम्मीदवार वोट माँग रहे हैं।',
+    vote: (p) => `${p.name} वोट माँग रहा है।`,
+    elected: (p) => `${p.name} नया leader है।`,
+    repaired: 'ख़राबी ठीक हो गई।',
+    lost: (p) => `मरम्मत हुई, पर ${count(p.n)} पेमेंट ग़ायब।`,
+    someWrong: 'मरम्मत हुई। कुछ जवाब ग़लत थे।',
+    noneWrong: 'मरम्मत हुई। कोई जवाब ग़लत नहीं था।',
+  },
+  caption: {
+    contendedReads:
+      'एक वॉलेट के SERIAL read एक-दूसरे का Paxos round तोड़ देते हैं। R में संख्या चुनिए: साधारण read नहीं टकराते।',
+    contendedWrites: 'एक वॉलेट के पेमेंट एक-दूसरे का Paxos round तोड़ देते हैं, और समय निकल जाता है।',
+    overloaded: 'Replica जितना निपटा सकता है उससे ज़्यादा काम आ रहा है, इसलिए उसकी queue भर गई।',
+    rareHeartbeats: (p) =>
+      `Leader हर ${duration(p.heartbeat)} में heartbeat भेजता है, पर follower का timeout ${duration(p.min)} में ही हो सकता है।`,
+    someOnlyRead:
+      'Network partition: जहाँ सिर्फ़ read quorum है, वहाँ write मना हैं और read stale हो सकते हैं।',
+    replicas: (p) => `${p.n} replica`,
+    unheard: (p) => `${p.from} के मैसेज ${p.to} तक नहीं पहुँचते।`,
+    unanswered: 'कुछ रिक्वेस्ट को जवाब नहीं मिला।',
+    wrong: 'कुछ जवाब ग़लत मिले।',
+    unansweredAndWrong: 'कुछ जवाब मिले नहीं, कुछ ग़लत मिले।',
+    lagGoesOn: 'Replication lag से anomaly अब भी होती हैं।',
+    paidFromStale: (p) =>
+      `${p.name} के ${rupees(p.amount)} जिस ${rupees(p.had)} से कटे, उस बैलेंस में एक पक्का पेमेंट गिना ही नहीं था।`,
+    lostUpdate: (p) => `Lost update: ${p.what}`,
+    allConfirmed: 'हर पेमेंट पक्का बताया गया था।',
+    waiting: (p) =>
+      `${duration(p.min)} से ${duration(p.max)} तक heartbeat न मिले, तो follower चुनाव शुरू करता है।`,
+    'pre-vote': (p) =>
+      `Leader की ख़बर न मिले, तो follower पहले पूछता है कि ${p.need} वोट मिलेंगे या नहीं (PreVote)।`,
+    rivals: (p) =>
+      `Term ${p.term} में हर replica का एक वोट है। किसी को ${p.need} न मिलें (split vote), तो अगले timeout पर नया term शुरू होगा।`,
+    vote: (p) => `Term ${p.term} का चुनाव: majority के लिए ${p.need} वोट चाहिए, अब तक ${p.votes}।`,
+    elected: (p) => `इसने ${p.need} वोट से term ${p.term} जीता। इसके follower फिर जवाब दे सकते हैं।`,
+    catchingUp: 'Replica फिर जुड़ गए हैं, पर अभी सबकी वैल्यू एक नहीं हुई।',
+    lastWriteWins: 'Last write wins: सबसे नया बैलेंस रखा गया; जो पेमेंट उसमें नहीं था, वह मिट गया।',
+    price: (p) => `क़ीमत availability ने चुकाई: ${count(p.n)} रिक्वेस्ट को जवाब नहीं मिला।`,
+  },
+};

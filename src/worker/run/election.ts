@@ -1,0 +1,83 @@
+/** Reads the stage of a Raft election from the replicas' state. */
+import { modePreset, sidesOf } from '../../engine/index.ts';
+import type { Micros, RaftInspection, Simulation } from '../../engine/index.ts';
+import { raftTiming } from '../../engine/internal.ts';
+import { focusOf } from '../shared/focus.ts';
+import { hasVoterMajority, votesOf } from '../shared/groups.ts';
+import type { Outlook } from '../shared/messages.ts';
+import type { Election } from '../shared/situation.ts';
+
+/** How long a leader counts as newly elected. */
+const NEW_FOR: Micros = 3_000_000;
+
+/** Returns a function that lists those of `live` that a host can exchange messages with, in both directions. */
+function peersAmong({ scenario, cuts, faults }: Simulation, live: readonly string[]) {
+  const cut = scenario.fibres.filter((_, index) => cuts[index]! >= 0).map(({ id }) => id);
+  const sides = cut.length > 0 ? sidesOf(scenario, cut) : [{ hosts: live }];
+  const broken = [...faults.blocked, ...faults.held];
+  return (host: string): string[] =>
+    (sides.find(({ hosts }) => hosts.includes(host))?.hosts ?? []).filter(
+      (peer) =>
+        live.includes(peer) &&
+        (peer === host || !broken.some((pair) => pair.includes(host) && pair.includes(peer))),
+    );
+}
+
+/** Null under a settled leader, and for campaigns that never end, such as a minority's. */
+export function electionOf(simulation: Simulation): Election | null {
+  const { scenario, replicas, moments, now } = simulation;
+  if (Object.keys(scenario.services).length > 1) return null;
+  const { service, key, settings } = focusOf(scenario);
+  const { heartbeat, electionTimeoutMin } = raftTiming(settings.raft);
+  const isRaft = modePreset(simulation.mode(service)).agreesBy === 'log';
+  if (!isRaft || heartbeat >= electionTimeoutMin) return null;
+
+  const live = replicas
+    .filter(({ state, up, paused }) => state && up && !paused)
+    .map(({ slot, id }) => ({ slot, host: settings.hosts[id]! }));
+  const hosts = live.map(({ host }) => host);
+  const peersOf = peersAmong(simulation, hosts);
+  const voters = simulation.deciders(service, key, hosts);
+  const canWin = ({ host }: { host: string }): boolean => hasVoterMajority(voters, peersOf(host));
+  const need = Math.floor(votesOf(voters, hosts).of / 2) + 1;
+
+  const [leader] = live
+    .map((one) => ({ ...one, ...simulation.facts(one.slot)! }))
+    .filter((one) => one.role === 'leader' && canWin(one))
+    .sort((a, b) => b.term - a.term);
+  if (leader) {
+    const isNew = moments.reelectedAt !== null && now - moments.reelectedAt < NEW_FOR;
+    return isNew
+      ? { phase: 'elected', host: leader.host, term: leader.term, votes: need, need }
+      : null;
+  }
+
+  const isCandidate = ({ role }: RaftInspection): number => Number(role === 'candidate');
+  const contenders = live
+    .filter(canWin)
+    .map(({ host, slot }) => ({ host, ...(simulation.inside(slot) as RaftInspection) }))
+    .sort(
+      (a, b) =>
+        b.term - a.term || isCandidate(b) - isCandidate(a) || b.votes.length - a.votes.length,
+    );
+  const [first] = contenders;
+  if (!first) return null;
+  const { host, term, votes } = first;
+  if (votes.length === 0)
+    return { phase: 'waiting', host: settings.hosts[first.leader ?? -1] ?? null };
+  const hasRival = contenders.some(
+    (one) => one !== first && one.term === term && settings.hosts[one.votedFor ?? -1] === one.host,
+  );
+  const voting = hasRival ? 'rivals' : 'vote';
+  return { phase: isCandidate(first) ? voting : 'pre-vote', host, term, votes: votes.length, need };
+}
+
+export function electionOutlook(simulation: Simulation): Pick<Outlook, 'election'> {
+  const phase = electionOf(simulation)?.phase;
+  if (phase === undefined || phase === 'elected') return {};
+  // After a split vote the candidates only wait for their next timeout.
+  const isVoting =
+    phase !== 'waiting' &&
+    simulation.flights(0).some(({ fate, kind }) => fate === 'flying' && kind.includes('vote'));
+  return { election: isVoting ? 'voting' : 'waiting' };
+}

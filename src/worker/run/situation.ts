@@ -1,0 +1,72 @@
+import { amountOf } from '../../engine/index.ts';
+import type { Micros, Simulation } from '../../engine/index.ts';
+import { isSerial } from '../../engine/internal.ts';
+import type { Focus } from '../shared/focus.ts';
+import type { Situation } from '../shared/situation.ts';
+import type { Group } from '../shared/slice-types.ts';
+import { electionOf } from './election.ts';
+
+/** Sides that share a value count as one, so that a write on its way within a side does not count as divergence. */
+function sideValuesOf(simulation: Simulation, { key }: Focus, groups: readonly Group[]): number {
+  const { replicas, scenario } = simulation;
+  const sides = groups.map(({ hosts }) =>
+    replicas
+      .filter(({ up, host }) => up && hosts.includes(scenario.hosts[host]!.id))
+      .flatMap(({ slot }) => simulation.held(slot, key)?.data ?? []),
+  );
+  return sides.filter(
+    (own, index) =>
+      own.length > 0 &&
+      !sides
+        .slice(0, index)
+        .flat()
+        .some((one) => own.includes(one)),
+  ).length;
+}
+
+const RECENT: Micros = 4_000_000;
+
+function isContended({ moments, now, operations }: Simulation, { settings }: Focus): boolean {
+  if (moments.contendedAt === null || now - moments.contendedAt > RECENT) return false;
+  let [timedOut, answered] = [0, 0];
+  for (let index = operations.length - 1; index >= 0; index--) {
+    const { op, outcome, invokedAt } = operations.at(index)!;
+    if (now - invokedAt > RECENT) break;
+    if (op.f === 'read' && !isSerial(settings.read)) continue;
+    if (outcome === 'unknown') timedOut++;
+    else if (outcome === 'ok' || outcome === 'declined') answered++;
+  }
+  return timedOut > answered;
+}
+
+function overspentIn({ hands, scenario }: Simulation, { key }: Focus): Situation['overspent'] {
+  // A deposit in between would make the sum legitimate.
+  if (
+    scenario.clients.some(({ workload }) => workload?.blind === true || workload?.change === 'add')
+  )
+    return undefined;
+  let [paid, had] = [0, 0];
+  for (const { op, outcome, seen, invokedAt } of hands.toReversed()) {
+    if (op.key !== key || op.f === 'read') continue;
+    if (op.f !== 'update' || op.change.kind !== 'pay') break;
+    if (outcome !== 'ok') continue;
+    paid += amountOf(op.change);
+    had = Math.max(had, seen?.data ?? Infinity);
+    if (paid > had) return { paid, had, since: invokedAt };
+  }
+  return undefined;
+}
+
+export function situationOf(
+  simulation: Simulation,
+  focus: Focus,
+  groups: readonly Group[],
+): Situation {
+  const [election, overspent] = [electionOf(simulation), overspentIn(simulation, focus)];
+  return {
+    ...(election && { election }),
+    ...(groups.length > 1 && { sideValues: sideValuesOf(simulation, focus, groups) }),
+    ...(isContended(simulation, focus) && { isContended: true }),
+    ...(overspent && { overspent }),
+  };
+}

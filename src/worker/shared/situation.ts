@@ -1,0 +1,26 @@
+import type { Micros } from '../../engine/index.ts';
+
+/** The stage of a Raft election that a majority can win. */
+export type Election =
+  /** No election timeout has fired yet. `host` is the leader that the followers last knew. */
+  | { readonly phase: 'waiting'; readonly host: string | null }
+  | {
+      /** `rivals` is a vote with several candidates for one term. */
+      readonly phase: 'pre-vote' | 'vote' | 'rivals' | 'elected';
+      /** The candidate that is furthest ahead, or the new leader. */
+      readonly host: string;
+      readonly term: number;
+      readonly votes: number;
+      readonly need: number;
+    };
+
+/** What the caption needs to know beyond faults and outcomes. */
+export interface Situation {
+  readonly election?: Election;
+  /** In a partition: how many different values of the displayed key its sides hold. */
+  readonly sideValues?: number;
+  /** Set while most Paxos requests time out, and proposers are losing rounds to each other. */
+  readonly isContended?: true;
+  /** The user's latest payments, if together they exceed every balance that they started from. */
+  readonly overspent?: { readonly paid: number; readonly had: number; readonly since: Micros };
+}

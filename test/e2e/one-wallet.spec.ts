@@ -1,0 +1,31 @@
+import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
+import { sign } from './steps/elements.ts';
+import * as on from './steps/page.ts';
+import { draw, lineAcross, mouse } from './steps/strokes.ts';
+import { expect, test } from './steps/test.ts';
+
+test('after Skip, AP and one drag, the sides’ boards differ within six seconds of the run', async ({
+  page,
+}) => {
+  const visit = await on.freePlay(page, { traffic: true });
+  const { fibres, groups } = MUMBAI_CUTS[0]!;
+  const now = async (): Promise<number> =>
+    Number(await page.locator('footer').getByRole('slider').getAttribute('aria-valuenow'));
+  const balanceAt = async (host: string): Promise<string> =>
+    /₹[\d,]*\d/.exec((await sign(page, host).getAttribute('aria-label')) ?? '')![0];
+
+  await on.modeRadioLabel(visit, 'ap').click();
+  await expect(on.modeRadio(visit, 'ap')).toBeChecked();
+  await draw(mouse(page), await lineAcross(page, fibres));
+  const cutAt = await now();
+  await expect(on.caption(visit)).toContainText('One wallet, two balances.');
+  expect((await now()) - cutAt).toBeLessThanOrEqual(6);
+  await expect(async () => {
+    const [south, north] = await Promise.all(
+      groups.map(({ hosts }) => Promise.all(hosts.map(balanceAt))),
+    );
+    expect([south!, north!, [...south!, ...north!]].map((all) => new Set(all).size)).toEqual([
+      1, 1, 2,
+    ]);
+  }).toPass();
+});

@@ -1,0 +1,150 @@
+import { describe, expect, test } from 'vitest';
+import type { Intervention, Mode } from '../../src/engine/index.ts';
+import { en } from '../../src/i18n/en.ts';
+import { hiLatn } from '../../src/i18n/hi-latn.ts';
+import { hi } from '../../src/i18n/hi.ts';
+import { runCaption } from '../../src/ui/text/run-caption.ts';
+import { takeSlice } from '../../src/worker/run/slice.ts';
+import {
+  ISLAND,
+  blockage,
+  ms,
+  outage,
+  partition,
+  pay,
+  runOf,
+  simulationOf,
+} from '../engine/runs.ts';
+
+/** Plays Mumbai under light traffic. The result gives the caption at each of a series of times, in milliseconds. */
+function play(mode: Mode, acts: Intervention[], fields: Record<string, string | number> = {}) {
+  const settings = Object.entries(fields).map(([field, value]) => ({
+    path: `services.main.${field}`,
+    value,
+  }));
+  const run = runOf({
+    mode,
+    settings: [{ path: 'traffic', value: 'light' }, ...settings],
+    interventions: acts.toSorted((a, b) => a.at - b.at),
+  });
+  const simulation = simulationOf(run);
+  return (at: number, showWholeRun = false) => {
+    simulation.runUntil(ms(at));
+    const { scenario, now: playhead } = simulation;
+    const slice = takeSlice(simulation, run);
+    const state = { scenario, run, mode, slice, playhead, lock: 'none', showWholeRun } as const;
+    for (const words of [en, hiLatn, hi]) {
+      const [headline, line] = runCaption(words, state);
+      expect(headline.length, headline).toBeLessThanOrEqual(40);
+      expect(line.length, line).toBeLessThanOrEqual(140);
+    }
+    const [headline, line] = runCaption(en, state);
+    return { headline, line, slice, outcomes: slice.outcomes };
+  };
+}
+
+const [FROM, TO] = [ms(5000), ms(12_000)];
+const PARTITION = partition(ISLAND, FROM, TO);
+const ONE_WAY = blockage(
+  ['nariman-point', 'bkc', 'andheri', 'vashi'].map((to) => ['worli', to]),
+  FROM,
+  TO,
+);
+const bothPay = (at: number) => [pay(ms(at), 'asha', 400), pay(ms(at), 'ravi', 300)];
+
+test.each([
+  ['cp', 'One wallet, 5 replicas.'],
+  ['tunable', 'One wallet, 5 replicas.'],
+  ['ap', 'Replication lag causes stale reads.'],
+] as const)('with nothing cut, the headline under %s is “%s”', (mode, expected) => {
+  const { headline, outcomes } = play(mode, [])(8000);
+  expect([headline, outcomes.staleRead > 0]).toEqual([expected, mode === 'ap']);
+});
+
+describe.each([
+  [
+    'a partition',
+    PARTITION,
+    {
+      cp: 'Only the majority answers.',
+      ap: 'One wallet, two balances.',
+      tunable: 'No quorum, no answer.',
+    },
+  ],
+  ['the leader’s crash', outage('bkc', FROM, TO), 'One replica failed; the rest go on.'],
+  ['a one-way fault', ONE_WAY, 'Messages get through one way.'],
+])('%s', (_, acts, during) => {
+  test.each(['cp', 'ap', 'tunable'] as const)(
+    'is named under %s, and after the repair so is its cost',
+    (mode) => {
+      const at = play(mode, acts);
+      expect(at(11_000).headline).toBe(typeof during === 'string' ? during : during[mode]);
+      const { headline, line, outcomes } = at(16_000);
+      const { lostWrite, availability } = outcomes;
+      const unanswered = availability.closed - availability.answered;
+      const wrong =
+        lostWrite > 0 ? `Repaired, but ${lostWrite} payment` : 'Repaired. Some answers were wrong.';
+      expect(`${headline} ${line}`).toContain(
+        mode === 'ap'
+          ? wrong
+          : `No answer was wrong. The price was availability: ${unanswered} request`,
+      );
+    },
+  );
+});
+
+test('the headline speaks of two balances only once the sides differ', () => {
+  const at = play('ap', PARTITION);
+  expect([at(5400).headline, at(5600).headline]).toEqual([
+    en.headline.partition,
+    'One wallet, two balances.',
+  ]);
+});
+
+test('the user’s own payments are quoted before the background’s', () => {
+  const at = play('ap', [...PARTITION, pay(ms(8000), 'asha', 5000), pay(ms(9000), 'ravi', 5000)]);
+  expect(at(8500).line).toMatch(/^Asha’s ₹5,000 was paid from ₹8,9\d\d, a balance that left out/);
+  expect(at(9500).line).toMatch(/^₹10,000 was paid from ₹8,9\d\d\./);
+});
+
+test('a race at QUORUM is quoted only while it is in the window', () => {
+  const at = play('tunable', [...bothPay(3000), ...PARTITION, ...bothPay(15_000)]);
+  const race = {
+    headline: 'A quorum is not a lock.',
+    line: expect.stringMatching(/^Lost update: .*(Asha|Ravi)/) as string,
+  };
+  expect(at(4000)).toMatchObject(race);
+  expect(at(8000).line).not.toMatch(/Asha|Ravi|lock/);
+  expect(at(16_000).headline).toBe(en.headline.noneWrong);
+  expect(at(16_000, true)).toMatchObject(race);
+});
+
+test('timeouts at SERIAL are put down to contention, and plain reads end it', () => {
+  expect(play('tunable', [], { read: 'SERIAL', write: 'SERIAL' })(6000).line).toBe(
+    en.caption.contendedReads,
+  );
+  expect(play('tunable', [], { write: 'SERIAL' })(6000).headline).toBe('One wallet, 5 replicas.');
+});
+
+test('crashes count against a side’s quorum', () => {
+  const acts = [...PARTITION, ...outage('vashi', FROM, TO)];
+  expect(play('tunable', acts)(8000).headline).toBe(en.headline.nobody);
+  expect(play('tunable', acts, { read: 1 })(8000).headline).toBe(en.headline.onlyReads);
+  expect(play('tunable', PARTITION, { read: 1 })(8000).headline).toBe(en.headline.someOnlyRead);
+});
+
+test('an election is told in order: the lost leader, the timeout, the votes, the new leader', () => {
+  const at = play('cp', outage('bkc', FROM, TO));
+  const told = new Set(Array.from({ length: 100 }, (_, step) => at(5000 + 10 * step).headline));
+  expect([...told].join(' ')).toMatch(
+    /^The leader is out of action\. The election timeout has fired\. .* for votes\. Nariman Point is the new leader\.$/,
+  );
+  expect(told).toContain(en.headline.rivals);
+  expect(at(6000).slice.leader).toBe('nariman-point');
+});
+
+test('a heartbeat that is slower than the election timeout is pointed out', () => {
+  expect(play('cp', [], { 'raft.heartbeat': ms(500) })(3000).headline).toBe(
+    en.headline.rareHeartbeats,
+  );
+});
