@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { fragmentOf, openFreePlay, openRun, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
-import { consistency } from './steps/dashboard.ts';
+import { row } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
 import { openFromMenu, openMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -55,7 +55,10 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<vo
   ['the Share panel', (page) => page.getByRole('button', { name: 'Share' }).click()],
   ['the playback speed panel', (page) => page.getByRole('button', { name: /^Speed/ }).click()],
   ['the “See why” panel', (page) => page.getByRole('button', { name: 'See why' }).click()],
-  ['the operations behind the consistency verdict', (page) => consistency({ page }).click()],
+  [
+    'the requests behind the anomalies',
+    (page) => row({ page }, 'consistency').getByRole('button').first().click(),
+  ],
   ['operations behind a balance', (page) => page.locator('.row-balance button').first().click()],
 ];
 

@@ -7,16 +7,17 @@ import { expect, test } from './steps/test.ts';
 const misplaced = (page: Page): Promise<string[]> =>
   page.locator('footer.bar').evaluate((bar) => {
     const edge = bar.querySelector('[role=slider]')!.getBoundingClientRect();
-    return [...bar.querySelectorAll(':scope > button, input')]
+    return [...bar.querySelectorAll('button, select')]
       .filter((control) => {
         const box = control.getBoundingClientRect();
-        return box.top < edge.bottom - 0.5 || box.right > innerWidth || box.bottom > innerHeight;
+        const overlaps = box.left < edge.right && box.right > edge.left && box.bottom > edge.top;
+        return overlaps || box.right > innerWidth || box.bottom > innerHeight;
       })
       .map((control) => control.outerHTML.slice(0, 100));
   });
 
 for (const [width, height, tallest] of [
-  [1280, 720, 52],
+  [1280, 720, 56],
   [360, 640, 48],
 ] as const) {
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
@@ -27,11 +28,12 @@ for (const [width, height, tallest] of [
       await page.setViewportSize({ width, height });
       const visit = await on.visit(page, language);
       await on.skip(visit, { traffic: true });
-      await expect(on.traffic(visit, 'light')).toBeChecked();
+      await on.unfoldBar(visit);
+      await expect(on.traffic(visit)).toHaveValue('light');
       await expect(page.locator('footer.bar').getByRole('slider')).toBeVisible();
       expect(await misplaced(page)).toEqual([]);
-      await on.traffic(visit, 'off').click();
-      await expect(on.traffic(visit, 'off')).toBeChecked();
+      await on.traffic(visit).selectOption('off');
+      await expect(on.traffic(visit)).toHaveValue('off');
       await page.keyboard.press('q');
       await expect(page.locator('.speed')).toContainText(CATALOGUES[language].speed.slowMotion);
       expect((await page.locator('footer.bar').boundingBox())?.height).toBeLessThanOrEqual(tallest);

@@ -18,6 +18,7 @@ const compared = async (page: Page): Promise<Visit> => beside(await on.freePlay(
 
 async function beside(visit: Visit): Promise<Visit> {
   const { page } = visit;
+  await on.unfoldBar(visit);
   await on.button(visit, visit.words.bar.beside).click();
   await expect(page.getByRole('region', { name: says.title })).toBeVisible();
   return visit;
@@ -38,7 +39,8 @@ test('one button press shows the CP, AP and tunable modes side by side, without 
   page,
 }) => {
   const visit = await on.freePlay(page, { traffic: true });
-  await expect(on.traffic(visit, 'light')).toBeChecked();
+  await on.unfoldBar(visit);
+  await expect(on.traffic(visit)).toHaveValue('light');
   await page.keyboard.press('1');
   await beside(visit);
   await expect(
@@ -116,29 +118,6 @@ test('the side-by-side view shows each run’s consistency mode while that run i
   expect(await Promise.all(modes)).toEqual(['ap', 'tunable']);
   // Confirms that the modes were read before the simulation had caught up.
   await expect(second.getByRole('progressbar')).toBeVisible();
-});
-
-test('the banner shown after rewinding the timeline covers no control @prove', async ({ page }) => {
-  const visit = await compared(page);
-  await page.getByRole('slider').press('ArrowLeft');
-  const notice = page.locator('.time-past');
-  const covered = () =>
-    notice.evaluate((plate) => {
-      const { left, right, top, bottom } = plate.getBoundingClientRect();
-      return [...document.querySelectorAll('button, select')]
-        .filter((one) => !plate.contains(one))
-        .filter((one) => {
-          const box = one.getBoundingClientRect();
-          return box.left < right && box.right > left && box.top < bottom && box.bottom > top;
-        })
-        .map((one) => one.outerHTML.slice(0, 120));
-    });
-  await expect(notice).toBeVisible();
-  // Poll, because the banner slides in from below.
-  await expect.poll(covered).toEqual([]);
-  await page.getByRole('button', { name: /^Remove system 3/ }).click();
-  await expect(on.button(visit, says.add)).toBeVisible();
-  await expect.poll(covered).toEqual([]);
 });
 
 test('in presenter view, the side-by-side comparison has no small text and nothing overflows its column @prove', async ({

@@ -113,7 +113,7 @@ test('after the guided intro is skipped, the page shows only the main playground
     await expect(on.phone(visit, person)).toBeVisible();
     await expect(on.balance(visit, person, 600)).toBeVisible();
   }
-  await expect(consistency(visit)).toHaveText(live.consistency.noAnswers);
+  await expect(consistency(visit)).toHaveText(words.outcomes.verdict.noAnswers);
   for (const name of ROWS) await expect(row(visit, name)).toBeVisible();
   await expect(on.caption(visit)).toContainText(words.free.act);
   await expect(on.modeRadio(visit, 'cp')).toBeChecked();
@@ -147,10 +147,10 @@ test('clicking a number on the dashboard lists exactly the operations that it co
     await named(visit, '2/2', north).click();
     await expectRows(visit, [RAVI_300, RAVI_CHECKS]);
   });
-  await test.step('clicking the verdict or a balance lists the operations behind it', async () => {
-    await expect(consistency(visit)).toHaveText(live.consistency.linearizable);
+  await test.step('clicking the number of answers or a balance lists the operations behind it', async () => {
+    await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
     await expect(finding(visit)).toHaveText(live.consistency.explained({ answers: 3 }));
-    await consistency(visit).click();
+    await finding(visit).getByRole('button').click();
     await expectRows(visit, [ASHA_50, RAVI_300, RAVI_CHECKS]);
     await on.balance(visit, 'asha', 550).click();
     await expectRows(visit, [ASHA_50]);

@@ -130,10 +130,10 @@ test('choosing heavy traffic with the keyboard overloads slow replicas @prove', 
   await openRun(page, runOf('cp', { interventions: [] }), 2_000_000);
   await on.button({ page }, words.bar.play).click();
   const visit = { page, words, language: 'en' } as const;
-  await on.traffic(visit, 'off').press('ArrowRight');
-  await expect(on.traffic(visit, 'light')).toBeChecked();
-  await page.keyboard.press('ArrowRight');
-  await expect(on.traffic(visit, 'heavy')).toBeChecked();
+  await on.traffic(visit).press('ArrowDown');
+  await expect(on.traffic(visit)).toHaveValue('light');
+  await page.keyboard.press('ArrowDown');
+  await expect(on.traffic(visit)).toHaveValue('heavy');
   await on.openMenu({ page });
   await page.getByRole('button', { name: new RegExp(PANEL_LABELS.crowd.en.title) }).press('Enter');
   const panel = page.getByRole('dialog', { name: city.crowd.title });

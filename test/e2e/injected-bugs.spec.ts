@@ -112,6 +112,7 @@ test('the browser’s Back button closes the open panel without pausing the run 
     await pause.tap();
   });
   const { link: before } = await readShareLink(page);
+  await on.unfoldBar({ page });
   await page.locator('.bar .speed').tap();
   await dialog(page).getByRole('radio', { name: '10x' }).check();
   await on.button({ page }, words.buttons.close).tap();
@@ -119,6 +120,6 @@ test('the browser’s Back button closes the open panel without pausing the run 
   const { link } = await readShareLink(page);
   expect(link).toEqual(before);
   await reloadFreePlay(page);
-  await expect(page.locator('.bar .speed')).toContainText('10x');
+  await expect(page.locator('.time-clock')).toContainText('10x');
   expect((await readShareLink(page)).link).toEqual(before);
 });

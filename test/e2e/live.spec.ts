@@ -1,6 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
-import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { axeViolations } from './steps/axe.ts';
@@ -48,9 +47,13 @@ async function shareOf(figure: Locator): Promise<number> {
   return Number(answered) / Number(of);
 }
 
+const isPhone = ({ page }: Visit): boolean => page.viewportSize()!.width < 900;
+/** A small phone has latency in the window's menu. */
+const rowsOn = (visit: Visit) => (isPhone(visit) ? ROWS.slice(0, 2) : ROWS);
+
 const curves = (visit: Visit): Promise<string[]> =>
   Promise.all(
-    ROWS.map((name) =>
+    rowsOn(visit).map((name) =>
       row(visit, name)
         .locator('.live-line:not([data-style=other])')
         .evaluateAll((all) => all.map((path) => path.getAttribute('d')).join(' ')),
@@ -60,13 +63,15 @@ const curves = (visit: Visit): Promise<string[]> =>
 async function expectAllInView(visit: Visit): Promise<void> {
   const { page } = visit;
   await expect(on.panel(visit)).toHaveCount(0);
+  // On a small phone, N, R and W take the charts' room.
+  const hasCharts = !isPhone(visit) || !(await quorum(visit, 'N').isVisible());
   const parts = [
     page.locator('.map-stage'),
     page.getByRole('group', { name: visit.words.rule.ask }),
-    ...ROWS.flatMap((name) => [
+    ...rowsOn(visit).flatMap((name) => [
       row(visit, name).getByRole('heading'),
       row(visit, name).getByRole('button').first(),
-      row(visit, name).getByRole('img'),
+      ...(hasCharts ? [row(visit, name).getByRole('img').first()] : []),
     ]),
   ];
   await Promise.all(parts.map((part) => expect(part).toBeInViewport({ ratio: 0.99 })));
@@ -105,8 +110,8 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
     await user.press(on.destination(visit, words.navigation.india));
     await expect(user.sign('delhi')).toBeVisible();
   }
-  await expect(consistency(visit)).toHaveText(live.consistency.linearizable);
-  await expect(row(visit, 'latency')).toContainText(live.latency.p99);
+  await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
+  await expect(page.locator('[data-row=latency]')).toContainText(/\d\sms/);
   const [small, large] = [availability(visit, minority), availability(visit, majority)];
 
   await test.step('CP: the minority is unavailable and the majority available', async () => {
@@ -125,15 +130,15 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
     const [refused, answered] = await Promise.all([shareOf(small), shareOf(large)]);
     expect(refused).toBeLessThanOrEqual(NEAR);
     expect(answered).toBeGreaterThanOrEqual(1 - NEAR);
-    await expect(consistency(visit)).toHaveText(live.consistency.linearizable);
+    await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
     const after = await curves(visit);
-    ROWS.forEach((name, index) => expect(after[index], name).not.toBe(before[index]));
+    rowsOn(visit).forEach((name, index) => expect(after[index], name).not.toBe(before[index]));
     await expectAllInView(visit);
   });
 
   await test.step('AP: both sides are available, with violations', async () => {
     await nextMode(visit, user, 'ap');
-    await expect(consistency(visit)).toHaveText(/^[1-9][\d,]* violations?$/);
+    await expect(consistency(visit)).toHaveText(words.outcomes.verdict.notLinearizable);
     for (const side of [small, large]) {
       await expect.poll(() => shareOf(side)).toBeGreaterThanOrEqual(1 - NEAR);
     }

@@ -1,5 +1,4 @@
 import type { Page } from '@playwright/test';
-import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { en as meters } from '../../src/i18n/meters/en.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
@@ -19,7 +18,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 async function atMoment(page: Page, run: Run): Promise<void> {
   await openRun(page, run, SETTLED);
   await expect(page.locator('main.stage')).not.toHaveAttribute('data-blank');
-  await expect(consistency({ page })).not.toHaveText(live.consistency.noAnswers);
+  await expect(consistency({ page })).not.toHaveText(words.outcomes.verdict.noAnswers);
 }
 
 async function openNumbers(page: Page, mode: 'ap' | 'cp'): Promise<void> {

@@ -93,13 +93,13 @@ test.describe('on a 360x640 touch screen', () => {
     expect((await boxOf(page.locator('.bar'))).bottom).toBeLessThanOrEqual(640);
   });
 
-  test('the map is at least 260 px tall and does not move when the text below it changes @prove', async ({
+  test('the map has 45 % of the height and does not move when the text below it changes @prove', async ({
     page,
   }) => {
     const visit = await on.freePlay(page);
     const map = page.locator('.map-stage');
     const atRest = await boxOf(map);
-    expect(atRest.bottom - atRest.top).toBeGreaterThanOrEqual(260);
+    expect(atRest.bottom - atRest.top).toBeGreaterThanOrEqual(0.45 * 640);
     await page.keyboard.press('1');
     for (const side of ['south', 'north']) await expect(on.chip(visit, side)).toBeVisible();
     await expect(async () => {
@@ -135,6 +135,7 @@ test.describe('on a 360x640 touch screen', () => {
     for (const name of [bar.pause, bar.share, bar.more]) {
       await expect(on.button(visit, name)).toBeInViewport({ ratio: 1 });
     }
+    await on.unfoldBar(visit);
     for (const name of [bar.undo, bar.repairAll, bar.beside]) {
       const word = await boxOf(page.locator('.bar').getByText(name, { exact: true }));
       expect(word.right - word.left).toBeGreaterThan(20);
@@ -165,11 +166,17 @@ test.describe('on a 360x640 touch screen', () => {
       await expectRoom(page.locator('.corner .chip'), 44);
       await on.skip(visit);
       await expect(page.locator('.pay')).toHaveCount(2);
-      await expectRoom(page.locator('.phone-row :is(button, select)'), 24);
+      await expectRoom(page.locator('.phone-row :is(button, select):visible'), 24);
       for (const card of await page.locator('.phone-row').all()) {
         const { right } = await boxOf(card);
-        expect((await boxOf(card.locator('.pay select'))).right).toBeLessThan(right);
+        expect((await boxOf(card.locator('.pay'))).right).toBeLessThan(right);
       }
+      await on.unfoldBar(visit);
+      await page
+        .getByRole('combobox', { name: visit.words.phone.amount })
+        .first()
+        .selectOption('50');
+      await expect(on.payButton(visit, 'asha', 50)).toBeVisible();
     });
   }
 
@@ -184,22 +191,25 @@ test.describe('on a 360x640 touch screen', () => {
       const chosen = await boxOf(card.getByRole('combobox', { name: words.phone.whose }));
       const balance = await boxOf(card.locator('.number'));
       expect(chosen.bottom - chosen.top).toBeGreaterThanOrEqual(24);
-      expect(chosen.right).toBeLessThanOrEqual(balance.left);
+      expect(chosen.bottom).toBeLessThanOrEqual(balance.top);
     }
     await choice.first().selectOption('divya');
     await expect(page.getByRole('region', { name: /^Divya/ })).toBeVisible();
   });
 
-  test('a toast covers no replica’s value label on the map @prove', async ({ page }) => {
+  test('a toast covers no control, and does not move the map @prove', async ({ page }) => {
     const visit = await cutFree(page);
+    const map = await boxOf(page.locator('.map-stage'));
+    await on.unfoldBar(visit);
     await on.button(visit, words.bar.undo).click();
     const toast = page.locator('.toast').filter({ hasText: UNDONE });
     await expect(toast).toBeVisible();
-    const { bottom } = await boxOf(toast);
-    expect(bottom).toBeLessThan((await boxOf(page.locator('.map-stage'))).top + 24);
-    for (const flap of await page.locator('.map-flap').all()) {
-      expect(bottom).toBeLessThan((await boxOf(flap)).top);
+    const { top, bottom } = await boxOf(toast);
+    for (const control of await page.locator(':is(a, button, input):not(.toast *):visible').all()) {
+      const box = await boxOf(control);
+      expect(box.bottom <= top || box.top >= bottom, await control.innerText()).toBe(true);
     }
+    expect(await boxOf(page.locator('.map-stage'))).toEqual(map);
     await on.button(visit, words.buttons.dismiss).click();
     await expect(toast).toHaveCount(0);
     // Move the pointer away: hovering keeps a toast open.

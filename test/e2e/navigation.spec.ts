@@ -59,6 +59,7 @@ for (const [language, width, height] of [
       await titled(page, TRAINS[language].name, names.systems);
     },
     'the side-by-side view': async (page) => {
+      await on.unfoldBar({ page });
       await on.button({ page }, bar.beside).click();
       await expect(page.locator('.lanes')).toBeVisible();
     },

@@ -92,8 +92,7 @@ test('outside the guided intro, a presentation remote steps forward and back thr
   await expect(time).not.toHaveAttribute('aria-valuenow', cutAt);
   await page.keyboard.press('PageUp');
   await expect(caption).toHaveText('Cut: South Mumbai.');
-  const south = await boxOf(on.chip({ page }, 'south'));
-  expect((await boxOf(page.locator('.time-past'))).left).toBeGreaterThan(south.right);
+  await expect(on.button({ page }, 'Back to now')).toBeVisible();
   await page.keyboard.press('r');
   await expect(on.chip({ page }, 'south')).toHaveCount(0);
   await page.locator('.toast').getByRole('button', { name: words.bar.undo }).click();

@@ -3,7 +3,6 @@ import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { HALF_DONE_WRITE } from '../../src/ui/panels/tunable/pinned.ts';
 import { decodeLink } from '../../src/share/link.ts';
 import { en as panelWords } from '../../src/i18n/tunable/en.ts';
-import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { consistency, finding, overlap, quorum } from './steps/dashboard.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import { openFreePlay, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
@@ -135,7 +134,7 @@ test('the quorum panel’s example run shows a consistency violation even though
   await page.getByRole('link', { name: text.seeRun }).click();
   const visit = visiting(page);
   await expect(page.locator('.toast')).toContainText(text.watch);
-  await expect(consistency(visit)).toHaveText(live.consistency.noAnswers);
+  await expect(consistency(visit)).toHaveText(words.outcomes.verdict.noAnswers);
   await expect(finding(visit)).toContainText(
     'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
   );

@@ -2,7 +2,6 @@ import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { en as says } from '../../src/i18n/cap/en.ts';
 import { renderApp, renderPlayed } from './render-app.tsx';
-import type { RenderedApp } from './render-app.tsx';
 import { CUT, DOUBLE_SPEND, ms, pay, runOf } from './runs.ts';
 import { click, find, get } from './user.ts';
 
@@ -11,7 +10,8 @@ const played = (mode: 'cp' | 'ap', interventions = DOUBLE_SPEND) =>
   renderPlayed(runOf({ mode, interventions: [...interventions] }), ms(4000));
 
 async function openCard(): Promise<HTMLElement> {
-  fireEvent.click(screen.getAllByRole('button', { name: 'What is CAP?' })[0]!);
+  click('More');
+  fireEvent.click(await find.button(/^What is CAP/));
   return find.dialog(says.title);
 }
 
@@ -56,29 +56,6 @@ describe('the UI’s explanation of CAP and the modes', () => {
     const after = await openCard();
     expect(verdictFor(after, 'Consistency')).toBe('This run: no, 1 violation in 2 answers.');
     expect(verdictFor(after, 'Availability')).toBe('This run: yes, 2 requests, each answered.');
-  });
-});
-
-describe('switching the consistency mode', () => {
-  const replayNoticeCount = (house: RenderedApp): number =>
-    screen.queryAllByText(house.words.free.replaying, { ignore: '.caption *' }).length;
-
-  it('a notice that the run was replayed stays visible until the user’s next action', async () => {
-    const house = await played('cp');
-    expect(replayNoticeCount(house)).toBe(0);
-    fireEvent.click(get.radio(/^AP/));
-    house.settleAfter(({ mode, replaying }) => mode === 'ap' && replaying === null);
-    expect(replayNoticeCount(house)).toBeGreaterThan(0);
-    house.actions.check('asha');
-    house.settleAfter(({ run }) => run.interventions.length > DOUBLE_SPEND.length);
-    expect(replayNoticeCount(house)).toBe(0);
-  });
-
-  it('does not announce that the run was replayed if the user has not yet injected a fault or sent a request', async () => {
-    const fresh = await played('cp', []);
-    fireEvent.click(get.radio(/^AP/));
-    fresh.settleAfter(({ mode, replaying }) => mode === 'ap' && replaying === null);
-    expect(replayNoticeCount(fresh)).toBe(0);
   });
 });
 

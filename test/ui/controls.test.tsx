@@ -78,7 +78,7 @@ it('after payments on both sides of a partition, the dashboard reports an overdr
   press('0');
   advance(house, 3);
   const row = () => get.region('Consistency');
-  expect(get.button('Overdrawn', row())).toHaveAttribute('data-grade', 'bad');
+  expect(within(row()).getByText('Overdrawn')).toHaveAttribute('data-grade', 'bad');
   await user.click(get.button('See why'));
   await house.eventually(() =>
     expect(rowsOf('Reconciliation')[0]).toBe('Below zero: owed to the wallet (1)'),

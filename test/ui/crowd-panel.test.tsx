@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { count } from '../../src/i18n/format.ts';
 import { renderApp } from './render-app.tsx';
 import { runOf } from './runs.ts';
-import { click, find } from './user.ts';
+import { change, click, find } from './user.ts';
 
 it('the overload panel counts the requests refused for overload and lists them on click', async () => {
   const house = await renderApp({ free: true });
@@ -31,17 +31,17 @@ it('the overload panel counts the requests refused for overload and lists them o
 
 it('the background traffic control shows the chosen level at once, before the run has been replayed with it', async () => {
   const house = await renderApp({ free: true, traffic: true });
-  const levels = within(screen.getByRole('radiogroup', { name: 'Traffic' }));
-  expect(levels.getByRole('radio', { name: 'Light' })).toBeChecked();
+  const levels = screen.getByRole('combobox', { name: 'Traffic' });
+  expect(levels).toHaveDisplayValue('Light');
   for (const [name, size] of [
     ['Heavy', 200],
     ['Off', 0],
   ] as const) {
-    fireEvent.click(levels.getByRole('radio', { name }));
-    expect(levels.getByRole('radio', { name })).toBeChecked();
+    change(levels, name.toLowerCase());
+    expect(levels).toHaveDisplayValue(name);
     house.until(({ scenario }) => scenario.crowd?.size === size);
   }
   act(() => house.actions.openStage('mumbai-island-cut'));
   house.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
-  expect(levels.getByRole('radio', { name: 'Scripted' })).toBeChecked();
+  expect(levels).toHaveDisplayValue('Scripted');
 });

@@ -4,7 +4,7 @@ import { describe, expect, test, vi } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { builtIn, createSimulation } from '../../src/engine/index.ts';
-import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
+import type { Availability, Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { Alternatives } from '../../src/store/compare/alternatives.ts';
 import { divergenceSteps } from '../../src/ui/text/chart-series.ts';
 import { availabilityText } from '../../src/ui/text/figures.ts';
@@ -61,7 +61,10 @@ async function simulated(house: RenderedApp, ...options: string[]): Promise<RunR
 const row = (name: string): HTMLElement => get.region(name);
 const plain = (element: Element): string => element.textContent.replaceAll('\u00a0', ' ');
 const figures = (name: string): string[] => within(row(name)).getAllByRole('button').map(plain);
-const otherFigure = (name: string): string => plain(row(name).querySelector('.live-other')!);
+const texts = (name: string, selector: string): string[] =>
+  [...row(name).querySelectorAll(selector)].map(plain);
+const otherFigures = (name: string): string[] => texts(name, '.live-other');
+const openOptions = (): void => click(/^(During|Whole run|So far)/);
 const lines = (name: string, style: string): string[] =>
   [...row(name).querySelectorAll(`.live-line${style}`)]
     .map((line) => line.getAttribute('d')!)
@@ -69,15 +72,20 @@ const lines = (name: string, style: string): string[] =>
 const DASHED = '[data-style="other"]';
 const SOLID = ':not([data-style="other"])';
 
-const percent = (share: number | null): string => `${Math.round(share! * 100)} %`;
+const percent = (share: Availability): string => availabilityText(share).replace('\u00a0', ' ');
 const millis = (value: number | null): string =>
   `${value! < 9.95 ? Math.round(value! * 10) / 10 : Math.round(value!)} ms`;
-/** Availability on each side of the partition, in the dashboard's order (smaller side first). */
-const sidesIn = ({ availability: { bySide } }: RunReport) =>
-  Object.keys(NAMES).flatMap((id) => (id in bySide ? [[id, bySide[id]!] as const] : []));
-const counted = (n: number, name: string): string => `${n} ${name}${n === 1 ? '' : 's'}`;
-const verdictOf = ({ consistency }: RunReport): string =>
-  consistency.linearizable === 'ok' ? 'Linearizable' : counted(consistency.violations, 'violation');
+const outOf = ({ answered, closed }: Availability): string => `${answered} of ${closed}`;
+type Counts = NonNullable<RunReport['outcomes']['latestFault']>;
+/** Availability on each side of the partition, in the dashboard's order (larger side first). */
+const sidesIn = ({ bySide }: Counts) =>
+  Object.entries(NAMES)
+    .flatMap(([id, name]) => (bySide[id] ? { name, ...bySide[id] } : []))
+    .toReversed();
+const sideFigures = (counts: Counts): string[] =>
+  sidesIn(counts).map((side) => `${percent(side)} ${side.name} ${outOf(side)}`);
+const inFault = async (house: RenderedApp, ...options: string[]): Promise<Counts> =>
+  (await simulated(house, ...options)).outcomes.latestFault!;
 
 describe.each([
   ['mumbai', ISLAND],
@@ -91,31 +99,24 @@ describe.each([
     'its figures in mode %s match the CLI’s, and its dashed lines show mode %s for comparison',
     async (mode, other) => {
       const house = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
-      const report = await simulated(house);
-      const { availability, consistency, latencyMs } = report;
-      expect(report.mode).toBe(mode);
-      expect(figures('Availability').map((text) => text.replace(/ \w+( now)?$/, ''))).toEqual(
-        sidesIn(report).map(([id, share]) => `${percent(share)} ${NAMES[id]}`),
-      );
-      expect(Object.keys(availability.bySide)).toHaveLength(2);
-      expect(figures('Consistency')).toEqual([
-        verdictOf(report),
-        counted(consistency.staleReads, 'stale read'),
-        counted(consistency.lostWrites, 'lost write'),
+      const ours = await inFault(house);
+      expect(get.button(/^During the partition · 4\ss$/)).toBeVisible();
+      expect(sidesIn(ours)).toHaveLength(2);
+      expect(figures('Availability')).toEqual(sideFigures(ours));
+      expect(figures('Consistency')[0]).toMatch(new RegExp(`^${ours.anomalies} anomal`));
+      expect(texts('Consistency', '.live-main')).toEqual([
+        house.words.outcomes.verdict[ours.verdict],
       ]);
-      expect(figures('Latency')).toEqual([
-        `${millis(latencyMs.write.p50)} p50`,
-        `p99 ${millis(latencyMs.write.p99)}`,
-      ]);
+      expect(figures('Latency')[0]!.split(' p99')[0]).toBe(millis(ours.latencyMs.p50));
+      expect(plain(row('Latency')).includes('delays are stretched')).toBe(scenario === 'mumbai');
 
-      const theirs = await simulated(house, '--mode', other);
+      const theirs = await inFault(house, '--mode', other);
       const name = other.toUpperCase();
-      const shares = [...new Set(sidesIn(theirs).map(([, share]) => percent(share)))];
-      expect(otherFigure('Availability').replaceAll(/(South|North) /g, '')).toBe(
-        `${name}: ${shares.join(' · ')}${shares.length === 1 ? ' on both sides' : ''}`,
+      expect(otherFigures('Availability')).toEqual(
+        sidesIn(theirs).map((side) => `${name} ${percent(side)}`),
       );
-      expect(otherFigure('Consistency')).toBe(`${name}: ${verdictOf(theirs)}`);
-      expect(otherFigure('Latency')).toBe(`${name}: ${millis(theirs.latencyMs.write.p50)}`);
+      expect(otherFigures('Consistency')).toEqual([`${name} ${theirs.anomalies}`]);
+      expect(otherFigures('Latency')).toEqual([`${name} ${millis(theirs.latencyMs.p50)}`]);
 
       const { run, playhead, otherMode } = house.state();
       const alone = createSimulation({ ...run, mode: other });
@@ -125,7 +126,7 @@ describe.each([
       const charts =
         mode === 'tunable' ? ['Availability'] : ['Availability', 'Consistency', 'Latency'];
       const dashed = charts.map((chart) => lines(chart, DASHED));
-      expect(dashed[0]).toHaveLength(3);
+      expect(dashed[0]).toHaveLength(2);
       expect(dashed).not.toEqual(charts.map((chart) => lines(chart, SOLID)));
       fireEvent.click(get.radio(new RegExp(`^${name}`)));
       house.until((state) => state.mode === other);
@@ -135,64 +136,65 @@ describe.each([
   );
 });
 
-test('after a partition heals, the dashboard restarts its availability count', async () => {
+test('before the first fault, the dashboard counts “So far” and draws no other mode', async () => {
+  await pausedAt(2400, { interventions: [cut(ISLAND)] });
+  expect(get.button('So far')).toBeVisible();
+  expect(document.querySelector(DASHED)).toBeNull();
+});
+
+test('after a repair the window stays, the charts say how things are now, and the whole run can be chosen', async () => {
   const interventions: Intervention[] = [
     cut(ISLAND),
-    { kind: 'heal', at: ms(4000), fibres: ISLAND },
-    { kind: 'crash', at: ms(4001), host: 'vashi' },
+    { kind: 'heal', at: ms(6500), fibres: ISLAND },
   ];
-  const house = await pausedAt(9000, { mode: 'ap', interventions });
-  const after = (await simulated(house)).availability.partition!.requestsAfter!;
-  const sum = (field: 'answered' | 'closed'): number =>
-    Object.values(after).reduce((all, place) => all + place[field], 0);
-  expect(after['vashi']).toMatchObject({ answered: 0 });
-  expect(row('Availability')).toHaveTextContent('answered since repair');
+  const house = await pausedAt(11_000, { mode: 'cp', interventions });
+  const { outcomes } = await simulated(house);
+  expect(get.button(/^During the partition · 4\ss, ended$/)).toBeVisible();
+  expect(figures('Availability')).toEqual(sideFigures(outcomes.latestFault!));
+  expect(get.button(/South/, row('Availability'))).toHaveAttribute('data-grade', 'bad');
+  expect(texts('Availability', '.live-end')).toEqual(['now 100 %', 'now 100 %']);
+  expect(otherFigures('Availability')).toEqual(['AP was 100 %', 'AP was 100 %']);
+  openOptions();
+  fireEvent.click(screen.getByRole('checkbox', { name: 'Count the whole run' }));
+  expect(figures('Availability')[0]).toBe(
+    `${percent(outcomes.availability)} ${outOf(outcomes.availability)}`,
+  );
+  const theirs = await simulated(house, '--mode', 'ap');
+  expect(otherFigures('Consistency')).toEqual([`AP ${theirs.outcomes.anomalies}`]);
+  fireEvent.keyDown(document.body, { key: 'Escape' });
+  expect(get.button('Whole run')).toHaveFocus();
+  expect(get.button('Whole run')).toHaveAttribute('aria-expanded', 'false');
+});
+
+test('requests to a crashed replica are listed apart from availability', async () => {
+  const house = await pausedAt(6000, {
+    mode: 'ap',
+    interventions: [{ kind: 'crash', at: ms(2000), host: 'vashi' }],
+  });
+  const { availability, down } = await inFault(house);
   expect(figures('Availability')).toEqual([
-    `${percent(sum('answered') / sum('closed'))} All clients degraded`,
-    '0 % Vashi unavailable',
+    `100 % ${outOf(availability)}`,
+    `${down} to a replica that was down`,
   ]);
 });
 
-test('the dashboard labels a crashed site unavailable even though some of its requests were answered', async () => {
-  const interventions: Intervention[] = [{ kind: 'crash', at: ms(2000), host: 'vashi' }];
-  await pausedAt(20_000, { mode: 'ap', interventions });
-  expect(figures('Availability')[1]).toMatch(/^[1-9]\d?\s% Vashi answered, so unavailable$/);
+test('when a later fault stops the answers, the chart’s end says so beside a high share', async () => {
+  const interventions = Object.entries({ vashi: 2000, bkc: 9000, andheri: 9000 }).map(
+    ([host, at]): Intervention => ({ kind: 'crash', at: ms(at), host }),
+  );
+  await pausedAt(12_500, { interventions });
+  expect(figures('Availability')[0]).toMatch(/^[6-8]\d %/);
+  expect(texts('Availability', '.live-end')).toEqual(['now 0 %']);
 });
 
-test('after a crash, the dashboard says “unavailable now” even though availability over the whole run is still high', async () => {
-  const interventions = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
-    kind: 'crash',
-    at: ms(20_000),
-    host,
-  }));
-  const house = await pausedAt(24_500, { interventions });
-  const { overall } = (await simulated(house)).availability;
-  expect(overall).toBeGreaterThan(0.75);
-  expect(figures('Availability')[0]).toBe(`${percent(overall)} All clients unavailable now`);
-  const [figure] = within(row('Availability')).getAllByRole('button');
-  expect(figure).toHaveAttribute('data-grade', 'partial');
-  expect(figure!.querySelector('small')).toHaveAttribute('data-grade', 'bad');
-});
-
-test('when Raft serves reads locally, the dashboard’s mode comparison says “Local reads may be stale”', async () => {
+test('when Raft serves reads locally, the dashboard says “Local reads may be stale”', async () => {
   const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   const run = runOf({ scenario: 'whatsapp' });
   expect(new Alternatives({ run, parked: [], shown: null, switchedTo: null }).at(0)).toBeNull();
   act(() => house.theatre.app.actions.showRun(run, ms(2000)));
   house.until(({ scenario }) => scenario.name === 'whatsapp');
   expect(await screen.findByText('Only Mumbai’s posts', {}, { timeout: 20_000 })).toBeVisible();
-  expect(otherFigure('Consistency')).toBe('Local reads may be stale');
-});
-
-test('when writes no longer succeed, the dashboard says that its latency figures are those of earlier writes', async () => {
-  const settings = [
-    ...TRAFFIC,
-    { path: 'services.main.read', value: 1 },
-    { path: 'services.main.write', value: 5 },
-  ];
-  await pausedAt(8000, { mode: 'tunable', settings, interventions: [cut(ISLAND)] });
-  expect(row('Latency')).toHaveTextContent('of earlier writes; none now');
-  expect(figures('Availability')[0]).toMatch(/South degraded$/);
+  expect(row('Consistency')).toHaveTextContent('Local reads may be stale');
 });
 
 test('while a newly opened run is still being simulated, the dashboard already shows its site names', async () => {
@@ -202,7 +204,7 @@ test('while a newly opened run is still being simulated, the dashboard already s
   house.until(({ replayed }) => (replayed?.metrics.time ?? 0) > ms(3000));
   const { scenario, replayed } = house.state();
   expect([scenario.name, replayed?.scenario.name]).toEqual(['mumbai', 'india']);
-  expect(document.querySelector('.live-shares')).toHaveTextContent(/Delhi.*Mumbai and Bengaluru/);
+  expect(document.querySelector('.live-lanes')).toHaveTextContent(/Bengaluru.*Delhi/);
 });
 
 test('after a switch to CP, the caption stops explaining earlier AP violations', async () => {
@@ -227,28 +229,27 @@ test.each([
   expect(availabilityText({ answered, closed }).replace('\u00a0', ' ')).toBe(text);
 });
 
-test('clicking a number on the dashboard lists exactly the operations that it counts', async () => {
+test('anomalies are the sum of their parts, and each number opens the requests that it counts', async () => {
   const house = await pausedAt(6000, { mode: 'ap', interventions: [cut(ISLAND)] });
-  const { availability, consistency } = await simulated(house);
-  const opened = (name: RegExp): number => {
+  const { anomalies, staleRead, bySide } = await inFault(house);
+  const parts = texts('Consistency', '.live-finding button').map((text) => Number.parseInt(text));
+  expect(parts.length).toBeGreaterThan(1);
+  expect(parts.reduce((sum, part) => sum + part)).toBe(anomalies);
+  for (const [name, total] of [
+    [/South \d+ of/, `${bySide['south']!.closed} requests · South`],
+    [/^\d+ anomalies$/, `${anomalies} anomalies`],
+    [/^\d+ stale reads$/, `${staleRead} stale reads`],
+  ] as const) {
     click(name);
-    const { listed } = house.state();
+    await house.eventually(() => expect(screen.getByRole('dialog')).toHaveTextContent(total));
     act(() => house.actions.openPanel(null));
-    return listed.length;
-  };
-  expect(opened(/South available$/)).toBe(availability.partition!.requests['south']!.closed);
-  expect(opened(/^\d+ violations$/)).toBe(consistency.violations);
-  expect(opened(/stale reads$/)).toBe(consistency.staleReads);
-  expect(consistency.staleReads).toBeGreaterThan(0);
-  const { count } = house.state().slice.meters.latency.write;
-  expect(opened(/p50$/)).toBe(count - Math.ceil(count / 2) + 1);
+  }
 });
 
-test('the dashboard explains the violation that the user caused, even if background traffic caused an earlier one', async () => {
+test('“See why” explains the violation that the user caused, even if background traffic caused an earlier one', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
   const house = await pausedAt(6000, { mode: 'ap', interventions });
   expect(house.state().slice.violations[0]!.time).toBeLessThan(ms(4000));
-  expect(row('Live metrics')).toHaveTextContent('₹700 was paid from ₹600.');
   click('See why');
   const why = await find.dialog('See why');
   expect(why.querySelector('.panel-lead')).toHaveTextContent('₹700 was paid from ₹600.');
@@ -280,18 +281,20 @@ test('clicking a chart seeks to that time without rescaling the time axis', asyn
   }
 });
 
-test('in CP mode, unticking “AP, dashed” hides the dashboard’s comparison with AP mode', async () => {
+test('in CP mode, unticking “Same run under AP” hides the dashboard’s comparison with AP mode', async () => {
   const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
-  click('Table');
+  openOptions();
+  click('The charts as a table');
   const panel = await find.dialog('The charts as a table');
   const third = (): string[] => [...get.row(/^3\ss/, panel).children].map(plain);
-  const [south, north] = house
-    .state()
-    .slice.seconds[2]!.requests.toSorted((a, b) => a.side - b.side);
+  const { series, outcomes } = house.state().slice;
+  const [south, north] = outcomes.sides.map(
+    ({ id }) => series.find(({ at }) => at === ms(3000))!.sides[id],
+  );
   const own = `South 0/${south!.closed}, North ${north!.answered}/${north!.closed}`;
   expect(third()[1]).toMatch(new RegExp(`^${own} AP: South (\\d+)/\\1,`));
   expect(third()[2]).toMatch(/^0 AP: [1-9]/);
-  fireEvent.click(within(panel).getByRole('checkbox', { name: 'AP, dashed' }));
+  fireEvent.click(within(panel).getByRole('checkbox', { name: 'Same run under AP' }));
   expect(third()[1]!.trim()).toBe(own);
   expect(document.querySelector(DASHED)).toBeNull();
 });
@@ -305,11 +308,11 @@ test('in Tunable mode, the user can set N, R and W on the dashboard, which shows
     waitForPlayhead(house);
   };
   await screen.findByText('R + W > N: quorums overlap');
-  expect(figures('Availability')[0]).toBe('0 % South unavailable');
+  expect(figures('Availability')[1]).toMatch(/^0 % South/);
   choose('R', 2);
   choose('W', 2);
   expect(screen.getByText('R + W ≤ N: quorums may miss')).toBeVisible();
-  expect(figures('Availability')[0]).toMatch(/^(9\d|100) % South/);
+  expect(figures('Availability')[1]).toMatch(/^(9\d|100) % South/);
   choose('N', 3);
   expect(screen.getByText('R + W > N: quorums overlap')).toBeVisible();
   expect(house.state().panel).toBeNull();
@@ -334,4 +337,14 @@ test('the lagging-replicas chart counts only the replicas of the service being v
     Math.max(...divergenceSteps(metrics, service).map(({ value }) => value));
   expect(Math.max(...metrics.samples.list.map(({ behind }) => behind))).toBeGreaterThan(3);
   expect([most('likes'), most('seats')]).toEqual([3, 3]);
+});
+
+test('one press on “Both pay at once” makes overlapping quorums lose an update', async () => {
+  const house = await renderFreePlay();
+  fireEvent.click(get.radio(/^Tunable/));
+  house.settleAfter(({ mode, replaying }) => mode === 'tunable' && replaying === null);
+  click('Both pay at once');
+  house.settleAfter(({ slice }) => slice.outcomes.lostWrite > 0);
+  expect(get.button('1 lost write')).toBeVisible();
+  expect(row('Consistency').querySelector('.live-main')).toHaveAttribute('data-grade', 'bad');
 });

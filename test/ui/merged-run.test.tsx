@@ -59,7 +59,7 @@ test('the dashboard, the “See why” panel and the metrics all report that sea
   house.settleAfter(({ slice }) => slice.time > 15_000_000);
   await screen.findByText('270 seats promised, there were 90.');
   const board = screen.getByLabelText('Live metrics');
-  expect(get.button('Oversold', board)).toHaveAttribute('data-grade', 'bad');
+  expect(within(board).getByText('Oversold')).toHaveAttribute('data-grade', 'bad');
   expect(house.state().slice.meters.belowZero).toBe(0);
   act(() => actions.repairAll());
   house.until(({ slice }) => slice.agree && slice.meters.belowZero !== 0);

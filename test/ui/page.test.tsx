@@ -26,10 +26,10 @@ describe('the app outside the guided intro', () => {
     house.settle();
     expect(get.region(/Asha/)).toHaveTextContent('Failed');
     expect(get.region(/Ravi/)).toHaveTextContent('Paid');
-    expect(get.button('0/1 South unavailable')).toBeVisible();
-    click('1/1 North available');
-    const dialog = screen.getByRole('dialog');
-    expect(within(dialog).getAllByRole('row')).toHaveLength(2);
+    expect(get.button('0/1 South')).toBeVisible();
+    click('1/1 North');
+    const dialog = await screen.findByRole('dialog');
+    await house.eventually(() => expect(within(dialog).getAllByRole('row')).toHaveLength(2));
     expect(dialog).toHaveTextContent('Ravi');
     expect(dialog).not.toHaveTextContent('Asha');
   });
@@ -53,7 +53,7 @@ describe('the app outside the guided intro', () => {
     act(() => house.actions.play(false));
     act(() => house.actions.setTraffic('light'));
     act(() => house.actions.look(0));
-    house.until(({ scenario, slice }) => scenario.crowd?.size === 12 && slice.time === 0);
+    house.until(({ scenario, slice }) => scenario.crowd?.size === 15 && slice.time === 0);
     expect(get.region('Live metrics')).not.toHaveTextContent('Switch traffic on');
     // This scenario has no background clients, but its own clients send requests.
     act(() => house.actions.openStage('mumbai-island-cut'));
@@ -77,8 +77,10 @@ describe('the app outside the guided intro', () => {
     house.settleAfter(({ slice, rewinding }) => !rewinding && slice.violations.length > 0);
     expect(get.region('Live metrics')).toHaveTextContent('₹700 was paid from ₹600.');
     expect(get.radio(/^AP/)).toBeChecked();
-    click('1 violation');
-    expect(within(screen.getByRole('dialog')).getAllByRole('row')).toHaveLength(2);
+    click('1 anomaly');
+    await house.eventually(() =>
+      expect(within(screen.getByRole('dialog')).getAllByRole('row')).toHaveLength(2),
+    );
     press('Escape');
     fireEvent.click(screen.getAllByRole('button', { name: 'See why' })[0]!);
     const why = get.dialog('See why');
@@ -139,7 +141,7 @@ describe('the app outside the guided intro', () => {
     house.settleAfter(({ slice }) => slice.time > (slice.phones[0]?.toldAt ?? 0) + 2_100_000);
     expect(asha).toHaveTextContent(/\d+ s ago/);
     // Client Ravi has sent no request, so his displayed balance is still the old one.
-    expect(ravi).toHaveTextContent(/₹600stale for \d+ s/);
+    expect(within(ravi).getByTitle(/^stale for \d+\ss/)).toHaveTextContent('₹600at start');
   });
 
   it('ignores single-key shortcuts when they are disabled', async () => {

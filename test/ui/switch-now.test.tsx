@@ -33,8 +33,6 @@ it('the user can switch from CP to AP in the middle of a run, and undo the switc
   const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   expect(selectedMode()).toMatch(/^CP/);
-  // The "Switch mid-run" button (`NOW`) appears only during a partition, and there is none yet.
-  expect(screen.queryByRole('button', { name: NOW })).toBeNull();
   await switchTo(house, 'AP');
   expect(switches(house)).toMatchObject([{ service: 'main', mode: 'ap' }]);
   expect(house.state().mode).toBe('cp');

@@ -3,7 +3,6 @@ import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_FIBRES } from '../../../src/engine/scenario/library/mumbai.ts';
 import type { Mode } from '../../../src/engine/index.ts';
 import { TRAFFIC_KEY } from '../../../src/store/persistence/saved.ts';
-import type { TrafficLevel } from '../../../src/store/state/state.ts';
 import type { Messages } from '../../../src/i18n/en.ts';
 import { rupees } from '../../../src/i18n/format.ts';
 import { LANGUAGE_CHOICES } from '../../../src/i18n/load.ts';
@@ -165,10 +164,15 @@ export const operationRows = (on: On): Locator => panel(on).locator('tbody tr');
 export const withoutTraffic = ({ page }: On): Promise<void> =>
   page.evaluate((key) => sessionStorage.setItem(key, 'off'), TRAFFIC_KEY);
 
-export const traffic = ({ page, words }: Visit, level: TrafficLevel): Locator =>
-  page
-    .getByRole('radiogroup', { name: words.traffic.label })
-    .getByRole('radio', { name: words.traffic[level], exact: true });
+export const traffic = ({ page, words }: Visit): Locator =>
+  page.getByRole('combobox', { name: words.traffic.label, exact: true });
+
+/** Opens the menu into which a small screen folds most of the bar. Does nothing on a wide screen. */
+export async function unfoldBar({ page }: On): Promise<void> {
+  await page.locator('.bar-time').waitFor({ state: 'attached' });
+  const folded = page.locator('.bar-menu > [aria-expanded=false]');
+  if (await folded.isVisible()) await folded.click();
+}
 
 /** Skips the guided intro and waits for the playground. Background traffic is off unless `traffic` is set. */
 export async function skip(on: Visit, options: { readonly traffic?: boolean } = {}): Promise<void> {

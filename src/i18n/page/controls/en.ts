@@ -9,6 +9,7 @@ export const en = {
     redo: 'Redo',
     others: 'Other controls',
     bothPay: 'Both pay at once',
+    explain: 'Explanation',
     repairAll: 'Repair all',
     beside: 'Side by side',
     share: 'Share',

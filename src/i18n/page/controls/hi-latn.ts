@@ -10,6 +10,7 @@ export const hiLatn: ControlMessages = {
     redo: 'Redo',
     others: 'Baaki controls',
     bothPay: 'Dono saath pay karein',
+    explain: 'Poori baat',
     repairAll: 'Sab repair',
     beside: 'Saath-saath',
     share: 'Share',

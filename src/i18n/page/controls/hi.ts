@@ -10,6 +10,7 @@ export const hi: ControlMessages = {
     redo: 'Redo',
     others: 'बाक़ी कंट्रोल',
     bothPay: 'दोनों साथ पेमेंट करें',
+    explain: 'पूरी बात',
     repairAll: 'सब रिपेयर',
     beside: 'साथ-साथ',
     share: 'शेयर',

@@ -1,12 +1,15 @@
 /** The large main caption, an ARIA live region. Its height is fixed so that nothing below it moves. */
+import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { useApp, useScreen, useShell } from '../../base/context.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
 import { linkTerms } from '../../base/terms.tsx';
 import { captionText, plainCaption } from '../../text/caption-text.ts';
 import { useFlowCaption } from './use-flow-caption.ts';
 import './caption.css';
 
-/** Characters that fit on two caption lines on a wide screen. */
+/** Characters that fit on one line as a headline, and on two lines as a sentence. */
+const HEADLINE = 44;
 const LONG = 85;
 
 /** Inserts a no-break space before each amount, so that no line starts with an amount. */
@@ -30,6 +33,9 @@ export function Caption() {
     <p
       className="caption"
       data-long={long}
+      data-headline={
+        (!opening && (text.small !== null || text.main.length <= HEADLINE)) || undefined
+      }
       data-told={opening && override !== null}
       aria-live="polite"
       aria-atomic="true"
@@ -39,6 +45,7 @@ export function Caption() {
         {text.aside !== null && <small className="caption-aside"> {linkTerms(text.aside)}</small>}
       </span>
       {text.small !== null && <small>{linkTerms(text.small)}</small>}
+      {text.small !== null && !opening && <Unfold label={words.bar.explain} />}
       {button && (
         <button
           type="button"
@@ -50,5 +57,21 @@ export function Caption() {
         </button>
       )}
     </p>
+  );
+}
+
+/** A small phone shows the line under the headline only on request. */
+function Unfold({ label }: { readonly label: string }) {
+  const [open, setOpen] = useState(false);
+  return (
+    <button
+      type="button"
+      className="caption-unfold"
+      aria-label={label}
+      aria-expanded={open}
+      onClick={() => setOpen(!open)}
+    >
+      <ToolIcon kind="down" />
+    </button>
   );
 }

@@ -1,4 +1,5 @@
 import { Fragment } from 'react';
+import type { ReactNode } from 'react';
 import { focusOf } from '../../../store/run/focus.ts';
 import { hasScriptedClients } from '../../../store/run/traffic.ts';
 import type { Messages } from '../../../i18n/en.ts';
@@ -7,7 +8,7 @@ import { useApp, useMessages } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { anomalyPoints, divergenceSteps } from '../../text/chart-series.ts';
 import { behindLabel, isOverdrawn } from '../../text/figures.ts';
-import { anomalyParts, verdictOf } from '../../text/outcomes.ts';
+import { anomalyParts, anomalyText, verdictOf } from '../../text/outcomes.ts';
 import { Chart } from './chart.tsx';
 import { GradeMark } from './grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';
@@ -25,7 +26,7 @@ const COLOURS = {
 } as const;
 
 /** The sentence under a verdict that has no anomalies to list. */
-function explanationOf(words: Messages, view: DashboardView, isLesson: boolean): string {
+function explanationOf(words: Messages, view: DashboardView, isLesson: boolean): ReactNode {
   const { scenario, metrics, outcomes, isOrdered } = view;
   const { consistency: says } = view.says;
   const { merges, isRegister } = focusOf(scenario);
@@ -33,7 +34,12 @@ function explanationOf(words: Messages, view: DashboardView, isLesson: boolean):
   if (isOverdrawn(scenario, metrics)) return says.belowZero;
   if (merges) return isOrdered ? says.ordered : says.merging;
   if (!isRegister) return says.unchecked;
-  if (outcomes.verdict === 'linearizable') return says.explained({ answers: outcomes.correct });
+  if (outcomes.verdict === 'linearizable')
+    return (
+      <Figure view={view} opens={{ figure: 'correct' }}>
+        {says.explained({ answers: outcomes.correct })}
+      </Figure>
+    );
   if (outcomes.verdict === 'noAnomaly') return says.outside;
   if (outcomes.verdict !== 'noAnswers') return words.verdict.notKnown;
   if (outcomes.requests > 0) return words.verdict.nobodyAnswered;
@@ -110,6 +116,9 @@ export function ConsistencyRow({ view }: ViewProps) {
             </Figure>
           </Fragment>
         ))}
+        {anomalies === 1 &&
+          outcomes.example &&
+          `: ${anomalyText(words, scenario, outcomes.example)}`}
         {overwritten > 0 && (
           <>
             {' · '}
