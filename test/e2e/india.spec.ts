@@ -39,6 +39,7 @@ test('@touch on the India map, dragging across network links partitions Delhi', 
   await expect(on.caption({ page })).toContainText('Delhi is cut off. Delhi has no majority');
   await expect(on.chip({ page }, 'delhi')).toContainText('3 of 9 replicas');
 
+  await on.unfoldBar({ page });
   await on.button({ page }, words.bar.undo).click();
   await expect(on.caption({ page })).toContainText(words.free.act);
   await page.keyboard.press('2');

@@ -3,6 +3,7 @@ import { en as editor } from '../../src/i18n/editor/en.ts';
 import { en as lanes } from '../../src/i18n/compare/en.ts';
 import { openFreePlay, openRun, runOf, waitForFreePlay } from './run-by-link.ts';
 import { openMenu } from './steps/page.ts';
+import { unfoldBar } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -10,12 +11,13 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const beside = (page: Page) => page.getByRole('region', { name: lanes.title });
 const own = (page: Page) => page.getByRole('dialog', { name: editor.title });
 
-test('the side-by-side view opens in one click and the editor in two @touch @prove', async ({
+test('the side-by-side view opens from the bar and the editor in two clicks @touch @prove', async ({
   page,
 }) => {
   await page.goto('./');
   await page.getByRole('button', { name: 'Skip' }).first().click();
   await waitForFreePlay(page);
+  await unfoldBar({ page });
   await page.getByRole('button', { name: 'Side by side', exact: true }).click({ timeout: 5000 });
   await expect(beside(page)).toBeVisible();
   await page.goBack();

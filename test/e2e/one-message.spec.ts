@@ -3,6 +3,7 @@ import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { expectSameReplay, openRun, pay, readShareLink, runOf } from './run-by-link.ts';
+import { unfoldBar } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -61,6 +62,7 @@ for (const way of ['mouse', 'finger'] as const) {
     };
     await press(message.drop);
     await expect(page.locator('.toast')).toContainText('Dropped: Asha’s request');
+    await unfoldBar({ page });
     await page.locator('footer.bar').getByRole('button', { name: words.bar.undo }).click();
     await expect(page.locator('.toast')).toContainText('As if it never happened');
     await press(message.double);

@@ -59,6 +59,7 @@ test('the report opened from the dashboard shows the run’s anomaly counts, and
   const simulation = replayed(run, 15_000_000);
   const { violations, staleReads, lostWrites } = simulation.measures();
   await openRun(page, run, 15_000_000);
+  await page.getByRole('button', { name: /^During the/ }).click();
   await on.button({ page }, says.report.title).click();
   const panel = on.panel({ page });
   const totals = { violations: violations.length, staleReads, lostWrites: lostWrites.length };

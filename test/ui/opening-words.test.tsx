@@ -28,12 +28,13 @@ function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
       note(state);
       return state.asked !== null;
     });
-    expect(caption()).toContain(said.get(house.state().openingStep ?? 'end'));
-    if (house.state().asked === 'doors') return said;
+    expect(caption()).toContain([...said.values()].at(-1));
+    const { asked } = house.state();
+    if (asked === 'doors') return said;
     house.actions.proceed();
     house.until((state) => {
       note(state);
-      return state.asked === null;
+      return state.asked !== asked;
     });
   }
 }
@@ -113,7 +114,7 @@ describe('the guided intro', () => {
     expect(textsOf(order.children)).toEqual(['Asha paid ₹100', 'Ravi saw ₹500', 'Ravi paid ₹300']);
   });
 
-  it('waits for the user to act at exactly five steps', async () => {
+  it('waits for the user at each action and each key sentence', async () => {
     const house = await renderApp();
     const labels: Partial<Record<OpeningStepId, string>> = {};
     house.until((state) => {
@@ -123,7 +124,15 @@ describe('the guided intro', () => {
       }
       return state.asked === 'doors';
     });
-    expect(Object.keys(labels)).toEqual(['cut', 'ask', 'rule', 'repair', 'settled']);
+    expect(Object.keys(labels)).toEqual([
+      'cut',
+      'ask',
+      'refused',
+      'rule',
+      'verdict',
+      'repair',
+      'settled',
+    ]);
   });
 });
 

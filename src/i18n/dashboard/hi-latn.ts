@@ -61,7 +61,7 @@ export const hiLatn: DashboardMessages = {
     p50: 'p50',
     p99: 'p99',
     noAnswers: 'koi jawab nahi',
-    stretched: 'Mumbai ke delay badhaye gaye hain',
+    stretched: 'Mumbai ke delay badhaye hain',
     chart: 'Chart: har second ki median latency',
   },
   axis: { cut: 'cut', fault: 'fault', now: 'abhi', was: 'tab' },

@@ -6,6 +6,7 @@ import { en as words } from '../../../src/i18n/en.ts';
 import { en as hands } from '../../../src/i18n/faults/en.ts';
 import { draw, finger, loopAround, mouse, rendered } from './strokes.ts';
 import type { Pen } from './strokes.ts';
+import { unfoldBar } from './page.ts';
 
 export type InputMethod = 'mouse' | 'touch' | 'keyboard';
 export const INPUT_METHODS: readonly InputMethod[] = ['mouse', 'touch', 'keyboard'];
@@ -103,7 +104,7 @@ export class UserDriver {
   undo(): Promise<void> {
     return this.way === 'keyboard'
       ? this.page.keyboard.press('u')
-      : this.press(this.bar(words.bar.undo));
+      : unfoldBar(this).then(() => this.press(this.bar(words.bar.undo)));
   }
 
   redo(): Promise<void> {

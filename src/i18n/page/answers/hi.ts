@@ -1,4 +1,4 @@
-import { count, duration, exactMoment, moment, rupees } from '../../format.ts';
+import { count, duration, exactMoment, moment, rupees, wholeSeconds } from '../../format.ts';
 import { seconds } from '../../grammar/hi.ts';
 import type { AnswerMessages } from './en.ts';
 
@@ -11,7 +11,7 @@ export const hi: AnswerMessages = {
     now: 'अभी-अभी',
     ago: (p) => `${seconds(p.age)} पहले का`,
     fromStartShort: 'शुरू से',
-    agoShort: (p) => `${seconds(p.age)} पहले`,
+    agoShort: (p) => `${wholeSeconds(p.age)} पहले`,
     payLabel: (p) => `${p.name}: ${rupees(p.amount)} का पेमेंट`,
     check: 'बैलेंस',
     checkLabel: (p) => `${p.name}: बैलेंस देखिए`,

@@ -207,7 +207,7 @@ function FreeBar() {
           className="bar-menu"
           label={
             <>
-              <ToolIcon kind={room ? 'down' : 'more'} />
+              <ToolIcon kind="more" />
               <span className="sr-only">{words.bar.others}</span>
             </>
           }

@@ -63,7 +63,7 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
   const { says, scenario, metrics, outcomes } = view;
   const share = side ?? outcomes.availability;
   const grade = outcomeGrade(outcomes, share);
-  const colour = side ? `var(--group-${side.pattern})` : 'var(--ink2)';
+  const colour = side ? `var(--group-${side.pattern})` : 'var(--act)';
   const recent = recentRequests(metrics, side?.id);
   const isNews =
     recent.closed > 0 && (view.isPast || availabilityGrade(recent) !== availabilityGrade(share));

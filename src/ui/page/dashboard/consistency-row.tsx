@@ -98,7 +98,7 @@ export function ConsistencyRow({ view }: ViewProps) {
           label={
             isCounted ? says.chart : `${says.mergingChart} (${behindLabel(view.says, scenario)})`
           }
-          colour={COLOURS[isCounted ? grade : 'partial']}
+          colour={COLOURS[isCounted ? grade : 'none']}
           leastMax={LEAST_MAX}
           steps={!isCounted}
           pointsOf={pointsOf}
