@@ -1,4 +1,4 @@
-import { count, plural } from '../format.ts';
+import { count } from '../format.ts';
 
 export const en = {
   label: 'Live metrics',
@@ -13,7 +13,6 @@ export const en = {
     waiting: 'requests are waiting',
     noRequests: 'no requests yet',
     only: (p: { service: string }) => `Only ${p.service}`,
-    inPartition: 'in the partition',
     chart: 'Chart: share of requests answered each second',
   },
   consistency: {
@@ -21,34 +20,18 @@ export const en = {
     gloss: 'as if one copy',
     mergingGloss: 'data that merges',
     orderedGloss: 'writes in one order',
-    linearizable: 'Linearizable',
-    notLinearizable: 'Not linearizable',
-    notChecked: 'Not checked',
     unchecked: 'The scoreboard checks the money instead: does it add up?',
-    undecided: 'Not decided',
-    noAnswers: 'No answers yet',
-    converged: 'Converged',
-    oversold: 'Oversold',
-    overdrawn: 'Overdrawn',
-    diverged: (p: { n: number }) =>
-      p.n === 0 ? 'Diverged' : `${plural(p.n, 'replica', 'replicas')} behind`,
-    violations: (p: { n: number }) => plural(p.n, 'violation', 'violations'),
-    staleReads: (p: { n: number }) => plural(p.n, 'stale read', 'stale reads'),
-    lostWrites: (p: { n: number }) => plural(p.n, 'lost write', 'lost writes'),
-    names: { violations: 'violations', staleReads: 'stale reads', lostWrites: 'lost writes' },
     explained: (p: { answers: number }) =>
       p.answers === 1
         ? 'The one answer is consistent.'
         : `One order explains all ${count(p.answers)} answers.`,
     outside: 'The run has anomalies outside this window.',
-    lostUnseen: (p: { answers: number }) =>
-      `No answer reveals the lost writes: one order explains all ${count(p.answers)}.`,
     localReads: 'Local reads may be stale',
     idle: 'Switch traffic on, or use a phone.',
     merging: 'Replicas may differ for a while; their changes merge.',
     ordered: 'A majority orders the writes; a replica that is behind catches up.',
     belowZero: 'Merging kept every write, and the total fell below zero.',
-    perSecond: 'violations/s',
+    runningTotal: 'Anomalies so far',
     behind: 'replicas behind',
     behindAnywhere: 'replicas behind, any data',
     chart: 'Chart: running total of anomalies',

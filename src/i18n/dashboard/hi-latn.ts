@@ -1,4 +1,4 @@
-import { count, plural } from '../format.ts';
+import { count } from '../format.ts';
 import type { DashboardMessages } from './en.ts';
 
 export const hiLatn: DashboardMessages = {
@@ -14,7 +14,6 @@ export const hiLatn: DashboardMessages = {
     waiting: 'requests wait mein hain',
     noRequests: 'abhi koi request nahi',
     only: (p) => `Sirf ${p.service}`,
-    inPartition: 'partition ke dauran',
     chart: 'Chart: har second kitni requests ka jawab mila',
   },
   consistency: {
@@ -22,34 +21,19 @@ export const hiLatn: DashboardMessages = {
     gloss: 'jaise ek hi copy ho',
     mergingGloss: 'merge hone wala data',
     orderedGloss: 'writes ek order mein',
-    linearizable: 'Linearizable',
-    notLinearizable: 'Linearizable nahi',
-    notChecked: 'Check nahi hua',
     unchecked: 'Iski jagah scoreboard paison ka hisaab check karta hai.',
-    undecided: 'Abhi tay nahi',
-    noAnswers: 'Abhi jawab nahi',
-    converged: 'Converged',
-    oversold: 'Stock se zyada bika',
-    overdrawn: 'Overdraft hua',
-    diverged: (p) => (p.n === 0 ? 'Diverged' : `${plural(p.n, 'replica')} peeche`),
-    violations: (p) => plural(p.n, 'violation'),
-    staleReads: (p) => plural(p.n, 'stale read'),
-    lostWrites: (p) => plural(p.n, 'lost write'),
-    names: { violations: 'violations', staleReads: 'stale reads', lostWrites: 'lost writes' },
     explained: (p) =>
       p.answers === 1
         ? 'Ek hi jawab aaya hai, aur woh sahi hai.'
         : `Saare ${count(p.answers)} jawab ek order mein sahi baithte hain.`,
     outside: 'Is window ke bahar run mein anomalies hain.',
-    lostUnseen: (p) =>
-      `Lost writes kisi jawab mein nahi dikhte: saare ${count(p.answers)} ek order mein baithte hain.`,
     localReads: 'Local read: stale mumkin',
     idle: 'Traffic chalu kijiye, ya phone se kuch kijiye.',
     merging: 'Replicas kuch der alag reh sakte hain; unke changes merge ho jaate hain.',
     ordered:
       'Writes ka order majority tay karti hai; peeche wala replica baad mein barabar ho jaata hai.',
     belowZero: 'Merge mein har write bacha, aur total zero se neeche chala gaya.',
-    perSecond: 'violations/s',
+    runningTotal: 'Ab tak anomalies',
     behind: 'replicas peeche',
     behindAnywhere: 'replicas peeche, koi bhi data',
     chart: 'Chart: ab tak ki kul anomalies',

@@ -1,4 +1,4 @@
-import { count, plural } from '../format.ts';
+import { count } from '../format.ts';
 import type { DashboardMessages } from './en.ts';
 
 export const hi: DashboardMessages = {
@@ -14,7 +14,6 @@ export const hi: DashboardMessages = {
     waiting: 'रिक्वेस्ट इंतज़ार में हैं',
     noRequests: 'अभी कोई रिक्वेस्ट नहीं',
     only: (p) => `सिर्फ़ ${p.service}`,
-    inPartition: 'partition के दौरान',
     chart: 'चार्ट: हर सेकंड कितनी रिक्वेस्ट का जवाब मिला',
   },
   consistency: {
@@ -22,32 +21,18 @@ export const hi: DashboardMessages = {
     gloss: 'जैसे एक ही कॉपी हो',
     mergingGloss: 'मर्ज होने वाला डेटा',
     orderedGloss: 'write एक क्रम में',
-    linearizable: 'Linearizable',
-    notLinearizable: 'Linearizable नहीं',
-    notChecked: 'जाँच नहीं हुई',
     unchecked: 'इसकी जगह स्कोरबोर्ड पैसों का हिसाब जाँचता है।',
-    undecided: 'अभी तय नहीं',
-    noAnswers: 'अभी जवाब नहीं',
-    converged: 'Converged',
-    oversold: 'स्टॉक से ज़्यादा बिका',
-    overdrawn: 'ओवरड्राफ़्ट हुआ',
-    diverged: (p) => (p.n === 0 ? 'Diverged' : `${count(p.n)} replica पीछे`),
-    violations: (p) => plural(p.n, 'violation', 'violations'),
-    staleReads: (p) => plural(p.n, 'stale read', 'stale reads'),
-    lostWrites: (p) => plural(p.n, 'lost write', 'lost writes'),
-    names: { violations: 'violations', staleReads: 'stale reads', lostWrites: 'lost writes' },
     explained: (p) =>
       p.answers === 1
         ? 'एक ही जवाब आया है, और वह सही है।'
         : `सारे ${count(p.answers)} जवाब एक क्रम में सही बैठते हैं।`,
     outside: 'इस अवधि के बाहर रन में anomalies हैं।',
-    lostUnseen: (p) => `Lost write किसी जवाब में नहीं दिखते: सारे ${count(p.answers)} एक क्रम में बैठते हैं।`,
     localReads: 'Local read: stale संभव',
     idle: 'ट्रैफ़िक चालू कीजिए, या फ़ोन से कुछ कीजिए।',
     merging: 'Replica कुछ देर अलग रह सकते हैं; उनके बदलाव मर्ज हो जाते हैं।',
     ordered: 'Write का क्रम majority तय करती है; पीछे वाला replica बाद में बराबर हो जाता है।',
     belowZero: 'मर्ज में हर write बचा, और टोटल शून्य से नीचे चला गया।',
-    perSecond: 'violations/s',
+    runningTotal: 'अब तक anomalies',
     behind: 'replica पीछे',
     behindAnywhere: 'replica पीछे, कोई भी डेटा',
     chart: 'चार्ट: अब तक की कुल anomalies',

@@ -90,7 +90,6 @@ export function initialSummary(scenario: Scenario): RunSummary {
     freshness: { fresh: 0, reads: 0 },
     epoch: { since: 0, switched: false, verdict: 'ok', violations: 0 },
     periods: [{ since: 0, until: null, sides: [], byPlace: [] }],
-    seconds: [],
     outcomes: NO_OUTCOMES,
     wholeRun: NO_OUTCOMES,
     series: [],

@@ -1,7 +1,7 @@
 import type { ClientId, Micros, OperationRecord } from '../../engine/index.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { isServed } from '../../engine/internal.ts';
-import { leadingViolation, outcomesOf, witnessesOf } from './recounts.ts';
+import { outcomesOf } from './recounts.ts';
 import { RunningCount } from './running-count.ts';
 
 /** Counts of the completed requests that clients at one site sent to one replica. */
@@ -63,6 +63,4 @@ export function requestsSinceCut({
 /** Counts a prefetched run's operations in advance, so that showing the run later is fast. */
 export function countAhead(slice: RunSummary): void {
   outcomesOf(slice.operations);
-  const violation = leadingViolation(slice);
-  if (violation) witnessesOf(violation, slice.operations);
 }

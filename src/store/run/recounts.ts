@@ -1,4 +1,4 @@
-/** Incrementally computes the history statistics that the dashboard and the map need on every update. */
+/** Incrementally computes the history statistics that the opening and the map need on every update. */
 import { isServed } from '../../engine/internal.ts';
 import type { FoundViolation, OperationRecord } from '../../engine/index.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
@@ -59,39 +59,4 @@ export function leadingViolation(
   return (
     violation ?? own.find(({ operations }) => record && operations.includes(record.id)) ?? own[0]
   );
-}
-
-/** Collects the operations involved in a linearizability violation, plus any others that read the same versions. */
-class Witnesses {
-  readonly violation: FoundViolation;
-  readonly positions = new Set<number>();
-  private readonly named: ReadonlySet<number>;
-  private readonly versions: ReadonlySet<number | undefined>;
-
-  constructor(violation: FoundViolation, operations: Operations) {
-    const { blame, versions, edges } = violation;
-    this.violation = violation;
-    this.named = new Set([blame, ...versions, ...edges.map(({ to }) => to)]);
-    this.versions = new Set([...versions, operations.find(({ id }) => id === blame)?.seen?.id]);
-  }
-
-  began({ id }: OperationRecord, position: number): void {
-    if (this.named.has(id)) this.positions.add(position);
-  }
-
-  closed({ seen, op }: OperationRecord, position: number): void {
-    if (seen && this.versions.has(seen.id) && op.key === this.violation.key)
-      this.positions.add(position);
-  }
-}
-
-const witnesses = new RunningCount<Witnesses>();
-
-export function witnessesOf(violation: FoundViolation, operations: Operations): Operations {
-  const { positions } = witnesses.of(
-    operations,
-    () => new Witnesses(violation, operations),
-    (known) => known.violation === violation,
-  );
-  return [...positions].toSorted((a, b) => a - b).map((position) => operations[position]!);
 }

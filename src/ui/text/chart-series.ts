@@ -1,6 +1,6 @@
 import { SECOND } from '../../engine/internal.ts';
 import type { OutcomeSecond } from '../../engine/internal.ts';
-import type { Availability, Micros, SecondSummary } from '../../engine/index.ts';
+import type { Availability, Micros } from '../../engine/index.ts';
 import type { Metrics } from '../../store/state/state.ts';
 import { sumAvailability } from './figures.ts';
 
@@ -75,19 +75,4 @@ export function latencyPoints(metrics: Metrics): ChartPoint[] {
     p50 === null ? [] : { at, value: p50 },
   );
   return heldUntil(Math.min(metrics.time, (points.at(-1)?.at ?? 0) + 2 * SECOND), points);
-}
-
-/** Counts the requests that finished in one second: per side during a partition, otherwise in total. */
-export function requestsIn({ periods }: Metrics, { requests }: SecondSummary) {
-  return [...new Set(requests.map(({ period }) => period))].flatMap((period) => {
-    const own = requests.filter((one) => one.period === period);
-    const { sides } = periods[period]!;
-    return (sides.length > 1 ? sides : [null])
-      .map((side) => ({
-        period,
-        side,
-        ...sumAvailability(own.filter((one) => !side || one.side === side.id)),
-      }))
-      .filter(({ closed }) => closed > 0);
-  });
 }

@@ -44,16 +44,6 @@ export const sumAvailability = (counts: readonly Availability[]): Availability =
 export const sideColour = ({ pattern }: Pick<ShownSide, 'pattern'>): string =>
   `var(--led-side-${pattern})`;
 
-/** False for a partition side that serves no clients, and so has no availability to show. */
-export const hasClients = (
-  { clients, services }: Scenario,
-  { closed, hosts }: ShownSide,
-): boolean =>
-  closed > 0 ||
-  hosts.length === 0 ||
-  clients.length === 0 ||
-  clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
-
 /** Returns the title of the chart of lagging replicas, using a broader wording if the service has several data types. */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
   const { service } = focusOf(scenario);
@@ -63,32 +53,3 @@ export function behindLabel({ consistency }: DashboardMessages, scenario: Scenar
 
 export const isOverdrawn = (scenario: Scenario, { wentBelowZero }: Metrics): boolean =>
   wentBelowZero && focusOf(scenario).kept === 'rupees';
-
-export interface Consistency {
-  readonly grade: Grade;
-  /** "Linearizable", the number of violations or, for CRDT data, the extent of divergence. */
-  readonly text: string;
-}
-
-export function consistencyOf(
-  { consistency: messages }: DashboardMessages,
-  scenario: Scenario,
-  metrics: Metrics,
-): Consistency {
-  const { verdict, violations, byPlace, agree, replicasBehind, oversold } = metrics;
-  // Overselling is rated bad even if the replicas have converged.
-  if (oversold) return { grade: 'bad', text: messages.oversold };
-  if (isOverdrawn(scenario, metrics)) return { grade: 'bad', text: messages.overdrawn };
-  const { merges, isRegister } = focusOf(scenario);
-  if (merges) {
-    return agree
-      ? { grade: 'good', text: messages.converged }
-      : { grade: 'partial', text: messages.diverged({ n: replicasBehind }) };
-  }
-  if (!isRegister) return { grade: 'none', text: messages.notChecked };
-  if (violations > 0) return { grade: 'bad', text: messages.violations({ n: violations }) };
-  if (verdict === 'violated') return { grade: 'bad', text: messages.notLinearizable };
-  if (verdict === 'unknown') return { grade: 'none', text: messages.undecided };
-  if (sumAvailability(byPlace).answered === 0) return { grade: 'none', text: messages.noAnswers };
-  return { grade: 'good', text: messages.linearizable };
-}

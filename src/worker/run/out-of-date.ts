@@ -66,11 +66,13 @@ function firstOf<T>(all: readonly T[], isMissed: (one: T) => boolean): T {
 }
 
 function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): Micros | null {
+  // The replicas' versions share most of their ancestors, and a busy wallet has thousands.
+  const walked = new Set<VersionId>([INITIAL]);
   const missed = missedBy(simulation, known, livingVersions(simulation, key)).flatMap((version) =>
-    chainOf(simulation, version),
+    chainOf(simulation, version, walked),
   );
   if (missed.length === 0) return null;
-  const own = new Set(chainOf(simulation, known));
+  const own = new Set(chainOf(simulation, known, new Set([INITIAL])));
   return missed.reduce(
     (first, one) =>
       one.outcome === 'ok' && one.op.f !== 'read' && one.op.key === key && !own.has(one)
@@ -82,11 +84,16 @@ function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): M
 
 /**
  * Returns the operations that `version` depends on. A blind write is assumed to depend on every operation that finished
- * before it began.
+ * before it began. Stops at a version in `walked`, and adds those that it passes.
  */
-function chainOf(simulation: Simulation, version: VersionId): OperationRecord[] {
+function chainOf(
+  simulation: Simulation,
+  version: VersionId,
+  walked: Set<VersionId>,
+): OperationRecord[] {
   const chain: OperationRecord[] = [];
-  for (let at = version; at !== INITIAL;) {
+  for (let at = version; !walked.has(at);) {
+    walked.add(at);
     const made = simulation.operation(at);
     if (!made) break;
     chain.push(made);

@@ -169,7 +169,7 @@ const VOLATILE_FIELDS = [
 
 /** Serialises a run summary to detect changes: two summaries with the same string look the same on screen. */
 export function sliceKey(slice: RunSummary): string {
-  const { operations, violations, lostWrites, seconds: _, series: _series, ...rest } = slice;
+  const { operations, violations, lostWrites, series: _, ...rest } = slice;
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
   // Comparing lengths is enough: an operation may finish without changing a length, but it changes `rest.meters`.
   const lengths = [operations.length, violations.length, lostWrites.length];
@@ -200,7 +200,7 @@ export function takeSlice(
     freshness,
     epoch,
     periods: _periods,
-    seconds,
+    seconds: _seconds,
     underRule: _,
     ...measures
   } = measured;
@@ -227,7 +227,6 @@ export function takeSlice(
     formal,
     freshness,
     epoch,
-    seconds,
     sold: soldOf(scenario, () => simulation.history),
     cuts,
     cutSince: cutSinceOf(run, simulation),

@@ -1,13 +1,5 @@
 import { namedPeriods } from '../../engine/index.ts';
-import type {
-  Measures,
-  Micros,
-  NamedPeriod,
-  NamedSide,
-  Scenario,
-  SecondSummary,
-  Verdict,
-} from '../../engine/index.ts';
+import type { Measures, Micros, NamedPeriod, NamedSide, Scenario } from '../../engine/index.ts';
 import type { Outcomes, RunOutcomes } from '../../engine/internal.ts';
 import { patternsOf } from './groups.ts';
 import type { Group, RunSummary } from './slice-types.ts';
@@ -37,13 +29,7 @@ export const outcomesIn = (
   isWholeRun: boolean,
 ): ShownOutcomes => (isWholeRun ? figures.wholeRun : figures.outcomes);
 
-export interface Metrics
-  extends Figures, Pick<Measures, 'byPlace' | 'staleReads' | 'agree' | 'samples'> {
-  readonly seconds: readonly SecondSummary[];
-  readonly verdict: Verdict;
-  readonly violations: number;
-  readonly lostWrites: number;
-  readonly writeLatency: Measures['latency']['write'];
+export interface Metrics extends Figures, Pick<Measures, 'agree' | 'samples'> {
   /** The number of live replicas that lack the newest version of some key. */
   readonly replicasBehind: number;
   /** If a stock counter (a CRDT) was oversold, the amounts sold and available. Otherwise null. */
@@ -62,14 +48,8 @@ export function shownPeriods(scenario: Scenario, periods: Measures['periods']): 
   });
 }
 
-type Source = Pick<
-  RunSummary,
-  keyof Figures | 'seconds' | 'verdict' | 'violations' | 'lostWrites' | 'agree' | 'sold'
->;
-type Meters = Pick<
-  Measures,
-  'byPlace' | 'staleReads' | 'latency' | 'divergence' | 'samples' | 'belowZero'
->;
+type Source = Pick<RunSummary, keyof Figures | 'agree' | 'sold'>;
+type Meters = Pick<Measures, 'divergence' | 'samples' | 'belowZero'>;
 
 export const metricsFrom = (source: Source, meters: Meters): Metrics => ({
   time: source.time,
@@ -78,13 +58,6 @@ export const metricsFrom = (source: Source, meters: Meters): Metrics => ({
   wholeRun: source.wholeRun,
   series: source.series,
   breaksInvariant: source.breaksInvariant,
-  seconds: source.seconds,
-  byPlace: meters.byPlace,
-  verdict: source.verdict,
-  violations: source.violations.length,
-  staleReads: meters.staleReads,
-  lostWrites: source.lostWrites.length,
-  writeLatency: meters.latency.write,
   agree: source.agree,
   replicasBehind: meters.divergence.replicas,
   samples: meters.samples,

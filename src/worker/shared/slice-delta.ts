@@ -1,11 +1,5 @@
 /** Delta encoding of run summaries: their long lists mostly grow, so the worker sends only changed items. */
-import type {
-  FoundViolation,
-  LostWrite,
-  OperationRecord,
-  Run,
-  SecondSummary,
-} from '../../engine/index.ts';
+import type { FoundViolation, LostWrite, OperationRecord, Run } from '../../engine/index.ts';
 import type { OutcomeSecond } from '../../engine/internal.ts';
 import { Packer, Unpacker } from './packed.ts';
 import type { Packed } from './packed.ts';
@@ -16,12 +10,13 @@ export interface ListDelta<T> {
   readonly changed: readonly (readonly [number, T])[];
 }
 
+type Findings = readonly [ListDelta<FoundViolation>, ListDelta<LostWrite>];
+
 export interface SliceDelta extends Omit<RunSummary, keyof Lists> {
   readonly operations: { readonly length: number; readonly changed: Packed };
-  readonly violations: ListDelta<FoundViolation>;
-  readonly lostWrites: ListDelta<LostWrite>;
+  /** `Findings` as JSON, which parses several times faster than a structured clone of thousands of small objects. */
+  readonly findings: string;
   readonly series: ListDelta<OutcomeSecond>;
-  readonly seconds: ListDelta<SecondSummary>;
 }
 
 export function listDelta<T>(
@@ -51,9 +46,9 @@ export function applyListDelta<T>(
 }
 
 /** The run summary's lists that are sent as deltas. The worker and the page each keep the previous version. */
-type Lists = Pick<RunSummary, 'operations' | 'violations' | 'lostWrites' | 'seconds' | 'series'>;
+type Lists = Pick<RunSummary, 'operations' | 'violations' | 'lostWrites' | 'series'>;
 
-const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], seconds: [], series: [] };
+const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], series: [] };
 
 /** True if two records describe the same operation in the same state, even across simulation clones. */
 const isSameState = (sent: OperationRecord | undefined, now: OperationRecord): boolean =>
@@ -72,51 +67,37 @@ export class SliceSender {
     const isAlike = run && run === this.run ? isSameState : undefined;
     this.run = run;
     const { sent } = this;
-    const { operations, violations, lostWrites, seconds, series } = slice;
-    this.sent = { operations, violations, lostWrites, seconds, series };
+    const { operations, violations, lostWrites, series, ...rest } = slice;
+    this.sent = { operations, violations, lostWrites, series };
     const { length, changed } = listDelta(sent.operations, operations, isAlike);
     return {
-      ...slice,
+      ...rest,
       operations: { length, changed: this.packer.pack(changed) },
-      violations: listDelta(sent.violations, violations),
-      lostWrites: listDelta(sent.lostWrites, lostWrites),
+      findings: JSON.stringify([
+        listDelta(sent.violations, violations),
+        listDelta(sent.lostWrites, lostWrites),
+      ] satisfies Findings),
       series: listDelta(sent.series, series),
-      seconds: listDelta(sent.seconds, seconds),
     };
-  }
-}
-
-/** Interns the strings in `item`. Otherwise the duplicates in worker messages waste megabytes in a long run. */
-function shareStrings(item: object, known: Map<string, string>): void {
-  const fields = item as Record<string, unknown>;
-  for (const name in fields) {
-    const value = fields[name];
-    if (typeof value === 'object' && value !== null) shareStrings(value, known);
-    else if (typeof value !== 'string') continue;
-    else if (known.has(value)) fields[name] = known.get(value);
-    else known.set(value, value);
   }
 }
 
 export class SliceReceiver {
   private lists = EMPTY;
   private readonly unpacker = new Unpacker();
-  private readonly strings = new Map<string, string>();
 
-  unpack(delta: SliceDelta): RunSummary {
+  unpack({ findings, ...delta }: SliceDelta): RunSummary {
     const { lists } = this;
     const { length, changed } = delta.operations;
-    for (const [, item] of [...delta.violations.changed, ...delta.lostWrites.changed])
-      shareStrings(item, this.strings);
+    const [violations, lostWrites] = JSON.parse(findings) as Findings;
     this.lists = {
       operations: applyListDelta(lists.operations, {
         length,
         changed: this.unpacker.unpack(changed),
       }),
-      violations: applyListDelta(lists.violations, delta.violations),
-      lostWrites: applyListDelta(lists.lostWrites, delta.lostWrites),
+      violations: applyListDelta(lists.violations, violations),
+      lostWrites: applyListDelta(lists.lostWrites, lostWrites),
       series: applyListDelta(lists.series, delta.series),
-      seconds: applyListDelta(lists.seconds, delta.seconds),
     };
     return { ...delta, ...this.lists };
   }

@@ -15,7 +15,6 @@ import type {
   OperationId,
   OperationRecord,
   Run,
-  SecondSummary,
   SessionStatus,
   Simulation,
   Verdict,
@@ -120,7 +119,6 @@ export interface RunSummary extends Situation, Holdings, Figures {
    * replicas converge after a heal.
    */
   readonly epoch: Measures['epoch'];
-  readonly seconds: readonly SecondSummary[];
   /** For a stock counter (a CRDT), the amounts sold and available. Otherwise null. */
   readonly sold: StockSales | null;
   /** Maps the id of each cut link to where it was cut, in thousandths of the link's length. */

@@ -90,7 +90,7 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
         heads={[
           text.table.time,
           availability.term,
-          focusOf(scenario).merges ? behindLabel(text, scenario) : consistency.perSecond,
+          focusOf(scenario).merges ? behindLabel(text, scenario) : consistency.runningTotal,
           `${latency.term} ${latency.p50}`,
         ]}
         rows={metrics.series

@@ -1,0 +1,119 @@
+import { act, render, screen, within } from '@testing-library/react';
+import { expect, test, vi } from 'vitest';
+import type { RunReport } from '../../src/cli/report.ts';
+import { simulate } from '../../src/cli/simulate.ts';
+import type { Mode } from '../../src/engine/index.ts';
+import { incidentIn } from '../../src/engine/internal.ts';
+import { wordingIn } from '../../src/cli/incident.ts';
+import { summaryOf } from '../../src/report/operate/incident-report.ts';
+import { rendered } from '../../src/ui/base/report.tsx';
+import { below } from '../../src/ui/panels/export/picture.ts';
+import { availabilityText } from '../../src/ui/text/figures.ts';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
+import { ISLAND, SECOND, check, ms, outage, partition, pay, runOf } from './runs.ts';
+import { click, find, get, textsByRole } from './user.ts';
+
+const [CUT, HEAL] = partition(ISLAND, ms(2200), ms(8000));
+const UNTIL = 12 * SECOND;
+
+async function paused(run: Parameters<typeof runOf>[0]): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
+  act(() => {
+    house.actions.showRun(runOf(run), UNTIL);
+    house.actions.play(false);
+  });
+  house.until(({ slice, replaying }) => replaying === null && slice.time === UNTIL);
+  house.settle();
+  return house;
+}
+
+/** Each count that `text` gives with its name, such as "12 stale reads". */
+function countsIn(text: string) {
+  const before = (name: string): number =>
+    Number(new RegExp(`(\\d+) ${name}`).exec(text)?.[1] ?? 0);
+  return {
+    staleRead: before('stale read'),
+    lostWrite: before('lost write'),
+    otherAnomaly: before('answers? that fit'),
+  };
+}
+
+test.each([
+  ['ap', false],
+  ['ap', true],
+  ['cp', false],
+] as [Mode, boolean][])(
+  'under %s (whole run: %s), dashboard, side by side, picture and incident report give the counts of simulate --json',
+  async (mode, isWholeRun) => {
+    const interventions = [CUT!, ...outage('vashi', ms(6000), ms(7000)), HEAL!];
+    const house = await paused({
+      mode,
+      interventions,
+      settings: [{ path: 'traffic', value: 'light' }],
+    });
+    act(() => house.actions.setShowWholeRun(isWholeRun));
+    const printed = await simulate([
+      `#${house.actions.link({}).fragment}`,
+      '--json',
+      '--until',
+      '12s',
+    ]);
+    const { outcomes } = JSON.parse(
+      typeof printed === 'string' ? printed : printed.text,
+    ) as RunReport;
+    const json = isWholeRun ? outcomes : outcomes.latestFault!;
+    const { staleRead, lostWrite, otherAnomaly, anomalies, availability } = json;
+    const shares = isWholeRun ? [availability] : Object.values(json.bySide);
+    const name = isWholeRun ? 'Whole run' : 'During the faults';
+    expect(json.down * (mode === 'ap' ? staleRead * lostWrite : json.refused)).toBeGreaterThan(0);
+    const expectSame = (text: string, ...more: string[]): void => {
+      expect(countsIn(text)).toEqual({ staleRead, lostWrite, otherAnomaly });
+      for (const part of [name, house.words.outcomes.count.down({ n: json.down }), ...more])
+        expect(text).toContain(part);
+    };
+    const ratios = shares.map(({ answered, closed }) => `${answered} of ${closed}`);
+
+    expectSame(get.region('Live metrics').textContent, `${anomalies} anomalies`, ...ratios);
+    expectSame(
+      below(house.words, house.state())
+        .map(({ text }) => text)
+        .join('\n'),
+      ...ratios,
+    );
+
+    const incident = incidentIn({ run: house.state().run, until: UNTIL })!;
+    const { container } = render(rendered(summaryOf(wordingIn('en'), incident)));
+    const line = within(container).getByText(new RegExp(`^${name}`)).parentElement!.textContent;
+    expectSame(
+      line,
+      `${json.requests} requests`,
+      `${availability.answered} of ${availability.closed}`,
+    );
+    expect(incident.counted).toMatchObject({
+      inconsistent: outcomes.anomalies,
+      wrong: outcomes.requests - outcomes.correct,
+    });
+
+    click(house.words.bar.beside);
+    const lane = await screen.findByRole('region', { name: 'System 1 of 3' });
+    house.settle();
+    expectSame(lane.textContent, `anomalies${anomalies}`, ...shares.map(availabilityText));
+  },
+);
+
+test('a number opens its requests, each with what was wrong and what was expected', async () => {
+  const acts = [pay(ms(3000), 'asha', 400), check(ms(3500), 'ravi'), pay(ms(4000), 'ravi', 300)];
+  const house = await paused({ mode: 'ap', interventions: [CUT!, ...acts, HEAL!] });
+  click(/^\d anomalies/);
+  const panel = await find.dialog('The requests behind it');
+  const rows = await vi.waitFor(() => {
+    house.settle();
+    return textsByRole('row', panel).slice(1);
+  });
+  expect(rows).toHaveLength(house.state().slice.outcomes.anomalies);
+  expect(rows.at(-2)).toMatch(
+    /^Ravi check.*₹600.*Stale read Expected to see ₹200, which Asha wrote at 3.00/,
+  );
+  expect(rows.at(-1)).toMatch(/^Asha pay ₹400.*Lost write .* Ravi’s write at 4.00.s replaced it/);
+});
