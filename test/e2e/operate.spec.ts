@@ -1,12 +1,13 @@
 import type { Page } from '@playwright/test';
 import type { Intervention } from '../../src/engine/index.ts';
-import { incidentIn } from '../../src/engine/internal.ts';
+import { countOutcomes, incidentIn } from '../../src/engine/internal.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { en as says } from '../../src/i18n/operate/en.ts';
 import { ISLAND_CITY, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
 import { axeViolations, injectAxe } from './steps/axe.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { outcomeSum } from '../../src/report/outcomes.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -57,17 +58,16 @@ test('the report opened from the dashboard shows the run’s anomaly counts, and
 }) => {
   const run = runOf('ap', { scenario: 'mumbai-island-cut', interventions: [] });
   const simulation = replayed(run, 15_000_000);
-  const { violations, staleReads, lostWrites } = simulation.measures();
+  const { outcomes, wholeRun } = countOutcomes(simulation);
   await openRun(page, run, 15_000_000);
   await page.getByRole('button', { name: /^During the/ }).click();
   await on.button({ page }, says.report.title).click();
   const panel = on.panel({ page });
-  const totals = { violations: violations.length, staleReads, lostWrites: lostWrites.length };
-  await expect(panel).toContainText(says.report.overlap(totals));
+  await expect(panel).toContainText(outcomeSum(says, outcomes));
   const row = panel.getByRole('row', { name: says.classes['chosen-availability'].name });
   const count = row.getByRole('button').first();
   const n = Number(await count.textContent());
-  expect(n).toBeGreaterThan(staleReads);
+  expect(n).toBe(wholeRun.anomalies);
   await count.click();
   await expect(panel).toContainText(words.operations.of({ n }));
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { incidentJson, wordingIn } from '../../src/cli/incident.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { incidentIn } from '../../src/engine/internal.ts';
-import { summaryOf } from '../../src/report/operate/incident-report.ts';
+import { TARGETS, incidentIn } from '../../src/engine/internal.ts';
+import { kpiCell, summaryOf } from '../../src/report/operate/incident-report.ts';
 import { ISLAND, SECOND, runOf, simulated } from '../engine/runs.ts';
 
 const until = 8 * SECOND;
@@ -15,9 +15,17 @@ function expectStated(run: Run, what: 'waiting' | 'skipped'): void {
   const n = incidentJson(incident)[what];
   expect(n).toBeGreaterThan(0);
   expect(n + simulated(run, until).history.length).toBe(offered);
+  const figure = what === 'waiting' ? 'overdue' : 'notSent';
+  const { requests, waiting, [figure]: stated } = incident.outcomes.wholeRun;
+  expect(requests + waiting).toBe(offered);
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     const w = wordingIn(language);
-    expect(JSON.stringify(summaryOf(w, incident))).toContain(w.says.report[what]({ n }));
+    const summary = JSON.stringify(summaryOf(w, incident));
+    expect(summary).toContain(w.says.outcomes.count[figure]({ n: stated }));
+    expect(summary).not.toContain(w.says.report.fine({ n: requests }));
+    expect(
+      JSON.stringify(kpiCell(w, 'availability', incident, Object.values(TARGETS)[0]!)),
+    ).toContain('✕');
   }
 }
 

@@ -1,11 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { initialSummary } from '../../src/store/run/initial.ts';
-import { availabilityBars } from '../../src/ui/page/compare/comparison.ts';
 import { headlineOf } from '../../src/ui/page/compare/headline.ts';
 import { loadCompareMessages } from '../../src/i18n/catalogues.ts';
 import { loadWords } from '../../src/i18n/load.ts';
-import { metricsOf } from '../../src/worker/shared/metrics.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ISLAND, pay, simulated, SECOND } from '../engine/runs.ts';
 import { runOf } from './runs.ts';
@@ -19,7 +17,15 @@ function played(modes: readonly Mode[], seconds: number, changes: Partial<Run>):
     const run = runOf({ mode, ...changes });
     const simulation = simulated(run, seconds * SECOND);
     const slice = takeSlice(simulation, run);
-    return { run, scenario: simulation.scenario, mode, slice, replaying: null, trouble: null };
+    return {
+      run,
+      scenario: simulation.scenario,
+      mode,
+      slice,
+      showWholeRun: false,
+      replaying: null,
+      trouble: null,
+    };
   });
 }
 
@@ -75,15 +81,9 @@ test('there is no comparison headline until every run has results that can be co
   expect(await headline([{ ...cp, scenario }, ap])).toBeNull();
 });
 
-test('after a partition heals, the comparison still shows each side’s availability during the partition', () => {
-  const [cp] = played(['cp'], 40, { scenario: 'mumbai-island-cut' });
-  const { sides, all } = availabilityBars(metricsOf(cp!.slice));
-  expect(sides.map(({ name, answered }) => [name, answered > 0])).toEqual([
-    ['south', false],
-    ['north', true],
-  ]);
-  const later = cp!.slice.operations.filter(
-    ({ invokedAt, outcome }) => invokedAt >= 30 * SECOND && outcome !== null,
-  );
-  expect(all?.closed).toBe(later.length);
+test('after a partition heals, the headline is still about the partition, unless the whole run is chosen', async () => {
+  const systems = played(['cp', 'ap'], 40, { scenario: 'mumbai-island-cut' });
+  expect(await headline(systems)).toMatch(/^Available on both sides: AP /);
+  const whole = systems.map((one) => ({ ...one, showWholeRun: true }));
+  expect(await headline(whole)).toMatch(/^Available: AP /);
 });

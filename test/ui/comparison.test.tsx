@@ -5,6 +5,7 @@ import { en as mistakes } from '../../src/i18n/bugs/en.ts';
 import { en as room } from '../../src/i18n/presenter/en.ts';
 import { shortTime } from '../../src/i18n/format.ts';
 import { builtIn } from '../../src/engine/index.ts';
+import { countOutcomes } from '../../src/engine/internal.ts';
 import { levelsInForce } from '../../src/ui/text/caption-text.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
@@ -49,7 +50,9 @@ test('a comparison during a partition shows which mode is available, which is li
   house.until(({ playhead }) => playhead > 9_000_000);
   act(() => house.actions.play(false));
   await openComparison(house);
-  screen.getByText('Available on both sides: AP (100 %) · Linearizable: CP · Fastest: AP (3 ms)');
+  screen.getByText(
+    'Available on both sides: AP (100 %) · Linearizable: CP, Tunable · Fastest: AP (3 ms)',
+  );
   system(1).getByText('Raft');
   system(2).getByText('N 5, R 1, W 1');
   system(3).getByText('N 5, R 3, W 3');
@@ -57,27 +60,25 @@ test('a comparison during a partition shows which mode is available, which is li
   // Simulates each compared run independently, as the CLI would.
   const alone = [app, ...app.comparedApps()].map(({ store }) => {
     const simulation = simulated(store.getState().run, house.state().playhead);
-    return simulation.measures();
+    return countOutcomes(simulation).outcomes;
   });
-  const mostViolations = Math.max(...alone.map(({ violations }) => violations.length));
-  const slowest = Math.max(...alone.map(({ latency }) => latency.write.p99!));
-  for (const [index, { violations, staleReads, lostWrites, latency }] of alone.entries()) {
+  const most = Math.max(...alone.map(({ anomalies }) => anomalies));
+  const slowest = Math.max(...alone.map(({ latency }) => latency.p99!));
+  for (const [index, { anomalies, latency }] of alone.entries()) {
     const n = index + 1;
     expect(bars(n)).toEqual({
       South: n === 2 ? '100\u00a0%, available' : '0\u00a0%, unavailable',
       North: expect.stringMatching(/^(100|9\d)\s%, available$/) as string,
-      violations: String(violations.length),
-      'stale reads': String(staleReads),
-      'lost writes': String(lostWrites.length),
-      p50: shortTime(latency.write.p50!),
-      p99: shortTime(latency.write.p99!),
+      anomalies: String(anomalies),
+      p50: shortTime(latency.p50!),
+      p99: shortTime(latency.p99!),
     });
-    expect(barWidth(n, 'violations')).toBeCloseTo((100 * violations.length) / mostViolations);
-    expect(barWidth(n, 'p50')).toBeCloseTo((100 * latency.write.p50!) / slowest);
+    expect(barWidth(n, 'anomalies')).toBeCloseTo((100 * anomalies) / most);
+    expect(barWidth(n, 'p50')).toBeCloseTo((100 * latency.p50!) / slowest);
   }
 });
 
-test('the comparison view explains why a run that lost writes can still be linearizable', async () => {
+test('the comparison view calls blind writes that lost a race overwritten, and their run linearizable', async () => {
   const house = await renderApp({ free: true });
   act(() => house.actions.showRun(runOf({ scenario: 'adaptive' }), 8_000_000));
   house.until(({ scenario, slice }) => scenario.name === 'adaptive' && slice.time >= 8_000_000);
@@ -85,7 +86,7 @@ test('the comparison view explains why a run that lost writes can still be linea
   await openComparison(house);
   expect(house.state().slice.lostWrites).not.toEqual([]);
   const [verdict] = screen.getAllByRole('button', { name: /^Linearizable/ });
-  expect(verdict!.closest('.lane-group')).toHaveTextContent('No answer reveals the lost writes');
+  expect(verdict!.closest('.lane-group')).toHaveTextContent(/anomalies0\d+ overwritten/);
 });
 
 test('a partition or payment that the user triggers applies to all compared runs', async () => {
@@ -104,9 +105,10 @@ test('a partition or payment that the user triggers applies to all compared runs
   house.until(({ playhead }) => playhead > 12_000_000);
   click('Pause');
   house.settle();
-  const refusing = { South: '0/1, unavailable', North: '1/1, available', violations: '0' };
-  expect(bars(1)).toMatchObject({ ...refusing, 'lost writes': '0', Afterwards: '–' });
-  expect(bars(2)).toMatchObject({ South: '1/1, available', violations: '1', 'lost writes': '1' });
+  const refusing = { South: '0/1, unavailable', North: '1/1, available', anomalies: '0' };
+  expect(bars(1)).toMatchObject(refusing);
+  expect(bars(2)).toMatchObject({ South: '1/1, available', anomalies: '2' });
+  system(2).getByText('= 1 lost write + 1 answer that fits no single order');
   expect(bars(3)).toMatchObject(refusing);
   system(1).getByRole('button', { name: /^Linearizable/ });
   system(2).getByRole('button', { name: /^Not linearizable/ });

@@ -4,7 +4,6 @@ import { csvOf, mergeTables } from '../../src/report/csv.ts';
 import { wrapImageText } from '../../src/ui/panels/export/picture.ts';
 import { paintOf } from '../../src/ui/panels/export/svg-snapshot.ts';
 import { textWidth } from '../../src/render/text-width.ts';
-import { sumAvailability } from '../../src/ui/text/figures.ts';
 import { renderPlayed } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { DOUBLE_SPEND, ISLAND, check, ms, pay, runOf } from './runs.ts';
@@ -86,10 +85,9 @@ it('the per-second CSV export matches the charts’ data', async () => {
     row.reduce((all, cell, at) => all + (heads![at]!.endsWith(ending) ? Number(cell) : 0), 0);
   const saves = rows.map((row) => [Number(row[0]), sum(row, ': answered'), sum(row, ': asked')]);
   expect(saves.filter(([, , asked]) => asked! > 0)).toEqual(
-    house.state().slice.seconds.map(({ at, requests }) => {
-      const { answered, closed } = sumAvailability(requests);
-      return [at / 1_000_000, answered, closed];
-    }),
+    house
+      .state()
+      .slice.series.map(({ at, answered, closed }) => [at / 1_000_000, answered, closed]),
   );
 });
 

@@ -1,14 +1,10 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
-import type { Mode, OperationRecord } from '../../src/engine/index.ts';
+import type { Mode } from '../../src/engine/index.ts';
 import { countAhead } from '../../src/store/run/meter-counts.ts';
-import { userOperations, outcomesOf, witnessesOf } from '../../src/store/run/recounts.ts';
+import { userOperations, outcomesOf } from '../../src/store/run/recounts.ts';
 import { answeredRows } from '../../src/ui/text/counts.ts';
-import {
-  operationsWithReplies,
-  evidenceContext,
-  violationText,
-} from '../../src/ui/text/evidence.ts';
+import { operationsWithReplies } from '../../src/ui/text/evidence.ts';
 import { en } from '../../src/i18n/en.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.ts';
@@ -41,10 +37,9 @@ test.each(['cp', 'ap', 'tunable'] as const)(
   (mode) => {
     const { host, at } = watched(mode);
     const { scenario } = host;
-    let violationsChecked = 0;
     const look = (...times: number[]): void => {
       for (const slice of times.map((time) => at(ms(time)))) {
-        const { operations, violations } = slice;
+        const { operations } = slice;
         expect(outcomesOf(operations)).toEqual({
           closed: operations.filter(({ outcome }) => outcome !== null).length,
           answered: operationsWithReplies(operations).length,
@@ -58,16 +53,6 @@ test.each(['cp', 'ap', 'tunable'] as const)(
             operationsWithReplies(own).length,
           ]);
         }
-        // `witnessesOf` caches one violation per operation list. To keep the first violation cached, use a copy of the
-        // list for all the others.
-        const apart = operations.with(0, { ...operations[0]! });
-        for (const violation of [...violations.slice(0, 1), ...violations.slice(-4)]) {
-          const all = violation === violations[0] ? operations : apart;
-          const textOf = (among: readonly OperationRecord[]) =>
-            violationText(evidenceContext(en, scenario, among), violation);
-          expect(textOf(witnessesOf(violation, all))).toEqual(textOf(operations));
-          violationsChecked++;
-        }
       }
     };
     look(1050, 1210, 1250, 1600, 2000, 1990, 1500, 2500);
@@ -78,7 +63,6 @@ test.each(['cp', 'ap', 'tunable'] as const)(
     look(3010, 3400, 4200);
     host.undo(ms(4200));
     look(4200, 5000);
-    expect(violationsChecked > 0).toBe(mode !== 'cp');
   },
 );
 
@@ -96,8 +80,7 @@ test('updating the incremental operation counts inspects only the operations tha
   });
   const open = before.operations.filter(({ outcome }) => outcome === null).length;
   const news = slice.operations.length - before.operations.length;
-  const witnesses = witnessesOf(before.violations[0]!, before.operations).length;
   countAhead({ ...slice, operations });
   expect(before.operations.length).toBeGreaterThan(500);
-  expect(read.size).toBeLessThan(news + open + witnesses + 10);
+  expect(read.size).toBeLessThan(news + open + 10);
 });

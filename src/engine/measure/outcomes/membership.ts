@@ -1,5 +1,6 @@
 /** Which requests belong to a window: those due in it, and later anomalies that its faults caused. */
 import type { OperationRecord } from '../../history/history.ts';
+import { INITIAL } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 import type { CauseKind, FoundViolation, LostWrite } from '../measures.ts';
 import { isAnomaly } from './judge.ts';
@@ -37,8 +38,9 @@ function divergedBefore(
       [newer, older] = [older!, newer];
     if (newer.invokedAt < repairedAt) return true;
     if (!newer.seen || newer.finishedAt >= knownAt) return false;
+    const isFirst = newer.seen.id === INITIAL;
     newer = judge.basisOf(newer);
-    if (!newer) return false;
+    if (!newer && !isFirst) return false;
   }
   return false;
 }
