@@ -273,7 +273,7 @@ function arrange(
   // Presenter view enlarges the labels if the map is wide or is one of several shown side by side.
   const isLarge = presenter === 'part' || (presenter && kind === 'wide');
   const viewport = { ...size, kind, unit, gap, overlays, room: isLarge };
-  const measures = signMeasures(kind, presenter, texts);
+  const measures = signMeasures(kind, presenter, texts, size.height);
   const spotted = texts.flatMap((text) => {
     const spots = atlas.signs[text.host];
     const usual = (presenter && spots?.room) || spots?.[kind];
@@ -369,7 +369,7 @@ export const layOut = (
   return {
     ...around,
     cableWidth: kind === 'phone' ? 2.2 : 0.2 * around.unit,
-    signs: withFlags(signs, around, kind === 'wide' && tag ? badge : null),
+    signs: withFlags(signs, around, tag ? badge : null),
     ...landShapes(atlas, size, project),
     racks: Object.keys(atlas.racks ?? {}),
     joints: Object.entries(atlas.beside ?? {}).map(([a, b]) => ({ fibre: '', a, b })),

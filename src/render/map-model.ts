@@ -20,6 +20,8 @@ export interface SignModel {
   readonly refusal?: string;
   /** Set while the sides of a partition hold different values, or one refuses. */
   readonly side?: SideColour;
+  /** For a city that a partition splits in two: what each side shows, instead of `value`. */
+  readonly halves?: readonly { readonly side: SideColour; readonly text: string }[];
   readonly leader: boolean;
   /** `leads` is the leader badge's text. `tagRoom` is its longest possible text, used to reserve space. */
   readonly leads?: string;

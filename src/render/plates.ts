@@ -1,7 +1,7 @@
 /** Places the map's floating labels: names of partition sides, the quorum counter and a cut's preview. */
 import type { Point, Rect } from './geometry.ts';
 import { thinned } from './coast.ts';
-import { grown, holds, overlaps, squareAround } from './geometry.ts';
+import { gapBetween, grown, holds, overlaps, squareAround } from './geometry.ts';
 import { plateType } from './layout.ts';
 import type { MapLayout, ViewportSize } from './layout.ts';
 import type { ChipModel, MapModel, Statement } from './map-model.ts';
@@ -82,7 +82,9 @@ export const middleOf = (points: readonly Point[]): Point => ({
 });
 
 /** Maximum distance in drawing units from a side's label to one of the side's nodes or value labels. */
-const CHIP_REACH = 3;
+const CHIP_REACH = { wide: 3, phone: 1.5 };
+/** The width of a city with its racks, in drawing units. */
+const CITY = 4;
 
 /** Places a side's label, in the fullest form that fits nearer to that side than to any other. */
 function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): PlacedChip[] {
@@ -92,11 +94,16 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
   ];
   const side = (isOwn: boolean): Rect[] =>
     things.filter(({ host }) => chip.hosts.includes(host) === isOwn).map(({ rect }) => rect);
+  const own = side(true);
+  // A rack that is cut off stands amid its city, so its label cannot keep away from the city's other nodes.
+  const isRack = chip.hosts.every((host) => layout.racks.includes(host));
+  const isApart = (rect: Rect): boolean =>
+    own.every((one) => gapBetween(one, rect) > CITY * layout.unit);
   const request = {
-    own: side(true),
-    foreign: side(false),
+    own,
+    foreign: side(false).filter((rect) => !isRack || isApart(rect)),
     near: middleOf(chip.hosts.flatMap((host) => layout.nodes[host] ?? [])),
-    within: CHIP_REACH * layout.unit,
+    within: CHIP_REACH[layout.kind] * layout.unit,
   };
   // Any replica may become the leader, so the badges' places are kept free where there is room.
   const flags = layout.signs.map(({ flag }) => flag);

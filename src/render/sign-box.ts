@@ -25,7 +25,7 @@ const MEASURES = {
   'wide-dense': { name: 0.88, value: 1.5, band: 1.5, flap: 2.1, inset: 0.55, least: 6.4 },
   'phone-dense': { name: 0.88, value: 1.3, band: 1.4, flap: 1.76, inset: 0.4, least: 4.8 },
   // Presenter view, where the name too is read from afar.
-  room: { name: 1.42, value: 1.9, band: 1.8, flap: 2.2, inset: 0.5, least: 7.2 },
+  room: { name: 1.42, value: 1.9, band: 1.8, flap: 2.2, inset: 0.5, least: 7.6 },
   // Presenter view with several maps side by side, or many labels.
   part: { name: 1.42, value: 1.42, band: 1.6, flap: 1.65, inset: 0.4, least: 4.8 },
 } satisfies Record<string, Measures>;
@@ -34,6 +34,8 @@ const MEASURES = {
 const LEAST_VALUE = { wide: 1.42, phone: 1.1 };
 /** A map with more labels than this, or with extra lines on them, gets the smaller labels. */
 const FEW = 5;
+/** So does a map that is fewer pixels high than this. */
+const LOW_MAP = 270;
 
 /** Font size of a replica's name: at least 10.5 px, to stay legible when a crowded map shrinks its labels. */
 const nameSizeOf = (m: Measures, unit: number): number => Math.max(10.5, m.name * unit);
@@ -53,8 +55,10 @@ export function signMeasures(
   kind: LayoutKind,
   presenter: PresenterScale,
   texts: readonly SignText[],
+  height = Infinity,
 ): Measures {
-  const isDense = texts.length > FEW || texts.some(({ aged, status }) => aged ?? status);
+  const isDense =
+    height < LOW_MAP || texts.length > FEW || texts.some(({ aged, status }) => aged ?? status);
   if (presenter === 'part') return MEASURES.part;
   if (presenter && kind === 'wide') return MEASURES[isDense ? 'part' : 'room'];
   return MEASURES[isDense ? (`${kind}-dense` as const) : kind];

@@ -21,7 +21,7 @@ const MAPS = [
   { map: 'India', atlas: countryAtlasOf(india), hosts: ['mumbai', 'delhi', 'bengaluru'], lamps: 3 },
 ];
 const SIZES: [number, number, PresenterScale][] = [
-  [704, 615, false],
+  [760, 616, false],
   [640, 600, true],
   [360, 256, false],
   [360, 280, false],
@@ -30,18 +30,16 @@ const SIZES: [number, number, PresenterScale][] = [
   [426, 300, false],
 ];
 
-/** The areas of three controls that lie on top of the map: the legend button, a hint and the map selector. */
+/** The areas of the controls that lie on top of the map: the legend button and the map selector. */
 function overlaysOn(width: number, height: number): Rect[] {
   const [right, bottom] = [(w: number) => width - w, (h: number) => height - h];
   return width > 560
     ? [
-        { x: right(90), y: bottom(48), width: 82, height: 44 },
-        { x: 0, y: bottom(20), width: 370, height: 20 },
+        { x: right(52), y: bottom(52), width: 44, height: 44 },
         { x: right(165), y: 12, width: 153, height: 44 },
       ]
     : [
-        { x: 0, y: 0, width: 66, height: 42 },
-        { x: right(128), y: bottom(68), width: 128, height: 18 },
+        { x: right(44), y: 0, width: 44, height: 44 },
         { x: right(128), y: bottom(41), width: 122, height: 35 },
       ];
 }
@@ -114,7 +112,8 @@ describe.each(VIEWPORTS)(
     });
 
     if (viewport.map === 'India') {
-      test.each([1.5, 3.2])(
+      // One loop runs inside the city's racks, and one outside them.
+      test.each([1.15, 2.45])(
         'a loop drawn around Delhi (radius %f) isolates the city without cutting the links inside it',
         (units) => {
           const { x, y } = layout.nodes['delhi']!;

@@ -314,6 +314,12 @@ describe('under light traffic', () => {
   });
 });
 
+test('a city with one rack cut off shows both sides on its label', async () => {
+  const interventions: Intervention[] = [{ kind: 'cut', at: 2e6, fibres: ['mumbai-3-link'] }];
+  await show(appAt('cp', { scenario: 'india', interventions }));
+  expect(await find.button(/^Mumbai: ₹600, Refuses/)).toHaveTextContent('Mumbai ₹600 Refuses');
+});
+
 test('sides that hold the same value and both answer keep the plain colour', () => {
   expect(modelOf(appAt('ap', { interventions: [CUT] })).signs.filter(({ side }) => side)).toEqual(
     [],

@@ -78,7 +78,7 @@ test('on a phone-sized map, no replica label covers another or lies under a butt
   ];
   const size = { width: 360, height: 230 };
   const { result } = renderHook(() =>
-    useLayout(countryAtlasOf(edge), size, signs, 'phone', false, overlays),
+    useLayout(countryAtlasOf(edge), size, { signs }, 'phone', false, overlays),
   );
   const boxes = result.current.signs;
   expect(boxes).toHaveLength(3);

@@ -2,8 +2,7 @@
  * Merges the map labels of a city's replicas into one. It shows a status light per replica, and the value if the
  * replicas agree.
  */
-import { mode } from 'd3';
-import type { SideColour, SignModel } from '../../render/map-model.ts';
+import type { SignModel } from '../../render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { placeName, shortPlaceName } from '../../i18n/names.ts';
 
@@ -55,6 +54,13 @@ function valueOf(
   return { value: map.differ, room: longest };
 }
 
+/** What a city's replicas show on each side of a partition. Empty unless the sides have their colours. */
+const sidesOf = (words: Messages, copies: readonly SignModel[]): NonNullable<SignModel['halves']> =>
+  [...new Set(copies.flatMap(({ side }) => side ?? []))].map((side) => {
+    const here = copies.filter((one) => one.side === side);
+    return { side, text: here[0]!.refusal ?? valueOf(words, here).value };
+  });
+
 function signOf(words: Messages, place: string, copies: readonly SignModel[]): SignModel {
   const name = placeName(words, place);
   const lamps = new Set(copies.map(({ lamp }) => lamp));
@@ -72,12 +78,14 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const { status, isRival } = copies.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a));
   const shown = own.length > 0 ? valueOf(words, own) : { value };
   const refusal = copies.every((one) => one.refusal) ? copies[0]!.refusal : undefined;
-  // A city that the partition splits takes the colour of most of its replicas.
-  const side = mode(copies.map((one) => one.side ?? 0)) as SideColour | 0;
+  const sides = sidesOf(words, own);
+  const halves = sides.length === 2 && !note && !status ? sides : undefined;
+  const texts = halves?.map(({ text }) => text) ?? [refusal ?? shown.value];
   return {
     host: place,
     ...(refusal && { refusal }),
-    ...(side !== 0 && { side }),
+    ...(sides.length === 1 && { side: sides[0]!.side }),
+    ...(halves && { halves, side: halves[1]!.side }),
     name,
     shortName: shortPlaceName(words, place),
     ...shown,
@@ -93,7 +101,7 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
     stale: copies.some(({ stale }) => stale),
     label: words.map.city({
       // For accessibility, the screen-reader label must start with the visible text.
-      place: `${name}: ${[refusal ?? shown.value, note, ...(status?.lines ?? [])].filter(Boolean).join(', ')}`,
+      place: `${name}: ${[...texts, note, ...(status?.lines ?? [])].filter(Boolean).join(', ')}`,
       copies: copies.length,
       tellings: copies.map(({ label: description }) => description).join('. '),
     }),

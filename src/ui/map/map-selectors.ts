@@ -28,7 +28,7 @@ import { fitTo } from '../../render/text-width.ts';
 export const useLayout = (
   atlas: MapAtlas,
   size: ViewportSize,
-  { signs, places = [] }: MapModel,
+  { signs, places = [] }: Pick<MapModel, 'signs' | 'places'>,
   kind: LayoutKind | undefined,
   room: PresenterScale = false,
   overlays: readonly Rect[] = [],

@@ -80,7 +80,10 @@ function Flap({ box, value, room, middle, faded }: ValueProps & { readonly faded
 }
 
 function Word({ box, value: text, room, middle }: ValueProps) {
-  const size = Math.min(Math.max(box.nameSize, 0.74 * box.valueSize), room / textWidth(text, 1));
+  const size = Math.min(
+    Math.max(box.nameSize, 0.74 * box.valueSize),
+    (0.95 * room) / textWidth(text, 1),
+  );
   return (
     <text
       className="map-flap-word"
@@ -92,6 +95,19 @@ function Word({ box, value: text, room, middle }: ValueProps) {
       {text}
     </text>
   );
+}
+
+/** Two rows for a city that is split. The lower one has the label's own colour. */
+function Halves({ box, room, middle, halves }: ValueProps & Required<Pick<SignModel, 'halves'>>) {
+  const { x, y, width } = box.rect;
+  const height = middle - y - box.bandHeight;
+  const row = { ...box, valueSize: 1.15 * height, nameSize: 0 };
+  return halves.map(({ side, text }, i) => (
+    <g key={side} data-colour={side}>
+      {i === 0 && <rect className="map-half" {...{ x, width, height }} y={middle - height} />}
+      <Word box={row} value={`${text} `} room={room} middle={middle + (i - 0.5) * height} />
+    </g>
+  ));
 }
 
 /** Replica status icon: lit = running, no-entry = refusing, half = read-only, bars = paused, cross = crashed. */
@@ -146,8 +162,8 @@ export function StatusLamp({
 
 const SMALL_LAMP = 0.76;
 
-const lampsOf = ({ copies, lamp }: SignModel): readonly SignModel['lamp'][] =>
-  copies?.map((replica) => replica.lamp) ?? [lamp];
+const lampsOf = ({ copies, lamp, refusal }: SignModel): readonly SignModel['lamp'][] =>
+  copies && !refusal ? copies.map((replica) => replica.lamp) : [lamp];
 
 function Lamps(props: {
   lamps: readonly SignModel['lamp'][];
@@ -230,7 +246,9 @@ export function SignBoard({
       />
       {sign.stale && <path className="map-dog-ear" d={ear} />}
       <g className="map-flap-value" data-negative={sign.isNegative}>
-        {(sign.refusal ?? sign.room) !== undefined ? (
+        {sign.halves ? (
+          <Halves {...value} halves={sign.halves} />
+        ) : (sign.refusal ?? sign.room) !== undefined ? (
           <Word {...value} />
         ) : (
           <Flap {...value} faded={sign.lamp === 'crashed'} />

@@ -176,8 +176,8 @@ export const en = {
       unsure: (p: { value: string }) => `${p.value} may be stale`,
       stale: (p: { value: string }) => `its ${p.value} is stale`,
     },
-    lost: (p: { n: number; wallet: boolean }) =>
-      `${plural(p.n, p.wallet ? 'payment' : 'write')} lost`,
+    lost: (p: { n: number; wallets: boolean }) =>
+      `${plural(p.n, p.wallets ? 'payment' : 'write')} lost`,
     lostBrief: (p: { n: number }) => `${p.n} lost`,
     noneLost: 'nothing lost',
     statementsBrief: {

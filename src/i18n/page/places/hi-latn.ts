@@ -119,7 +119,7 @@ export const hiLatn: PlaceMessages = {
       unsure: (p) => `${p.value} shayad stale hai`,
       stale: (p) => `iska ${p.value} stale hai`,
     },
-    lost: (p) => `${plural(p.n, p.wallet ? 'payment' : 'write')} gayab`,
+    lost: (p) => `${plural(p.n, p.wallets ? 'payment' : 'write')} gayab`,
     lostBrief: (p) => `${p.n} gayab`,
     noneLost: 'kuch nahi khoya',
     statementsBrief: {

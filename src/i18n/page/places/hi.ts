@@ -175,7 +175,7 @@ export const hi: PlaceMessages = {
       unsure: (p) => `${p.value} शायद stale है`,
       stale: (p) => `इसका ${p.value} stale है`,
     },
-    lost: (p) => `${p.n} ${p.wallet ? 'पेमेंट' : 'write'} ग़ायब`,
+    lost: (p) => `${p.n} ${p.wallets ? 'पेमेंट' : 'write'} ग़ायब`,
     lostBrief: (p) => `${p.n} ग़ायब`,
     noneLost: 'कुछ नहीं खोया',
     statementsBrief: {

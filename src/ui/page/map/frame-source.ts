@@ -34,7 +34,7 @@ export function createFrameSource(
     const isSampled = factor >= SAMPLED_FROM;
     // Playing time, not wall time, so that the sample stands still with the run.
     const playedMs = Math.max(0, frame.time - last) / 1000 / factor;
-    const cutNow = Object.keys(slice.cuts).length;
+    const cutNow = Object.keys(slice.cuts).length + slice.faults.blocked.length;
     // After a rewind or a heal, clear the crosses that mark lost messages, or they would look like cut links.
     if (frame.time < last || cutNow < cuts) {
       epoch += 1;

@@ -7,6 +7,7 @@ import { RECEIVER_OFFSET } from '../../../render/fault-marks.ts';
 import type { DotModel } from '../../../render/map-model.ts';
 import type { FlightFrame, Frame } from '../../../store/state/app.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
+import { isPair } from '../../text/host-pairs.ts';
 import { SHAPES } from './dots.ts';
 
 /** Playing time of a sampled message's hop, in ms. It varies by message, so that the links do not move in step. */
@@ -22,16 +23,25 @@ interface Sampled {
 
 type Network = Pick<RunSummary, 'cuts' | 'faults'>;
 
+/**
+ * Where on its link a message is lost: null if it is not, undefined if it should not be sampled. The engine drops a
+ * blocked message at its receiver, but the map marks the block on a link, so the message is shown only up to that mark.
+ */
 function lossOf(
-  { died, where, heading, to }: FlightFrame,
-  { replicas }: Frame,
-  { faults }: Network,
-): number | null {
-  if (!died) return null;
-  const hasArrived = where === (heading === 1 ? 1000 : 0);
-  // The engine drops a blocked message at its receiver, but the map draws the block before it.
-  const isBlocked = hasArrived && faults.blocked.length > 0 && replicas[to]?.up;
-  return isBlocked ? where - heading * RECEIVER_OFFSET : where;
+  flight: FlightFrame,
+  scenario: Scenario,
+  { faults: { blocked }, cuts }: Network,
+): number | null | undefined {
+  const { id, a, b } = scenario.fibres[flight.fibre]!;
+  const usual = flight.died ? flight.where : null;
+  if (blocked.length === 0 || cuts[id] !== undefined) return usual;
+  const hosts = Object.values(scenario.services).flatMap((service) => service.hosts);
+  if (!blocked.some(isPair(hosts[flight.from] ?? '', hosts[flight.to] ?? ''))) return usual;
+  const isMarked =
+    blocked.some(flight.heading === 1 ? isPair(a, b) : isPair(b, a)) ||
+    scenario.cuts.some(({ oneWay, fibres }) => oneWay && fibres.includes(id));
+  if (!isMarked) return undefined;
+  return flight.heading === 1 ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET;
 }
 
 export class MessageSample {
@@ -43,8 +53,9 @@ export class MessageSample {
   }
 
   /** Advances the sample by `ms` of playing time, and fills its empty lanes from `frame`. */
-  advance(ms: number, frame: Frame, { fibres }: Scenario, network: Network): DotModel[] {
+  advance(ms: number, frame: Frame, scenario: Scenario, network: Network): DotModel[] {
     const { lanes } = this;
+    const { fibres } = scenario;
     this.now += ms;
     const crossesCut = ({ died, fibre }: FlightFrame): boolean =>
       !died && network.cuts[fibres[fibre]!.id] !== undefined;
@@ -57,12 +68,9 @@ export class MessageSample {
       const isFree =
         !held ||
         (flight.messageClass === 'copy' && this.now - ms - held.since > hopOf(held.flight));
-      if (isHeld || isFree)
-        lanes.set(lane, {
-          flight,
-          since: isHeld ? held.since : this.now,
-          lostAt: lossOf(flight, frame, network),
-        });
+      const lostAt = isHeld || isFree ? lossOf(flight, scenario, network) : undefined;
+      if (lostAt !== undefined)
+        lanes.set(lane, { flight, since: isHeld ? held.since : this.now, lostAt });
     }
     const dots: DotModel[] = [];
     for (const [lane, { flight, since, lostAt }] of lanes) {

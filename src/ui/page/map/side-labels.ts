@@ -54,7 +54,7 @@ function roomOf({ map }: Messages, wallet: boolean): Statement {
     full: widest(
       ...Object.values(map.statements),
       map.mustWait.full,
-      map.lost({ n: 100, wallet }),
+      map.lost({ n: 100, wallets: wallet }),
       map.noneLost,
     ),
     brief: widest(
@@ -95,7 +95,7 @@ function lossOf(
     .map((_, i) => [...amounts.slice(0, i + 1), ...(i + 1 < n ? ['…'] : [])].join(', '))
     .findLast((text) => textWidth(text, 1) <= textWidth(room.detail ?? '', 1));
   return {
-    full: map.lost({ n, wallet: room.detail !== undefined }),
+    full: map.lost({ n, wallets: room.detail !== undefined }),
     brief: map.lostBrief({ n }),
     ...(detail && { detail }),
   };

@@ -90,6 +90,23 @@ function collapseOneWayCuts(
   }, blocked);
 }
 
+/** True if every path between a pair crosses a link that is marked as blocked, so that it needs no line of its own. */
+function isBehindMarks(
+  { cables, joints }: MapLayout,
+  blocked: readonly Pair[],
+  [from, to]: Pair,
+): boolean {
+  const open = [...cables, ...joints]
+    .flatMap(({ a, b }): Pair[] => [
+      [a, b],
+      [b, a],
+    ])
+    .filter((hop) => !blocked.some(isPair(...hop)));
+  const reached = new Set([from]);
+  for (const node of reached) for (const [a, b] of open) if (a === node) reached.add(b);
+  return !reached.has(to);
+}
+
 function BlockedDirections(props: MarksProps) {
   const { layout, tongue: context, slice } = props;
   const { held } = slice.faults;
@@ -108,6 +125,7 @@ function BlockedDirections(props: MarksProps) {
     const [from, to] = pair;
     // If a host is isolated, its label says so. Do not also draw a dotted "blocked" line to every other host.
     if (!direct && kind === 'block' && (muted(from) || muted(to))) return null;
+    if (!direct && kind === 'block' && isBehindMarks(layout, blocked, pair)) return null;
     const oneWay = kind === 'block' && !blocked.some(isPair(to, from));
     const back = towards === 'b' ? 'a' : 'b';
     return (
