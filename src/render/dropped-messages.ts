@@ -17,6 +17,8 @@ export const crossesAt = (
   dropped: DroppedMessageMarks,
   dots: readonly DotModel[],
   now: number,
+  /** While the run is paused, sampled messages stand still and their crosses stay. */
+  isPaused = false,
 ): DroppedMessageCross[] => {
   const listed = new Set<number>();
   for (const dot of dots) {
@@ -24,6 +26,9 @@ export const crossesAt = (
     listed.add(dot.id);
     if (!dropped.has(dot.id)) dropped.set(dot.id, { dot, since: now });
   }
+  for (const [id, { dot, since }] of isPaused ? dropped : [])
+    if (dot.weight === 'sampled' && now - since < HOLD)
+      dropped.set(id, { dot, since: now - APPEAR });
   const byCable = new Map<string, DroppedMessageCross>();
   for (const [id, { dot, since }] of dropped) {
     const opacity = opacityAt(now - since);

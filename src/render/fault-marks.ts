@@ -66,7 +66,8 @@ export const stopMark = (
 ): string => {
   const { x, y, angle } = pointOnCable(route, where);
   const r = 0.36 * unit;
-  const corner = (along: number, aside: number): Point => moved({ x, y }, along, aside, angle);
+  const corner = (along: number, aside: number): Point =>
+    moved({ x, y }, along, aside, kind === 'hold' ? angle : 0);
   if (kind === 'block') {
     return pathOf([corner(-r, -r), corner(r, r)]) + pathOf([corner(-r, r), corner(r, -r)]);
   }

@@ -103,6 +103,8 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
     own,
     foreign: side(false).filter((rect) => !isRack || isApart(rect)),
     near: middleOf(chip.hosts.flatMap((host) => layout.nodes[host] ?? [])),
+    // A cut's scissors are wider than its link.
+    margin: 0.85,
     within: CHIP_REACH[layout.kind] * layout.unit,
   };
   // Any replica may become the leader, so the badges' places are kept free where there is room.

@@ -19,8 +19,9 @@ export const obstaclesOf = (layout: MapLayout): Rect[] => [
   ...Object.values(layout.nodes).map((node) => squareAround(node, 0.5 * layout.unit)),
 ];
 
-export const onCable = (layout: MapLayout, rect: Rect): boolean => {
-  const wide = grown(rect, 0.4 * layout.unit);
+/** True if a link comes within `margin` drawing units of `rect`. */
+export const onCable = (layout: MapLayout, rect: Rect, margin = 0.3): boolean => {
+  const wide = grown(rect, margin * layout.unit);
   return layout.cables.some(({ points }) => points.some((p) => holds(wide, p)));
 };
 
@@ -40,6 +41,8 @@ export interface SpotRequest {
   readonly avoid: readonly Rect[];
   /** Points of a line that must stay in view, such as a country's outline. */
   readonly clearOf?: readonly Point[];
+  /** The distance to keep from links, in drawing units. */
+  readonly margin?: number;
   readonly mayCrossCables?: boolean;
 }
 
@@ -70,7 +73,8 @@ export function freeSpot(layout: MapLayout, request: SpotRequest): Rect | null {
       const far = reach(own, rect);
       if (far > within || reach(foreign, rect) < far) continue;
       if (request.clearOf?.some((p) => holds(rect, p))) continue;
-      if (request.mayCrossCables || !onCable(layout, rect)) [best, least] = [rect, cost];
+      if (request.mayCrossCables || !onCable(layout, rect, request.margin))
+        [best, least] = [rect, cost];
     }
   }
   return best;

@@ -22,6 +22,7 @@ import type { Stroke } from './use-stroke.ts';
 interface PainterFrame {
   readonly dots: readonly DotModel[];
   readonly epoch?: number;
+  readonly isPaused?: boolean;
 }
 
 export type FrameSource = () => PainterFrame | null;
@@ -124,8 +125,8 @@ const createPainter = (
   const names: NamesShown = new Map();
   let routes: { readonly of: MapLayout; readonly all: Routes } | null = null;
   let epoch: number | undefined;
-  let idle = false;
-  let sized: MapLayout | null = null;
+  /** What the canvas was last painted from. A picture that stands still is not painted again. */
+  let inputs: readonly unknown[] = [];
   let hadTrail = false;
   let painted = 0;
 
@@ -142,14 +143,18 @@ const createPainter = (
     }
     epoch = frame?.epoch;
     const dots = frame?.dots ?? [];
-    const deaths = crossesAt(lostMessages, dots, now);
+    const deaths = crossesAt(lostMessages, dots, now, frame?.isPaused);
     const named = namedAt(names, dots, now, MOST_NAMES[layout.kind]);
     const nothing = dots.length + deaths.length + named.length === 0;
-    if (nothing && idle && sized === layout) return;
-    idle = nothing;
-    sized = layout;
-    const ctx = cleared(targets.messagesRef.current, layout);
+    const canvas = targets.messagesRef.current;
     const palette = colours.now();
+    const content =
+      nothing || (frame?.isPaused ? JSON.stringify([dots, deaths, named, taken]) : now);
+    // An export swaps the context to capture the picture.
+    const next = [content, layout, palette, still, canvas?.getContext('2d')];
+    if (next.every((input, i) => input === inputs[i])) return;
+    inputs = next;
+    const ctx = cleared(canvas, layout);
     if (ctx && palette)
       paintMessages(ctx, layout, routesNow(layout), { dots, deaths, named, taken }, palette, still);
   };

@@ -69,6 +69,7 @@ export function createFrameSource(
         said: customLabel,
       }).concat(sampled),
       epoch,
+      isPaused: !playing,
     };
   };
 }
