@@ -1,6 +1,7 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { en as says } from '../../src/i18n/cap/en.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { renderApp, renderPlayed } from './render-app.tsx';
 import { CUT, DOUBLE_SPEND, ms, pay, runOf } from './runs.ts';
 import { click, find, get } from './user.ts';
@@ -11,7 +12,7 @@ const played = (mode: 'cp' | 'ap', interventions = DOUBLE_SPEND) =>
 
 async function openCard(): Promise<HTMLElement> {
   click('More');
-  fireEvent.click(await find.button(/^What is CAP/));
+  fireEvent.click(await find.button(new RegExp(`^${PANEL_LABELS.cap.en.title}`)));
   return find.dialog(says.title);
 }
 
