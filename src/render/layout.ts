@@ -142,7 +142,7 @@ const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale
 };
 
 /** Margins between the outermost nodes or labels and the viewport's edges, in drawing units. */
-const MARGINS = { wide: { x: 1.9, y: 1.2 }, phone: { x: 0.4, y: 0.35 }, bare: { x: 3, y: 3 } };
+const MARGINS = { wide: { x: 1.9, y: 1.9 }, phone: { x: 0.4, y: 0.35 }, bare: { x: 3, y: 3 } };
 
 type Spotted = readonly { readonly sign: SignSize; readonly usual: SignSpot }[];
 

@@ -82,7 +82,7 @@ export const middleOf = (points: readonly Point[]): Point => ({
 });
 
 /** Maximum distance in drawing units from a side's label to one of the side's nodes or value labels. */
-const CHIP_REACH = { wide: 3, phone: 1.5 };
+const CHIP_REACH = { wide: 5, phone: 1.5 };
 /** The width of a city with its racks, in drawing units. */
 const CITY = 4;
 

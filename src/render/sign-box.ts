@@ -23,7 +23,7 @@ const MEASURES = {
   wide: { name: 0.94, value: 2.1, band: 1.5, flap: 2.7, inset: 0.6, least: 8 },
   phone: { name: 0.9, value: 1.6, band: 1.4, flap: 2.05, inset: 0.45, least: 5.9 },
   'wide-dense': { name: 0.88, value: 1.5, band: 1.5, flap: 2.1, inset: 0.55, least: 6.4 },
-  'phone-dense': { name: 0.88, value: 1.3, band: 1.4, flap: 1.76, inset: 0.4, least: 4.8 },
+  'phone-dense': { name: 0.88, value: 1.3, band: 1.4, flap: 1.76, inset: 0.4, least: 5.4 },
   // Presenter view, where the name too is read from afar.
   room: { name: 1.42, value: 1.9, band: 1.8, flap: 2.2, inset: 0.5, least: 7.6 },
   // Presenter view with several maps side by side, or many labels.
@@ -31,7 +31,7 @@ const MEASURES = {
 } satisfies Record<string, Measures>;
 
 /** A long value is set smaller, down to this size in drawing units, so that its label keeps its size and place. */
-const LEAST_VALUE = { wide: 1.42, phone: 1.1 };
+const LEAST_VALUE = { wide: 1.42, phone: 1 };
 /** A map with more labels than this, or with extra lines on them, gets the smaller labels. */
 const FEW = 5;
 /** So does a map that is fewer pixels high than this. */

@@ -127,7 +127,7 @@ test('messages between hosts can be blocked (one way, both ways or from one host
     panel.getByRole('button', { name: hands.pair.cell({ from, to, shown }), exact: true });
   await cell('Worli', 'BKC', 'hears').click();
   await expectToast(page, 'Messages from Worli to BKC are blocked now.');
-  await expect(page.locator('.map-way-block .map-chevron')).toHaveCount(3);
+  await expect(page.locator('.map-way-block .map-chevron')).toHaveCount(2);
   await cell('BKC', 'Worli', 'hears').click();
   await expect(page.locator('.map-way-block')).toHaveCount(2);
   await expect(page.locator('.map-chevron')).toHaveCount(0);

@@ -67,7 +67,7 @@ test('after the mouse wheel zooms the map, dragging still cuts the network links
   const [side] = MUMBAI_CUTS.find(({ id }) => id === 'western-suburbs')!.groups.filter(
     ({ hosts }) => hosts.includes('andheri'),
   );
-  const plate = (await on.chip(visit, side!.name).locator('rect').first().boundingBox())!;
+  const plate = (await on.chip(visit, side!.name).boundingBox())!;
   await expectInsideMap(page, [plate, { x: plate.x + plate.width, y: plate.y + plate.height }]);
 
   await whole(visit).click();
