@@ -2,9 +2,12 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { simulateRun } from '../../src/cli/report.ts';
-import { ENGINE_REVISION } from '../../src/engine/index.ts';
 import { readRunFile } from '../../src/scenario-io/run-file.ts';
+import { decodeLink } from '../../src/share/link.ts';
+import { OPENING_SEED } from '../../src/store/run/first-run.ts';
+import { withLightTraffic } from '../../src/store/run/traffic.ts';
 import { root } from '../cli/command.ts';
+import { valueOf } from '../engine/runs.ts';
 import { PAGES, blocksOf, codeSpansOf, pageAt, proseOf } from './pages.ts';
 import type { Page } from './pages.ts';
 
@@ -97,16 +100,16 @@ test.each(['cp', 'ap', 'tunable'] as const)(
   'the README’s figures for %s mode match a simulated run',
   (mode) => {
     const row = readme.text.split('\n').find((line) => line.startsWith(`| \`${mode}\``));
-    const run = { scenario: 'mumbai-island-cut', mode, seed: 1, settings: [], interventions: [] };
-    const { report } = simulateRun({ ...run, engineRevision: ENGINE_REVISION }, null);
-    const { availability, consistency, latencyMs, operations } = report;
+    const { run, playhead } = valueOf(decodeLink(/^ +(1\.[\w-]+)$/m.exec(readme.text)![1]!));
+    expect(run).toMatchObject(withLightTraffic({ ...run, scenario: 'mumbai', seed: OPENING_SEED }));
+    const fault = simulateRun({ ...run, mode }, playhead).report.outcomes.latestFault!;
     expect(row?.split(/ *\| */).slice(3, -1)).toEqual([
-      `${(100 * availability.overall!).toFixed(1)} %`,
-      String(consistency.violations),
-      String(consistency.staleReads),
-      String(consistency.lostWrites),
-      `${latencyMs.write.p50!.toFixed(1)} ms`,
+      ...['north', 'south'].map(
+        (side) => `${fault.bySide[side]!.answered} of ${fault.bySide[side]!.closed}`,
+      ),
+      ...[fault.anomalies, fault.staleRead, fault.lostWrite].map(String),
+      `${Math.round(fault.latencyMs.p50!)} ms`,
     ]);
-    expect(readme.text).toContain(`${operations.invoked.toLocaleString('en')} operations`);
+    expect(readme.text).toContain(`${fault.requests} requests`);
   },
 );
