@@ -13,7 +13,7 @@ export const en = {
     'This system’s mode is fixed: it always uses a majority quorum, so R and W cannot be set.',
   elections: {
     title: 'Raft elections',
-    lead: 'A short election timeout replaces a lost leader sooner, but may mistake a slow leader for a lost one. Keep the heartbeat well below it.',
+    lead: 'A short election timeout replaces a lost leader sooner, but may also replace one that is only slow. Keep the heartbeat well below it.',
     timeout: 'Election timeout',
     timeoutMeans: 'how long a follower waits for the leader',
     range: (p: { min: number; max: number }) => `${duration(p.min)} to ${duration(p.max)}`,

@@ -1,6 +1,6 @@
 import type { Run } from '../../engine/index.ts';
 import { currentMode } from '../run/main-service.ts';
-import { isTrafficSetting } from '../run/traffic.ts';
+import { sameTraffic } from '../run/traffic.ts';
 import type { App } from '../state/app.ts';
 import { playgroundOf } from '../state/destinations.ts';
 import type { Playground } from '../state/destinations.ts';
@@ -12,7 +12,7 @@ import type { State } from '../state/state.ts';
  */
 const carriedFrom = (state: State): Partial<Run> => ({
   mode: currentMode(state),
-  settings: state.run.settings.filter(isTrafficSetting),
+  settings: sameTraffic(state.run),
 });
 
 /**

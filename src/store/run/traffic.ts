@@ -12,9 +12,6 @@ const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 12, hea
 const SIZE = 'crowd.size';
 const BALANCE = 'crowd.balance';
 
-export const isTrafficSetting = ({ path }: SettingChange): boolean =>
-  [TRAFFIC, SIZE, BALANCE].includes(path);
-
 /** The wallets' starting balance under heavy traffic. The default would run out within 100 s, failing all writes. */
 const HEAVY_BALANCE = 500_000;
 
@@ -59,3 +56,11 @@ export const clientsAt = (run: Run, level: TrafficLevel): number =>
 /** True if some clients have their own workload, and so send requests even with background traffic off. */
 export const hasScriptedClients = ({ clients, crowd }: Scenario): boolean =>
   clients.filter(({ workload }) => workload !== undefined).length > (crowd?.size ?? 0);
+
+/** The settings that give a new playground run the same level of traffic as `run`. */
+export function sameTraffic(run: Run): Run['settings'] {
+  const level = levelOfSize(crowdSize(run) ?? 0);
+  return level && level !== 'off'
+    ? [{ path: TRAFFIC, value: level }]
+    : run.settings.filter(({ path }) => [TRAFFIC, SIZE, BALANCE].includes(path));
+}

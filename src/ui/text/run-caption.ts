@@ -112,6 +112,10 @@ function quorumCaption(words: Messages, state: RunState, cut: string, parts: num
   const { dynamo, mode } = mainService(state.scenario);
   const refusals = refusalsOf(state);
   if (groups.every(({ statement }) => statement === 'answers-alone') && !refusals.some(Boolean)) {
+    const { crowd } = state.scenario;
+    // Without the setting `traffic`, as in older links, the anomalies are in wallets that no board shows.
+    if (sideValues < 2 && isPlayground(state.run) && crowd?.size && crowd.key === undefined)
+      return [headline.partition, caption.otherWallets];
     return [
       sideValues > 1 ? headline.balances({ n: sideValues }) : headline.partition,
       parts > 2 ? free.apParts({ parts }) : free.apAll({ cut }),

@@ -9,7 +9,7 @@ interface Candidate {
 }
 
 export const en = {
-  /** At most 40 characters: a phone shows nothing else. */
+  /** At most 40 characters, to fit one line. */
   headline: {
     oneWallet: (p: { n: number }) => `One wallet, ${plural(p.n, 'replica')}.`,
     busiest: (p: { n: number }) => `The busiest of ${p.n} wallets.`,
@@ -53,7 +53,7 @@ export const en = {
   /** Lines below a headline, in addition to those of `free`. */
   caption: {
     contendedReads:
-      'SERIAL reads of one wallet interrupt each other’s Paxos rounds. Set R to a number: plain reads do not compete.',
+      'SERIAL reads of one wallet compete in Paxos. Plain reads do not: set R to a number.',
     contendedWrites:
       'Payments from one wallet interrupt each other’s Paxos rounds, and miss their deadline.',
     overloaded: 'More arrives than a replica can process, so its queue is full.',
@@ -61,6 +61,8 @@ export const en = {
       `The leader sends one every ${duration(p.heartbeat)}, but a follower may give up on it after ${duration(p.min)}.`,
     someOnlyRead:
       'Network partition. A side with only a read quorum refuses writes, and its reads may be stale.',
+    otherWallets:
+      'Every side answers alone. This run’s traffic uses other wallets than the one on the map.',
     replicas: (p: { n: number }) => `${p.n} replicas`,
     unheard: (p: { from: string; to: string }) => `Nothing from ${p.from} reaches ${p.to}.`,
     unanswered: 'Some requests went unanswered.',
@@ -76,7 +78,7 @@ export const en = {
     'pre-vote': (p: Candidate) =>
       `A follower that hears no leader first asks whether ${p.need} replicas would vote for it (PreVote).`,
     rivals: (p: Candidate) =>
-      `Each replica has one vote in term ${p.term}. If nobody gets ${p.need}, the vote is split, and the next timeout starts a new term.`,
+      `Term ${p.term}: if the vote splits and nobody gets ${p.need}, the next timeout starts a new term.`,
     vote: (p: Candidate) =>
       `Election for term ${p.term}: it has ${p.votes} of the ${p.need} votes that make a majority.`,
     elected: (p: Candidate) =>

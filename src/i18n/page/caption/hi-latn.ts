@@ -38,12 +38,12 @@ export const hiLatn: CaptionMessages = {
     elected: (p) => `${p.name} naya leader hai.`,
     repaired: 'Kharabi theek ho gayi.',
     lost: (p) => `Repair hua, par ${plural(p.n, 'payment')} gayab.`,
-    someWrong: 'Repair hua. Kuch jawab galat the.',
+    someWrong: 'Repair hua. Kuch jawab galat mile.',
     noneWrong: 'Repair hua. Koi jawab galat nahi tha.',
   },
   caption: {
     contendedReads:
-      'Ek wallet ke SERIAL reads ek doosre ka Paxos round tod dete hain. R mein number chuniye: saadharan reads nahi takrate.',
+      'Ek wallet ke SERIAL reads Paxos mein takrate hain. Saadharan reads ke liye R mein number chuniye.',
     contendedWrites:
       'Ek wallet ke payments ek doosre ka Paxos round tod dete hain, aur deadline nikal jaati hai.',
     overloaded:
@@ -52,6 +52,8 @@ export const hiLatn: CaptionMessages = {
       `Leader har ${duration(p.heartbeat)} mein heartbeat bhejta hai, par follower ka timeout ${duration(p.min)} mein hi ho sakta hai.`,
     someOnlyRead:
       'Network partition. Jahan sirf read quorum hai, wahan writes mana hain aur reads stale ho sakte hain.',
+    otherWallets:
+      'Har taraf apna jawab milta hai. Is run ka traffic doosre wallets par hai, jo map par nahi hain.',
     replicas: (p) => `${p.n} replicas`,
     unheard: (p) => `${p.from} ke messages ${p.to} tak nahi pahunchte.`,
     unanswered: 'Kuch requests ko jawab nahi mila.',
@@ -67,7 +69,7 @@ export const hiLatn: CaptionMessages = {
     'pre-vote': (p) =>
       `Leader ki khabar na mile, toh follower pehle poochta hai ki ${p.need} votes milenge ya nahi (PreVote).`,
     rivals: (p) =>
-      `Term ${p.term} mein har replica ka ek vote hai. Kisi ko ${p.need} na mile (split vote), toh agle timeout par naya term shuru hoga.`,
+      `Term ${p.term}: kisi ko ${p.need} votes na mile (split vote), toh agle timeout par naya term shuru hoga.`,
     vote: (p) =>
       `Term ${p.term} ka election: majority ke liye ${p.need} votes chahiye, ab tak ${p.votes}.`,
     elected: (p) =>

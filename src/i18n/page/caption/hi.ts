@@ -50,6 +50,7 @@ export const hi: CaptionMessages = {
       `Leader हर ${duration(p.heartbeat)} में heartbeat भेजता है, पर follower का timeout ${duration(p.min)} में ही हो सकता है।`,
     someOnlyRead:
       'Network partition: जहाँ सिर्फ़ read quorum है, वहाँ write मना हैं और read stale हो सकते हैं।',
+    otherWallets: 'हर तरफ़ अपना जवाब मिलता है। इस रन का ट्रैफ़िक दूसरे वॉलेट पर है, जो नक़्शे पर नहीं हैं।',
     replicas: (p) => `${p.n} replica`,
     unheard: (p) => `${p.from} के मैसेज ${p.to} तक नहीं पहुँचते।`,
     unanswered: 'कुछ रिक्वेस्ट को जवाब नहीं मिला।',
@@ -58,14 +59,14 @@ export const hi: CaptionMessages = {
     lagGoesOn: 'Replication lag से anomaly अब भी होती हैं।',
     paidFromStale: (p) =>
       `${p.name} के ${rupees(p.amount)} जिस ${rupees(p.had)} से कटे, उस बैलेंस में एक पक्का पेमेंट गिना ही नहीं था।`,
-    lostUpdate: (p) => `Lost update: ${p.what}`,
+    lostUpdate: (p) => `Lost update हुआ: ${p.what}`,
     allConfirmed: 'हर पेमेंट पक्का बताया गया था।',
     waiting: (p) =>
       `${duration(p.min)} से ${duration(p.max)} तक heartbeat न मिले, तो follower चुनाव शुरू करता है।`,
     'pre-vote': (p) =>
       `Leader की ख़बर न मिले, तो follower पहले पूछता है कि ${p.need} वोट मिलेंगे या नहीं (PreVote)।`,
     rivals: (p) =>
-      `Term ${p.term} में हर replica का एक वोट है। किसी को ${p.need} न मिलें (split vote), तो अगले timeout पर नया term शुरू होगा।`,
+      `Term ${p.term}: किसी को ${p.need} वोट न मिलें (split vote), तो अगले timeout पर नया term शुरू होगा।`,
     vote: (p) => `Term ${p.term} का चुनाव: majority के लिए ${p.need} वोट चाहिए, अब तक ${p.votes}।`,
     elected: (p) => `इसने ${p.need} वोट से term ${p.term} जीता। इसके follower फिर जवाब दे सकते हैं।`,
     catchingUp: 'Replica फिर जुड़ गए हैं, पर अभी सबकी वैल्यू एक नहीं हुई।',

@@ -11,7 +11,7 @@ export const en = {
     /** A prompt that is appended to the caption whenever the user is allowed to intervene in the run. */
     act: 'Cut a cable, or let someone pay.',
     cutOne: 'Drag across cables to partition the network.',
-    lag: 'No partition, but a write takes time to reach every replica. Until then, some answer with the old value.',
+    lag: 'No partition, but a replica answers with the old value until a write has reached it.',
     localSerial: 'No partition, yet anomalies: at LOCAL_SERIAL each region runs its own Paxos.',
     race: 'No partition, but two writes can read the same value, and then one overwrites the other.',
     outOfAction: (p: {

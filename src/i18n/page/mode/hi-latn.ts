@@ -15,7 +15,7 @@ export const hiLatn: ModeMessages = {
     joined: 'Sab replicas aapas mein jude hain.',
     act: 'Ek cable kaatiye, ya kisi ka payment kijiye.',
     cutOne: 'Partition ke liye cables ke aar-paar line kheenchiye.',
-    lag: 'Partition nahi hai, par write ko har replica tak pahunchne mein samay lagta hai. Tab tak purani value mil sakti hai.',
+    lag: 'Partition nahi, par write har replica tak der se pahunchta hai. Tab tak purani value mil sakti hai.',
     localSerial:
       'Partition nahi, phir bhi anomalies: LOCAL_SERIAL par har region apna alag Paxos chalata hai.',
     race: 'Partition nahi hai, par do writes ek hi value padh sakte hain, aur phir ek doosre ko mita deta hai.',
