@@ -23,6 +23,10 @@ const MONEY =
 const OF_MONEY =
   /^page\.(?:opening|bets|doors)\b|^proof\.why\.returned$|^feed\.says\.calls\.acts\./;
 
+/** The parts of the caption that only runs of plain wallets show; ui/run-caption.test.ts holds them to that. */
+const OF_WALLETS =
+  /^page\.(?:headline\.|caption\.(?:contended|otherWallets|paidFromStale|allConfirmed|lastWriteWins))/;
+
 const ACTOR = {
   who: 'Asha',
   f: 'write',
@@ -90,7 +94,9 @@ describe.each(LANGUAGE_CHOICES.map(({ id }) => id))(
       async (name) => {
         const wrong = (await messagesFor(language, name)).filter(
           ([path, text]) =>
-            !OF_MONEY.test(path) && (MONEY.test(text) || /undefined|\$\{/.test(text)),
+            !OF_MONEY.test(path) &&
+            !OF_WALLETS.test(path) &&
+            (MONEY.test(text) || /undefined|\$\{/.test(text)),
         );
         expect(wrong).toEqual([]);
       },

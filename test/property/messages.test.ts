@@ -21,6 +21,10 @@ const MICROS = 4_200_000;
 
 const PARAMETERS = {
   payer: 'Asha',
+  heartbeat: MICROS,
+  min: MICROS,
+  max: MICROS,
+  votes: 2,
   item: 'candles',
   term: 3,
   clients: 12,

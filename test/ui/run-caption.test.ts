@@ -1,8 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { Intervention, Mode } from '../../src/engine/index.ts';
+import type { Intervention, Mode, Setting } from '../../src/engine/index.ts';
 import { en } from '../../src/i18n/en.ts';
 import { hiLatn } from '../../src/i18n/hi-latn.ts';
 import { hi } from '../../src/i18n/hi.ts';
+import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
+import { initialState } from '../../src/store/run/initial.ts';
+import { captionText } from '../../src/ui/text/caption-text.ts';
 import { runCaption } from '../../src/ui/text/run-caption.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import {
@@ -147,4 +150,37 @@ test('a heartbeat that is slower than the election timeout is pointed out', () =
   expect(play('cp', [], { 'raft.heartbeat': ms(500) })(3000).headline).toBe(
     en.headline.rareHeartbeats,
   );
+});
+
+function captionsOf(settings: Setting[], ...times: number[]) {
+  const interventions = [...PARTITION, ...bothPay(9000)].toSorted((a, b) => a.at - b.at);
+  const run = runOf({ mode: 'ap', settings, interventions });
+  const simulation = simulationOf(run);
+  const state = { ...initialState(NOTHING_SAVED, false), scenario: simulation.scenario, run };
+  return times.map(ms).map((playhead) => {
+    simulation.runUntil(playhead);
+    return captionText(en, { ...state, mode: 'ap', playhead, slice: takeSlice(simulation, run) });
+  });
+}
+
+test('traffic on other wallets is named as the reason why the boards agree', () => {
+  expect(captionsOf([{ path: 'crowd.size', value: 12 }], 8000)[0]!.small).toBe(
+    en.caption.otherWallets,
+  );
+});
+
+test('data that is not money gets one sentence, which does not speak of money', () => {
+  const seats = Object.entries({ kind: 'counter', unit: 'seats' }).map(([field, value]) => ({
+    path: `services.main.keys.wallet.${field}`,
+    value,
+  }));
+  for (const { main, small } of captionsOf(
+    [{ path: 'traffic', value: 'light' }, ...seats],
+    4000,
+    10_000,
+    16_000,
+  )) {
+    expect(small).toBeNull();
+    expect(main).not.toMatch(/₹|wallet|balance|pa(y|id)/i);
+  }
 });

@@ -13,10 +13,10 @@ export const hi: TunableMessages = {
   elections: {
     title: 'Raft के चुनाव',
     lead: 'Election timeout छोटा हो तो नया leader जल्दी मिलता है, पर धीमे leader को भी बंद समझा जा सकता है। Heartbeat को इससे काफ़ी कम रखिए।',
-    timeout: 'Election timeout',
+    timeout: 'Election timeout की अवधि',
     timeoutMeans: 'follower कितनी देर leader का इंतज़ार करे',
     range: (p) => `${duration(p.min)} से ${duration(p.max)}`,
-    heartbeat: 'Heartbeat',
+    heartbeat: 'Heartbeat का अंतराल',
     heartbeatMeans: 'leader कितनी देर में अपनी ख़बर दे',
     replays:
       'बदलने पर रन शुरू से दोबारा चलता है, इसलिए पहला चुनाव देर से हो सकता है, या leader कोई और बन सकता है।',

@@ -11,7 +11,10 @@ import type { Group, State } from '../../store/state/state.ts';
 import { hasVoterMajority } from '../../worker/shared/groups.ts';
 import { sideName } from './sides.ts';
 
-export type RunState = Pick<State, 'slice' | 'mode' | 'scenario' | 'run' | 'playhead' | 'lock'> &
+export type CaptionedRun = Pick<
+  State,
+  'slice' | 'mode' | 'scenario' | 'run' | 'playhead' | 'lock'
+> &
   Partial<Pick<State, 'showWholeRun'>>;
 
 /** The line stands on its own, because only runs of plain wallets show the headline. */
@@ -24,7 +27,7 @@ export function hasPlainWallets(scenario: Scenario): boolean {
 }
 
 /** Returns the side of the partition whose live hosts form a majority, if any. */
-export function decidingSide(state: RunState): Group | undefined {
+export function decidingSide(state: CaptionedRun): Group | undefined {
   const out = outOfAction(state);
   return state.slice.groups.find(({ deciders, hosts }) =>
     hasVoterMajority(deciders, without(hosts, out)),
@@ -34,7 +37,7 @@ export function decidingSide(state: RunState): Group | undefined {
 /** A sentence naming the client-only sites that are cut off, or null if there are none. */
 export function strandedText(
   words: Messages,
-  { scenario, slice }: Pick<RunState, 'scenario' | 'slice'>,
+  { scenario, slice }: Pick<CaptionedRun, 'scenario' | 'slice'>,
 ): string | null {
   const sites = strandedSites(scenario, Object.keys(slice.cuts));
   if (sites.length === 0) return null;
@@ -42,7 +45,7 @@ export function strandedText(
   return words.free.stranded({ names: list(names, words.and), many: names.length > 1 });
 }
 
-export function outOfAction({ scenario, run, playhead, slice }: RunState): ReadonlySet<string> {
+export function outOfAction({ scenario, run, playhead, slice }: CaptionedRun): ReadonlySet<string> {
   const out = new Set<string>();
   for (const [host, { paused }] of Object.entries(slice.faults.hosts)) if (paused) out.add(host);
   const interventions = [...scenario.timeline, ...run.interventions].toSorted(
@@ -63,7 +66,7 @@ export const without = (hosts: readonly string[], out: ReadonlySet<string>): rea
  * Names the part of the network that is cut off. Uses the name of a matching predefined partition if there is one.
  * Otherwise names every side except the majority (or largest) side.
  */
-export function cutOffName(words: Messages, state: RunState): string {
+export function cutOffName(words: Messages, state: CaptionedRun): string {
   const { slice, scenario } = state;
   const named = scenario.cuts.find(
     (cut) =>

@@ -8,7 +8,7 @@ import type { Messages } from '../../i18n/en.ts';
 import { inGroupName, personName, placeName } from '../../i18n/names.ts';
 import { amountAsked } from './phone-text.ts';
 import { hasPlainWallets } from './caption-facts.ts';
-import type { RunState } from './caption-facts.ts';
+import type { CaptionedRun } from './caption-facts.ts';
 import { runCaption } from './run-caption.ts';
 
 export interface CaptionText {
@@ -19,7 +19,7 @@ export interface CaptionText {
   readonly small: string | null;
 }
 
-type CaptionState = RunState &
+type CaptionState = CaptionedRun &
   Pick<State, 'openingStep' | 'asked' | 'facts' | 'rewinding' | 'replaying'>;
 
 export const plainCaption = (main: string, small: string | null = null): CaptionText => ({

@@ -7,15 +7,15 @@ import { currentMode, isVoted } from '../../store/run/main-service.ts';
 import { levelsOf, mainService } from '../../worker/shared/groups.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';
 import { hasPlainWallets } from './caption-facts.ts';
-import type { Headlined, RunState } from './caption-facts.ts';
+import type { Headlined, CaptionedRun } from './caption-facts.ts';
 import { anomalyText } from './outcomes.ts';
 import { amountAsked } from './phone-text.ts';
 
-const shownOutcomes = ({ slice, showWholeRun = false }: RunState) =>
+const shownOutcomes = ({ slice, showWholeRun = false }: CaptionedRun) =>
   outcomesIn(slice, showWholeRun);
 
 /** What went wrong with the user's own requests in the window, if anything did. */
-export function ownAnomalyText(words: Messages, state: RunState): string | null {
+export function ownAnomalyText(words: Messages, state: CaptionedRun): string | null {
   const { example, window } = shownOutcomes(state);
   if (!example?.record?.byHand || !hasPlainWallets(state.scenario)) return null;
   const { overspent } = state.slice;
@@ -36,7 +36,7 @@ export function ownAnomalyText(words: Messages, state: RunState): string | null 
 }
 
 /** How the mode can give anomalies in a healthy network. Null if it cannot. */
-function weaknessOf(state: RunState): 'lag' | 'race' | 'localSerial' | null {
+function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null {
   const mode = currentMode(state);
   if (isVoted(mode)) return null;
   const serial = serialLevelIn(mainService(state.scenario), mode);
@@ -48,7 +48,7 @@ function weaknessOf(state: RunState): 'lag' | 'race' | 'localSerial' | null {
 }
 
 /** The cause of the window's anomalies that no fault explains, since the network or the mode last changed. */
-export function causeWithoutFault(state: RunState): ReturnType<typeof weaknessOf> {
+export function causeWithoutFault(state: CaptionedRun): ReturnType<typeof weaknessOf> {
   const { violations, periods, epoch } = state.slice;
   const { anomalies, window } = shownOutcomes(state);
   const weakness = anomalies > 0 ? weaknessOf(state) : null;
@@ -63,7 +63,7 @@ export function causeWithoutFault(state: RunState): ReturnType<typeof weaknessOf
 }
 
 /** What the window's requests met, in a sentence without numbers: a screen reader announces every change. */
-export function effectText({ caption }: Messages, state: RunState): string {
+export function effectText({ caption }: Messages, state: CaptionedRun): string {
   const { anomalies, availability, example } = shownOutcomes(state);
   if (availability.answered < availability.closed)
     return anomalies > 0 ? caption.unansweredAndWrong : caption.unanswered;
@@ -73,7 +73,7 @@ export function effectText({ caption }: Messages, state: RunState): string {
   return isLag ? caption.lagGoesOn : caption.wrong;
 }
 
-function repairedCaption(words: Messages, state: RunState): Headlined {
+function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
   const { headline, caption, free } = words;
   const { convergedAt, agree, outcomes } = state.slice;
   const { window, lostWrite, anomalies, availability, example } = shownOutcomes(state);
@@ -97,7 +97,7 @@ function repairedCaption(words: Messages, state: RunState): Headlined {
     : [headline.repaired, restingLine(words, state)];
 }
 
-function restingLine({ free }: Messages, { lock, slice, scenario }: RunState): string {
+function restingLine({ free }: Messages, { lock, slice, scenario }: CaptionedRun): string {
   // A read-only run must not invite the viewer to act.
   if (lock !== 'none') return free.joined;
   const isBusy = slice.phones.length === 0 || scenario.clients.some(({ workload }) => workload);
@@ -106,7 +106,7 @@ function restingLine({ free }: Messages, { lock, slice, scenario }: RunState): s
 }
 
 /** The caption while every replica works and hears every other. */
-export function healthyCaption(words: Messages, state: RunState): Headlined {
+export function healthyCaption(words: Messages, state: CaptionedRun): Headlined {
   const { headline, caption, free } = words;
   const { slice, scenario } = state;
   const { key, settings } = focusOf(scenario);

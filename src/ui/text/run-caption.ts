@@ -15,7 +15,7 @@ import {
   strandedText,
   without,
 } from './caption-facts.ts';
-import type { Headlined, RunState } from './caption-facts.ts';
+import type { Headlined, CaptionedRun } from './caption-facts.ts';
 import {
   causeWithoutFault,
   effectText,
@@ -24,7 +24,7 @@ import {
 } from './outcome-caption.ts';
 import { sideName } from './sides.ts';
 
-export function runCaption(words: Messages, state: RunState): Headlined {
+export function runCaption(words: Messages, state: CaptionedRun): Headlined {
   const urgent =
     splitBrainCaption(words, state) ?? electionCaption(words, state) ?? loadCaption(words, state);
   if (urgent) return urgent;
@@ -40,7 +40,7 @@ const namesOf = (words: Messages, hosts: readonly string[]): string =>
     words.and,
   );
 
-function splitBrainCaption(words: Messages, { slice }: RunState): Headlined | null {
+function splitBrainCaption(words: Messages, { slice }: CaptionedRun): Headlined | null {
   const primaries = Object.entries(slice.replication ?? {}).flatMap(([host, now]) =>
     now.role === 'primary' && now.primaries > 1 ? [host] : [],
   );
@@ -49,7 +49,7 @@ function splitBrainCaption(words: Messages, { slice }: RunState): Headlined | nu
 }
 
 /** Only the playground slows an election down enough to read about it. */
-function electionCaption(words: Messages, state: RunState): Headlined | null {
+function electionCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const { election } = state.slice;
   if (!election || !isPlayground(state.run)) return null;
   const { headline, caption } = words;
@@ -69,7 +69,7 @@ function electionCaption(words: Messages, state: RunState): Headlined | null {
 
 function loadCaption(
   { headline, caption }: Messages,
-  { slice, scenario }: RunState,
+  { slice, scenario }: CaptionedRun,
 ): Headlined | null {
   if (!hasPlainWallets(scenario)) return null;
   if (slice.congestion?.refused.some(({ isRecent }) => isRecent))
@@ -82,12 +82,12 @@ function loadCaption(
 }
 
 /** What each working replica must refuse for want of a quorum. */
-const refusalsOf = (state: RunState) =>
+const refusalsOf = (state: CaptionedRun) =>
   without(mainService(state.scenario).hosts, outOfAction(state)).map(
     (host) => state.slice.refusing?.[host],
   );
 
-function partitionCaption(words: Messages, state: RunState): Headlined | null {
+function partitionCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const { free, headline } = words;
   const { slice, scenario } = state;
   const out = outOfAction(state);
@@ -106,7 +106,12 @@ function partitionCaption(words: Messages, state: RunState): Headlined | null {
 }
 
 /** A partition without a leader. A read needs only a read quorum, while a payment also needs a write quorum. */
-function quorumCaption(words: Messages, state: RunState, cut: string, parts: number): Headlined {
+function quorumCaption(
+  words: Messages,
+  state: CaptionedRun,
+  cut: string,
+  parts: number,
+): Headlined {
   const { free, headline, caption } = words;
   const { groups, sideValues = 1 } = state.slice;
   const { dynamo, mode } = mainService(state.scenario);
@@ -130,7 +135,7 @@ function quorumCaption(words: Messages, state: RunState, cut: string, parts: num
   return [headline.quorum, isRace ? free.tunableRace({ cut }) : free.tunable({ cut })];
 }
 
-function crashCaption(words: Messages, state: RunState): Headlined | null {
+function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const { headline, free } = words;
   const out = outOfAction(state);
   const { hosts } = mainService(state.scenario);
@@ -160,14 +165,14 @@ function crashCaption(words: Messages, state: RunState): Headlined | null {
   ];
 }
 
-const withEffect = (words: Messages, state: RunState, line: string): string =>
+const withEffect = (words: Messages, state: CaptionedRun, line: string): string =>
   hasPlainWallets(state.scenario) ? `${line} ${effectText(words, state)}`.trim() : line;
 
 /** The most hosts that a line has room to name. */
 const MOST_NAMES = 3;
 
 /** Faults of the network that leave the replicas on one side. */
-function linkCaption(words: Messages, state: RunState): Headlined | null {
+function linkCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const { free, headline, caption } = words;
   const { cuts, faults } = state.slice;
   const stranded = strandedText(words, state);

@@ -51,7 +51,7 @@ export const hi: CaptionMessages = {
     someOnlyRead:
       'Network partition: जहाँ सिर्फ़ read quorum है, वहाँ write मना हैं और read stale हो सकते हैं।',
     otherWallets: 'हर तरफ़ अपना जवाब मिलता है। इस रन का ट्रैफ़िक दूसरे वॉलेट पर है, जो नक़्शे पर नहीं हैं।',
-    replicas: (p) => `${p.n} replica`,
+    replicas: (p) => `${inWords(p.n)} replica`,
     unheard: (p) => `${p.from} के मैसेज ${p.to} तक नहीं पहुँचते।`,
     unanswered: 'कुछ रिक्वेस्ट को जवाब नहीं मिला।',
     wrong: 'कुछ जवाब ग़लत मिले।',
