@@ -12,6 +12,7 @@ export function windowName(
   isWholeRun = false,
 ): string {
   if (kind === 'run') return isWholeRun ? text.wholeRun : text.soFar;
+  if (kind === 'named' && since === 0 && until === null) return text.soFar;
   if (kind === 'named')
     return until === null ? text.since({ since }) : text.between({ since, until });
   // Links that are cut one by one are a single fault, but a partition for only a part of the window.

@@ -49,6 +49,7 @@ describe('the `simulate` command with a single run', () => {
       'events',
       'traceHash',
       'operations',
+      'outcomes',
       'availability',
       'consistency',
       'latencyMs',

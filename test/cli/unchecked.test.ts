@@ -24,7 +24,7 @@ test('a run that uses only CRDTs is reported as not checked, rather than lineari
   const text = reportText(report, CLI_WORDS.en);
   expect(text).toMatch(/^consistency +not checked for linearizability/m);
   expect(text).toMatch(/^not checked +2 operations on CRDTs .*\(main\/stock\)$/m);
-  expect(text).toMatch(/^stale reads +not checked/m);
+  expect(text).toMatch(/^outcomes +(\d+) requests?: \1 not checked$/m);
   expect(text).not.toContain('linearizable');
 });
 

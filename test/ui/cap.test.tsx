@@ -55,7 +55,7 @@ describe('the UI’s explanation of CAP and the modes', () => {
     fireEvent.click(get.radio(/^AP/));
     house.settleAfter(({ mode, slice }) => mode === 'ap' && slice.violations.length > 0);
     const after = await openCard();
-    expect(verdictFor(after, 'Consistency')).toBe('This run: no, 1 violation in 2 answers.');
+    expect(verdictFor(after, 'Consistency')).toBe('This run: no, 1 anomaly in 2 answers.');
     expect(verdictFor(after, 'Availability')).toBe('This run: yes, 2 requests, each answered.');
   });
 });

@@ -44,7 +44,10 @@ it('the totals exported as CSV match the numbers on the page', async () => {
   const value = (name: string): number => Number(rows.get(name)?.[1]);
   const ratio = (name: string): string => `${rows.get(name)?.[1]}/${rows.get(name)?.[2]}`;
 
-  expect(get.region('Consistency')).toHaveTextContent(`${value('contradictions')} violation`);
+  const parts = ['staleRead', 'lostWrite', 'otherAnomaly'];
+  const anomalies = parts.reduce((sum, part) => sum + value(`outcomes.latestFault.${part}`), 0);
+  expect(get.region('Consistency')).toHaveTextContent(`${anomalies} anomalies`);
+  expect(value('contradictions')).toBe(2);
   expect(value('contradicting')).toBe(3);
   expect([ratio('rule.write'), ratio('rule.read')]).toEqual(['1/5', '1/5']);
 

@@ -2,6 +2,7 @@ import { act, render, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
+import { LESSONS } from '../../src/engine/index.ts';
 import type { Mode } from '../../src/engine/index.ts';
 import { incidentIn } from '../../src/engine/internal.ts';
 import { wordingIn } from '../../src/cli/incident.ts';
@@ -9,6 +10,7 @@ import { summaryOf } from '../../src/report/operate/incident-report.ts';
 import { rendered } from '../../src/ui/base/report.tsx';
 import { below } from '../../src/ui/panels/export/picture.ts';
 import { availabilityText } from '../../src/ui/text/figures.ts';
+import { renderLessonApp } from './render-lesson.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, SECOND, check, ms, outage, partition, pay, runOf } from './runs.ts';
@@ -113,7 +115,21 @@ test('a number opens its requests, each with what was wrong and what was expecte
   });
   expect(rows).toHaveLength(house.state().slice.outcomes.anomalies);
   expect(rows.at(-2)).toMatch(
-    /^Ravi check.*₹600.*Stale read Expected to see ₹200, which Asha wrote at 3.00/,
+    /^Ravi .*check.*₹600.*Stale read .* Expected to see ₹200, which Asha wrote at 3.00/,
   );
-  expect(rows.at(-1)).toMatch(/^Asha pay ₹400.*Lost write .* Ravi’s write at 4.00.s replaced it/);
+  expect(rows.at(-1)).toMatch(/^Asha .*pay ₹400.*Lost write .* Ravi’s write at 4.00.s replaced it/);
+});
+
+test('a lesson’s own window counts the payment made just before the cut, and ends with the lesson', async () => {
+  const { house, player, start, skip, settle } = await renderLessonApp();
+  await start(
+    LESSONS.find(({ id }) => id === 'pending')!,
+    1,
+  );
+  skip();
+  house.until(({ slice }) => slice.wholeRun.timedOut > 0);
+  expect(house.state().slice.outcomes).toMatchObject({ window: { kind: 'named' }, timedOut: 1 });
+  act(() => player.leave());
+  await settle();
+  expect(house.state().slice.outcomes).toMatchObject({ window: { kind: 'fault' }, timedOut: 0 });
 });

@@ -62,18 +62,20 @@ describe('the “See why” panel, which explains a run’s linearizability verd
     expect(new Set(textsOf(entries)).size).toBe(entries.length);
   });
 
-  it('lists at most 20 violations and reports the total', async () => {
+  it('lists at most 20 violations, and gives no second total beside the dashboard’s', async () => {
     const house = await crowd(21);
     const of = house.state().slice.violations.length;
     click('See why');
     const dialog = get.dialog('See why');
     expect(within(dialog).getAllByRole('button', { name: /Certain since/ })).toHaveLength(20);
-    expect(dialog).toHaveTextContent(`The first 20 of ${of} violations`);
+    expect(of).toBeGreaterThan(20);
+    expect(dialog).toHaveTextContent('Violations, each with its proof');
+    expect(dialog).not.toHaveTextContent(`${of} violations`);
   });
 
   it('does not show a list of violations when there is only one', async () => {
     const dialog = await seeWhy('ap', DOUBLE_SPEND, isViolated);
-    expect(dialog).not.toHaveTextContent('violations');
+    expect(dialog).not.toHaveTextContent(/violations/i);
     expect(within(dialog).queryByRole('button', { name: /Certain since/ })).toBeNull();
   });
 

@@ -61,8 +61,8 @@ const lossOf = (version: number, at: number): LostWrite => ({
   cause: 'concurrent-lww',
 });
 
-const itemsSent = ({ operations, violations, lostWrites }: SliceDelta): number =>
-  [violations, lostWrites].reduce(
+const itemsSent = ({ operations, findings }: SliceDelta): number =>
+  (JSON.parse(findings) as { changed: unknown[] }[]).reduce(
     (n, list) => n + list.changed.length,
     operations.changed.numbers.length / NUMBERS,
   );

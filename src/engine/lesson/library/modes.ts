@@ -159,7 +159,14 @@ export const pendingLesson: Lesson = {
   run: inMumbai('cp'),
   starts: STARTS,
   steps: [
-    { say: 'tap', gate: 'hand', acts: cutAfter(15), plays: ms(1500) },
+    {
+      say: 'tap',
+      // The payment is due just before the cut, so the fault's window would leave it out.
+      shown: { service: 'main', key: 'wallet', window: { since: 0 } },
+      gate: 'hand',
+      acts: cutAfter(15),
+      plays: ms(1500),
+    },
     { say: 'notTaken', holds: [PENDING, ['ravi.sees', 'is', 600]] },
     {
       say: 'later',

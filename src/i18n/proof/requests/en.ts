@@ -18,8 +18,8 @@ export const requests = {
   expected: (p: Write & { value: string }) =>
     `Expected to see ${p.value}, which ${p.who} wrote at ${p.at}.`,
   expectedWrite: (p: Write) => `Expected to see what ${p.who} wrote at ${p.at}.`,
-  conflicts: (p: Write) =>
-    `One copy would put it before or after ${p.who}’s write at ${p.at}. Neither fits the other answers.`,
+  conflicts: (p: Write & { value: string }) =>
+    `Conflicts with the ${p.value} that ${p.who} wrote at ${p.at}: one copy would not show both.`,
   sameValue: 'Two writes started from the same value.',
   neverWritten: 'A value was read that no successful write had made.',
   lost: 'It was confirmed, so it should have been kept.',

@@ -17,7 +17,7 @@ export const requests: typeof en = {
   expected: (p) => `${p.value} dikhna chahiye tha, jo ${p.who} ne ${p.at} par likha.`,
   expectedWrite: (p) => `${p.who} ne ${p.at} par jo likha, woh dikhna chahiye tha.`,
   conflicts: (p) =>
-    `Ek hi copy hoti to yeh ${p.who} ke ${p.at} wale write se pehle aata ya baad mein. Dono hi baaki jawabon se mel nahi khaate.`,
+    `${p.who} ne ${p.at} par ${p.value} likha tha, usse yeh takrata hai. Ek hi copy dono ke jawab nahi de sakti thi.`,
   sameValue: 'Do writes ek hi value se shuru hue.',
   neverWritten: 'Aisi value padhi gayi jo kisi successful write ne likhi hi nahi thi.',
   lost: 'Yeh confirm hua tha, isliye bacha rehna chahiye tha.',

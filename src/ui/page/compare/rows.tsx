@@ -11,6 +11,7 @@ import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { useEverySystem } from '../../base/systems.ts';
 import { availabilityText, sideColour } from '../../text/figures.ts';
 import { anomalyParts, outcomeGrade, verdictOf, windowName } from '../../text/outcomes.ts';
+import { hasStretchedDelays } from '../../text/map-choice.ts';
 import { sideName } from '../../text/sides.ts';
 import type { Grade } from '../../text/figures.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
@@ -201,8 +202,9 @@ function ConsistencyRows({
 
 function LatencyRows({ says: messages, outcomes, scale }: Part & { readonly scale: number }) {
   const { latency } = messages.rows;
+  const isStretched = useApp(({ scenario }) => hasStretchedDelays(scenario));
   return (
-    <Group term={latency.term} beside={<small>{latency.gloss}</small>}>
+    <Group term={latency.term} beside={isStretched && <small>{latency.stretched}</small>}>
       {(['p50', 'p99'] as const).map((quantile, index) => {
         const micros = outcomes.latency[quantile];
         return (

@@ -20,10 +20,14 @@ export function findingOf(
     who: personName(words, scenario.clients[client]?.id ?? ''),
     at: exactMoment(invokedAt),
   });
+  const valueOf = (write: OperationRecord, sees: number) => ({
+    ...about(write),
+    value: words.outcome.sees({ sees }),
+  });
   const expected = (write: OperationRecord): string =>
     write.data === undefined
       ? text.expectedWrite(about(write))
-      : text.expected({ ...about(write), value: words.outcome.sees({ sees: write.data }) });
+      : text.expected(valueOf(write, write.data));
   const sentences = (): (string | null | undefined | false)[] => {
     switch (outcome) {
       case 'staleRead':
@@ -36,7 +40,12 @@ export function findingOf(
       case 'otherAnomaly':
         if (violation?.kind === 'thin-air') return [text.neverWritten];
         if (!missed) return [words.verdict.noOrder];
-        if (violation?.kind === 'order') return [text.conflicts(about(missed))];
+        if (violation?.kind === 'order')
+          return [
+            missed.data === undefined
+              ? words.verdict.noOrder
+              : text.conflicts(valueOf(missed, missed.data)),
+          ];
         return [violation?.kind === 'fork' && text.sameValue, expected(missed)];
       case 'refused':
       case 'timedOut':

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { JudgedRequest, RequestFilter, RequestList } from '../../../engine/internal.ts';
 import { loadProof } from '../../../i18n/catalogues.ts';
-import { exactMoment } from '../../../i18n/format.ts';
+import { exactMoment, shortTime } from '../../../i18n/format.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { LinkButton } from '../../base/buttons.tsx';
@@ -63,7 +63,7 @@ export function FigureRequests({ filter }: { readonly filter: RequestFilter }) {
             <thead>
               <tr>
                 <th scope="col">{words.operations.who}</th>
-                <th scope="col">{words.operations.got}</th>
+                <th scope="col">{words.operations.asked}</th>
                 <th scope="col">{text.requests.outcome}</th>
               </tr>
             </thead>
@@ -98,17 +98,14 @@ function RequestRow({
   return (
     <tr>
       <th scope="row">
-        {personName(words, scenario.clients[client]?.id ?? '')}{' '}
-        <small>{askedText(words, says, request)}</small>
+        {personName(words, scenario.clients[client]?.id ?? '')} <small>{exactMoment(dueAt)}</small>
       </th>
       <td>
-        {reply ? `${reply.head} ${reply.tail}` : '–'}{' '}
-        <small>
-          {reply ? words.operations.at({ from: dueAt, to: record.finishedAt }) : exactMoment(dueAt)}
-        </small>
+        {askedText(words, says, request)} {reply && <small>{`${reply.head}: ${reply.tail}`}</small>}
       </td>
       <td>
-        <b>{says.requests.names[outcome]}</b>{' '}
+        <b>{says.requests.names[outcome]}</b>
+        {reply && ` · ${shortTime(record.finishedAt - dueAt)}`}{' '}
         <small>{findingOf(words, says, scenario, request)}</small>
       </td>
     </tr>
