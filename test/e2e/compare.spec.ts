@@ -49,7 +49,7 @@ test('one button press shows the CP, AP and tunable modes side by side, without 
     ),
   ).toBeVisible();
   await page.keyboard.press(' ');
-  for (const label of ['South', 'North', 'anomalies', 'p50', 'p99']) {
+  for (const label of ['South', 'North', 'anomalies', '+ lost writes', 'p50', 'p99']) {
     const figures = [1, 2, 3].map((n) => figure(system(page, n, 3), label));
     for (const each of figures) await expect(each).toBeInViewport({ ratio: 1 });
     const tops = await Promise.all(figures.map(async (each) => (await each.boundingBox())?.y));
@@ -91,7 +91,7 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
   await expect(system(page, 1, 3).getByText(words.outcome.paid)).toBeVisible();
   await page.keyboard.press('0');
   const expectFigures = async (): Promise<void> => {
-    await expect(system(page, 2, 3)).toContainText('1 lost write');
+    await expect(figure(system(page, 2, 3), '+ lost writes')).toHaveText('1');
     await expect(figure(system(page, 2, 3), 'anomalies')).toHaveText('2');
     await expect(figure(system(page, 1, 3), 'South')).toContainText('0/1');
     await expect(figure(system(page, 1, 3), 'anomalies')).toHaveText('0');

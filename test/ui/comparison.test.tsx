@@ -64,12 +64,18 @@ test('a comparison during a partition shows which mode is available, which is li
   });
   const most = Math.max(...alone.map(({ anomalies }) => anomalies));
   const slowest = Math.max(...alone.map(({ latency }) => latency.p99!));
-  for (const [index, { anomalies, latency }] of alone.entries()) {
+  for (const [
+    index,
+    { anomalies, staleRead, lostWrite, otherAnomaly, latency },
+  ] of alone.entries()) {
     const n = index + 1;
     expect(bars(n)).toEqual({
       South: n === 2 ? '100\u00a0%, available' : '0\u00a0%, unavailable',
       North: expect.stringMatching(/^(100|9\d)\s%, available$/) as string,
       anomalies: String(anomalies),
+      '= stale reads': String(staleRead),
+      '+ lost writes': String(lostWrite),
+      '+ others': String(otherAnomaly),
       p50: shortTime(latency.p50!),
       p99: shortTime(latency.p99!),
     });
@@ -86,7 +92,7 @@ test('the comparison view calls blind writes that lost a race overwritten, and t
   await openComparison(house);
   expect(house.state().slice.lostWrites).not.toEqual([]);
   const [verdict] = screen.getAllByRole('button', { name: /^Linearizable/ });
-  expect(verdict!.closest('.lane-group')).toHaveTextContent(/anomalies0\d+ overwritten/);
+  expect(verdict!.closest('.lane-group')).toHaveTextContent(/others0\d+ overwritten/);
 });
 
 test('a partition or payment that the user triggers applies to all compared runs', async () => {
@@ -108,7 +114,7 @@ test('a partition or payment that the user triggers applies to all compared runs
   const refusing = { South: '0/1, unavailable', North: '1/1, available', anomalies: '0' };
   expect(bars(1)).toMatchObject(refusing);
   expect(bars(2)).toMatchObject({ South: '1/1, available', anomalies: '2' });
-  system(2).getByText('= 1 lost write + 1 answer that fits no single order');
+  expect(bars(2)).toMatchObject({ '+ lost writes': '1', '+ others': '1' });
   expect(bars(3)).toMatchObject(refusing);
   system(1).getByRole('button', { name: /^Linearizable/ });
   system(2).getByRole('button', { name: /^Not linearizable/ });

@@ -69,10 +69,10 @@ test.each([
     const shares = isWholeRun ? [availability] : Object.values(json.bySide);
     const name = isWholeRun ? 'Whole run' : 'During the faults';
     expect(json.down * (mode === 'ap' ? staleRead * lostWrite : json.refused)).toBeGreaterThan(0);
+    const down = house.words.outcomes.count.down({ n: json.down });
     const expectSame = (text: string, ...more: string[]): void => {
       expect(countsIn(text)).toEqual({ staleRead, lostWrite, otherAnomaly });
-      for (const part of [name, house.words.outcomes.count.down({ n: json.down }), ...more])
-        expect(text).toContain(part);
+      for (const part of [name, down, ...more]) expect(text).toContain(part);
     };
     const ratios = shares.map(({ answered, closed }) => `${answered} of ${closed}`);
 
@@ -100,7 +100,9 @@ test.each([
     click(house.words.bar.beside);
     const lane = await screen.findByRole('region', { name: 'System 1 of 3' });
     house.settle();
-    expectSame(lane.textContent, `anomalies${anomalies}`, ...shares.map(availabilityText));
+    const sum = `anomalies${anomalies}= stale reads${staleRead}+ lost writes${lostWrite}+ others${otherAnomaly}Latency`;
+    for (const part of [name, down, sum, ...shares.map(availabilityText)])
+      expect(lane.textContent).toContain(part);
   },
 );
 

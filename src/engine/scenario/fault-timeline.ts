@@ -1,6 +1,6 @@
 /** Which faults are in force when. It follows from the interventions alone, so it is the same under every mode. */
 import type { SideOf } from '../measure/outcomes/routes.ts';
-import type { FaultKind, OutcomeWindow } from '../measure/outcomes/types.ts';
+import type { WindowFault, OutcomeWindow } from '../measure/outcomes/types.ts';
 import { siteComponents } from '../measure/world.ts';
 import type { World } from '../measure/world.ts';
 import type { Micros } from '../model.ts';
@@ -9,7 +9,7 @@ import { sidesWithIds } from './sides.ts';
 import type { Intervention, Scenario } from './types.ts';
 
 interface FaultSpan {
-  readonly kind: FaultKind;
+  readonly kind: WindowFault;
   /** The link, host or pair of hosts. */
   readonly target: string;
   readonly since: Micros;
@@ -25,7 +25,7 @@ export interface Partition {
 interface Stretch {
   readonly since: Micros;
   readonly until: Micros;
-  readonly faults: readonly FaultKind[];
+  readonly faults: readonly WindowFault[];
   readonly partition: Partition | undefined;
 }
 
@@ -40,7 +40,7 @@ const REPAIRS = {
   release: 'hold',
 } as const;
 
-type FaultChange = readonly [kind: FaultKind, targets: readonly string[], isOn: boolean];
+type FaultChange = readonly [kind: WindowFault, targets: readonly string[], isOn: boolean];
 
 function targetsOf(one: Intervention): readonly string[] {
   if ('fibres' in one) return one.fibres;

@@ -12,7 +12,7 @@ import type { UnsentRequest } from '../history/request-log.ts';
 import { uniformInteger } from '../kernel/random.ts';
 import { ADMIT, ALARMS, NOTHING_SHOWN, advanceSession, asRead, tokenOf } from './client-state.ts';
 import type { ClientState, OpenOperation, QueuedRequest } from './client-state.ts';
-import { contentIn, operationOf } from './operations.ts';
+import { contentIn, manualOperation } from './operations.ts';
 import type { ManualRequest } from './operations.ts';
 import { withJitter } from './retry.ts';
 import type { RetryPolicy } from './retry.ts';
@@ -237,10 +237,10 @@ export class SimulatedClients implements ClientPort {
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void {
     if (!this.acceptsRequest(client)) {
       this.state(client).ordinal++;
-      this.log.skipped.push(this.unsent(now, client, operationOf(act as ManualRequest)));
+      this.log.skipped.push(this.unsent(now, client, manualOperation(act as ManualRequest)));
       return;
     }
-    const open = this.record(now, client, operationOf(act as ManualRequest), true);
+    const open = this.record(now, client, manualOperation(act as ManualRequest), true);
     if (!this.room.isInUse) return this.startTry(now, client, open, out);
     this.room.enter(client, open.id);
     this.admit(now, out);

@@ -5,7 +5,7 @@ export type ManualRequest =
   | { readonly kind: 'check'; readonly key: Key }
   | { readonly kind: 'change'; readonly key: Key; readonly change: Change | Replacement };
 
-export function operationOf(manual: ManualRequest): Operation {
+export function manualOperation(manual: ManualRequest): Operation {
   const { key } = manual;
   if (manual.kind === 'check') return { f: 'read', key };
   const { change } = manual;

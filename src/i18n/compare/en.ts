@@ -47,7 +47,12 @@ const written = (it: ValueNounsEn) => ({
     fastest: 'Fastest',
     none: 'none',
   },
-  anomalies: 'anomalies',
+  anomalies: {
+    anomalies: 'anomalies',
+    staleRead: '= stale reads',
+    lostWrite: '+ lost writes',
+    otherAnomaly: '+ others',
+  },
   hands: 'Each press acts on all',
   ends: 'Results',
   broke: 'This system broke the engine and cannot be shown. Choose another mode.',

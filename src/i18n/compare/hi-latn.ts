@@ -34,7 +34,12 @@ const written = (it: ValueNounsHi): CompareMessages => ({
     fastest: 'Sabse tez',
     none: 'koi nahi',
   },
-  anomalies: 'anomalies',
+  anomalies: {
+    anomalies: 'anomalies',
+    staleRead: '= stale reads',
+    lostWrite: '+ lost writes',
+    otherAnomaly: '+ baaki',
+  },
   hands: 'Ek tap, sab mein',
   ends: 'Nateeja kya raha',
   broke: 'Is system se engine ruk gaya, isko dikhaya nahi ja sakta. Doosra mode chuniye.',

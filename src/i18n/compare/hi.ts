@@ -34,7 +34,12 @@ const written = (it: ValueNounsHi): CompareMessages => ({
     fastest: 'सबसे तेज़',
     none: 'कोई नहीं',
   },
-  anomalies: 'anomalies',
+  anomalies: {
+    anomalies: 'anomalies',
+    staleRead: '= stale reads',
+    lostWrite: '+ lost writes',
+    otherAnomaly: '+ बाकी',
+  },
   hands: 'एक टैप, सब में',
   ends: 'नतीजा क्या रहा',
   broke: 'इस सिस्टम से इंजन रुक गया, इसे दिखाया नहीं जा सकता। दूसरा mode चुनिए।',

@@ -6,7 +6,7 @@ import { RunningCount } from './running-count.ts';
 
 type Operations = readonly OperationRecord[];
 
-export interface Outcomes {
+export interface ReplyCounts {
   readonly closed: number;
   readonly answered: number;
   readonly unknown: number;
@@ -31,7 +31,7 @@ class Recount {
 const recounts = new RunningCount<Recount>();
 const recountOf = (operations: Operations): Recount => recounts.of(operations, () => new Recount());
 
-export const outcomesOf = (operations: Operations): Outcomes => ({
+export const outcomesOf = (operations: Operations): ReplyCounts => ({
   ...recountOf(operations).outcomes,
 });
 

@@ -1,6 +1,6 @@
 import type { FoundViolation, OperationRecord, Scenario, Verdict } from '../../engine/index.ts';
 import { isServed } from '../../engine/internal.ts';
-import type { Outcomes } from '../../store/run/recounts.ts';
+import type { ReplyCounts } from '../../store/run/recounts.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { personName } from '../../i18n/names.ts';
 import { amountAsked } from './phone-text.ts';
@@ -179,7 +179,7 @@ export function sequentialOrder(
 export function plainHeadline(
   { verdict: text }: Messages,
   verdict: Verdict,
-  { answered, closed }: Outcomes,
+  { answered, closed }: ReplyCounts,
 ): string {
   if (verdict === 'unknown') return text.notKnown;
   if (answered > 0) return text.fits;

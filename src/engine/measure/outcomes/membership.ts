@@ -5,12 +5,12 @@ import type { Micros } from '../../model.ts';
 import type { CauseKind, FoundViolation, LostWrite } from '../measures.ts';
 import { isAnomaly } from './judge.ts';
 import type { RequestJudge } from './judge.ts';
-import type { FaultKind, OutcomeWindow } from './types.ts';
+import type { WindowFault, OutcomeWindow } from './types.ts';
 
-const SEPARATING: readonly FaultKind[] = ['partition', 'cut', 'block', 'hold', 'crash', 'pause'];
+const SEPARATING: readonly WindowFault[] = ['partition', 'cut', 'block', 'hold', 'crash', 'pause'];
 
 /** The faults that can be behind each cause. The other causes also occur in a healthy system. */
-const FAULTS_BEHIND: Partial<Record<CauseKind | LostWrite['cause'], readonly FaultKind[]>> = {
+const FAULTS_BEHIND: Partial<Record<CauseKind | LostWrite['cause'], readonly WindowFault[]>> = {
   cut: ['partition', 'cut', 'block'],
   crash: ['crash'],
   skew: ['skew'],

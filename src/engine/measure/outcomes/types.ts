@@ -13,7 +13,7 @@ export const REQUEST_OUTCOMES = [
 export type RequestOutcome = (typeof REQUEST_OUTCOMES)[number];
 
 /** A `cut` leaves every site reachable, a `partition` does not. `block` and `hold` act on one direction. */
-export type FaultKind =
+export type WindowFault =
   | 'partition'
   | 'cut'
   | 'crash'
@@ -34,7 +34,7 @@ export interface OutcomeWindow {
   /** Null until the window has ended. */
   readonly until: Micros | null;
   /** The kinds of fault in a `fault` window, in order of first appearance. */
-  readonly faults: readonly FaultKind[];
+  readonly faults: readonly WindowFault[];
 }
 
 /**

@@ -1,6 +1,7 @@
 import { use } from 'react';
 import type { ReactNode } from 'react';
 import type { Availability } from '../../../engine/index.ts';
+import { ANOMALY_OUTCOMES } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import type { Metrics, ShownOutcomes } from '../../../worker/shared/metrics.ts';
@@ -10,7 +11,7 @@ import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { useEverySystem } from '../../base/systems.ts';
 import { availabilityText, sideColour } from '../../text/figures.ts';
-import { anomalyParts, outcomeGrade, verdictOf, windowName } from '../../text/outcomes.ts';
+import { outcomeGrade, verdictOf, windowName } from '../../text/outcomes.ts';
 import { hasStretchedDelays } from '../../text/map-choice.ts';
 import { sideName } from '../../text/sides.ts';
 import type { Grade } from '../../text/figures.ts';
@@ -53,7 +54,6 @@ function Group(props: {
   readonly term: string;
   readonly beside: ReactNode;
   readonly note?: string;
-  readonly isNoteMinor?: boolean;
   readonly children: ReactNode;
 }) {
   return (
@@ -62,17 +62,13 @@ function Group(props: {
         <b>{props.term}</b> {props.beside}
       </p>
       <dl>{props.children}</dl>
-      {props.note && (
-        <small className="lane-note" data-minor={props.isNoteMinor ? '' : undefined}>
-          {props.note}
-        </small>
-      )}
+      {props.note && <small className="lane-note">{props.note}</small>}
     </div>
   );
 }
 
 /** The number of characters that fit in the label column at its default width. */
-const SHORT_LABEL = 12;
+const SHORT_LABEL = 13;
 
 function Bar(props: {
   readonly label: string;
@@ -154,12 +150,12 @@ function ConsistencyRows({
   const words = useMessages();
   const seeWhy = useSeeWhy(metrics);
   const scenario = useApp((state) => state.scenario);
-  const { anomalies, overwritten } = outcomes;
+  const { overwritten } = outcomes;
   const { grade, text: verdictText } = verdictOf(words, scenario, metrics, outcomes);
   // Where no checker applies, a zero would suggest that the run had passed.
   const isCounted = useApp(countsAnomalies);
   // The compared runs share one table, so a row that any run needs is shown for all of them.
-  const hasRow = useEverySystem((apps) =>
+  const hasRows = useEverySystem((apps) =>
     apps.some(({ store }) => countsAnomalies(store.getState())),
   );
   const verdict = (
@@ -175,27 +171,20 @@ function ConsistencyRows({
       />
     </>
   );
-  const parts = anomalyParts(words, outcomes).map(({ text }) => text);
-  const note = [
-    anomalies > 0 && `= ${parts.join(' + ')}`,
-    overwritten > 0 && words.outcomes.count.overwritten({ n: overwritten }),
-  ];
+  const note = overwritten > 0 ? words.outcomes.count.overwritten({ n: overwritten }) : '';
   return (
-    <Group
-      term={messages.rows.consistency.term}
-      beside={verdict}
-      note={note.filter(Boolean).join(' · ')}
-      isNoteMinor
-    >
-      {hasRow && (
+    <Group term={messages.rows.consistency.term} beside={verdict} note={note}>
+      {(hasRows ? (['anomalies', ...ANOMALY_OUTCOMES] as const) : []).map((figure, index) => (
         <Bar
-          label={messages.anomalies}
-          share={anomalies / scale}
-          grade={anomalies > 0 ? 'bad' : isCounted ? 'good' : 'none'}
+          key={figure}
+          label={messages.anomalies[figure]}
+          share={outcomes[figure] / scale}
+          grade={outcomes[figure] > 0 ? 'bad' : isCounted ? 'good' : 'none'}
+          minor={index > 0}
         >
-          {isCounted ? count(anomalies) : '–'}
+          {isCounted ? count(outcomes[figure]) : '–'}
         </Bar>
-      )}
+      ))}
     </Group>
   );
 }

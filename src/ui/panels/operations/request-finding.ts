@@ -8,7 +8,7 @@ import { askedHost } from '../../text/client-location.ts';
 import { whyText } from './operations.tsx';
 
 /** What was wrong with a request, and what was expected. Empty if nothing was. */
-export function findingOf(
+export function requestFinding(
   words: Messages,
   says: ProofMessages,
   scenario: Scenario,

@@ -15,7 +15,7 @@ import { windowName } from '../../text/outcomes.ts';
 import { ticketText } from '../../text/phone-text.ts';
 import { sideName } from '../../text/sides.ts';
 import { askedText } from './operations.tsx';
-import { findingOf } from './request-finding.ts';
+import { requestFinding } from './request-finding.ts';
 
 const ROWS = 50;
 
@@ -101,12 +101,17 @@ function RequestRow({
         {personName(words, scenario.clients[client]?.id ?? '')} <small>{exactMoment(dueAt)}</small>
       </th>
       <td>
-        {askedText(words, says, request)} {reply && <small>{`${reply.head}: ${reply.tail}`}</small>}
+        {askedText(words, says, request)}{' '}
+        {reply && (
+          <small>
+            {record.outcome === 'ok' ? `→ ${reply.tail}` : `${reply.head}: ${reply.tail}`}
+          </small>
+        )}
       </td>
       <td>
         <b>{says.requests.names[outcome]}</b>
         {reply && ` · ${shortTime(record.finishedAt - dueAt)}`}{' '}
-        <small>{findingOf(words, says, scenario, request)}</small>
+        <small>{requestFinding(words, says, scenario, request)}</small>
       </td>
     </tr>
   );
