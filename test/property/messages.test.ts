@@ -82,6 +82,8 @@ const PARAMETERS = {
   lag: MICROS,
   early: MICROS,
   since: MICROS,
+  closed: 9,
+  until: MICROS,
   first: MICROS,
   at: MICROS,
   from: MICROS,

@@ -36,7 +36,7 @@ export interface GradedText {
 }
 
 /** The checker's verdict or, for data that merges, its divergence. Never `good` beside an anomaly or a broken invariant. */
-export function verdictOf(
+export function gradedVerdict(
   { outcomes: { verdict: text } }: Messages,
   scenario: Scenario,
   metrics: Metrics,

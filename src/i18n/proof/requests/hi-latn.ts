@@ -17,13 +17,13 @@ export const requests: typeof en = {
   expected: (p) => `${p.value} dikhna chahiye tha, jo ${p.who} ne ${p.at} par likha.`,
   expectedWrite: (p) => `${p.who} ne ${p.at} par jo likha, woh dikhna chahiye tha.`,
   conflicts: (p) =>
-    `${p.who} ne ${p.at} par ${p.value} likha tha, usse yeh takrata hai. Ek hi copy dono ke jawab nahi de sakti thi.`,
+    `${p.who} ne ${p.at} par ${p.value} likha tha, usse yeh takrata hai: ek hi copy dono nahi dikha sakti.`,
   sameValue: 'Do writes ek hi value se shuru hue.',
   neverWritten: 'Aisi value padhi gayi jo kisi successful write ne likhi hi nahi thi.',
   lost: 'Yeh confirm hua tha, isliye bacha rehna chahiye tha.',
-  replaced: (p) => `${p.who} ke ${p.at} wale write ne ise dekhe bina iski jagah le li.`,
+  replaced: (p) => `${p.who} ke ${p.at} wale write ne isko dekhe bina iski jagah le li.`,
   overwritten: (p) =>
-    `${p.who} ke ${p.at} wale concurrent write ne ise overwrite kiya. Ek copy par bhi aisa ho sakta tha.`,
+    `${p.who} ke ${p.at} wale concurrent write ne isko overwrite kiya, jo ek copy par bhi ho sakta tha.`,
   down: 'Client ka replica band tha.',
   notSent: 'Iski baari aayi tab client pichhle jawab ka intezaar kar raha tha.',
   queued: 'Abhi waiting room mein hai.',

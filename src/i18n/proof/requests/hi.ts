@@ -8,7 +8,7 @@ export const requests: typeof en = {
     otherAnomaly: 'किसी क्रम में फ़िट नहीं',
     unchecked: 'जाँच नहीं हुई',
     refused: 'मना किया',
-    timedOut: 'टाइम आउट',
+    timedOut: 'Timeout',
     notSent: 'भेजी नहीं गई',
     waiting: 'इंतज़ार में',
   },
@@ -17,7 +17,7 @@ export const requests: typeof en = {
   expected: (p) => `${p.value} दिखना चाहिए था, जो ${p.who} ने ${p.at} पर लिखा।`,
   expectedWrite: (p) => `${p.who} ने ${p.at} पर जो लिखा, वह दिखना चाहिए था।`,
   conflicts: (p) =>
-    `${p.who} ने ${p.at} पर ${p.value} लिखा था, उससे यह टकराता है। एक ही कॉपी दोनों के जवाब नहीं दे सकती थी।`,
+    `${p.who} ने ${p.at} पर ${p.value} लिखा था, उससे यह टकराता है: एक ही कॉपी दोनों नहीं दिखा सकती।`,
   sameValue: 'दो write एक ही वैल्यू से शुरू हुए।',
   neverWritten: 'ऐसी वैल्यू पढ़ी गई जो किसी सफल write ने लिखी ही नहीं थी।',
   lost: 'यह कन्फ़र्म हुआ था, इसलिए बचा रहना चाहिए था।',

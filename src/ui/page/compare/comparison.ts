@@ -7,7 +7,7 @@ import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import type { State } from '../../../store/state/state.ts';
 import { shortTime } from '../../../i18n/format.ts';
 import type { Messages } from '../../../i18n/en.ts';
-import { outcomeGrade, verdictOf } from '../../text/outcomes.ts';
+import { outcomeGrade, gradedVerdict } from '../../text/outcomes.ts';
 
 export type ComparedSystem = Pick<
   State,
@@ -85,7 +85,8 @@ export function winnersOf(words: Messages, systems: readonly ComparedSystem[]): 
   const consistentAmong = (kind: 'isRegister' | 'merges'): number[] | null => {
     const among = positions(systems, ({ scenario }) => focusOf(scenario)[kind]);
     const isGood = (index: number): boolean =>
-      verdictOf(words, systems[index]!.scenario, metrics[index]!, counted[index]!).grade === 'good';
+      gradedVerdict(words, systems[index]!.scenario, metrics[index]!, counted[index]!).grade ===
+      'good';
     return among.length === 0 ? null : among.filter(isGood);
   };
   return {

@@ -11,7 +11,7 @@ import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { useEverySystem } from '../../base/systems.ts';
 import { availabilityText, sideColour } from '../../text/figures.ts';
-import { outcomeGrade, verdictOf, windowName } from '../../text/outcomes.ts';
+import { outcomeGrade, gradedVerdict, windowName } from '../../text/outcomes.ts';
 import { hasStretchedDelays } from '../../text/map-choice.ts';
 import { sideName } from '../../text/sides.ts';
 import type { Grade } from '../../text/figures.ts';
@@ -151,7 +151,7 @@ function ConsistencyRows({
   const seeWhy = useSeeWhy(metrics);
   const scenario = useApp((state) => state.scenario);
   const { overwritten } = outcomes;
-  const { grade, text: verdictText } = verdictOf(words, scenario, metrics, outcomes);
+  const { grade, text: verdictText } = gradedVerdict(words, scenario, metrics, outcomes);
   // Where no checker applies, a zero would suggest that the run had passed.
   const isCounted = useApp(countsAnomalies);
   // The compared runs share one table, so a row that any run needs is shown for all of them.

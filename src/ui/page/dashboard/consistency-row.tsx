@@ -8,7 +8,7 @@ import { useApp, useMessages } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { anomalyPoints, divergenceSteps } from '../../text/chart-series.ts';
 import { behindLabel, isOverdrawn } from '../../text/figures.ts';
-import { anomalyParts, anomalyText, verdictOf } from '../../text/outcomes.ts';
+import { anomalyParts, anomalyText, gradedVerdict } from '../../text/outcomes.ts';
 import { Chart } from './chart.tsx';
 import { GradeMark } from './grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';
@@ -53,7 +53,7 @@ export function ConsistencyRow({ view }: ViewProps) {
   const { consistency: says } = view.says;
   const { anomalies, overwritten } = outcomes;
   const { merges, isRegister, service, settings } = focusOf(scenario);
-  const { grade, text } = verdictOf(words, scenario, metrics, outcomes);
+  const { grade, text } = gradedVerdict(words, scenario, metrics, outcomes);
   const seeWhy = useSeeWhy(metrics);
   const isLesson = useApp((state) => state.lesson !== null);
   // Where no checker applies, a zero would suggest that the run had passed.

@@ -10,7 +10,7 @@ import { moment, rupees } from '../../../i18n/format.ts';
 import { personName } from '../../../i18n/names.ts';
 import { captionText, modeWithLevelsText } from '../../text/caption-text.ts';
 import { readPalette } from '../../map/palette.ts';
-import { anomalyText, verdictOf, windowName } from '../../text/outcomes.ts';
+import { anomalyText, gradedVerdict, windowName } from '../../text/outcomes.ts';
 import { sideName } from '../../text/sides.ts';
 import { embeddedFontsStyle } from './font.ts';
 import { svgSnapshot } from './svg-snapshot.ts';
@@ -79,7 +79,7 @@ function figures(words: Messages, { scenario, slice, showWholeRun }: State): Tex
   const outcomes = outcomesIn(slice, showWholeRun);
   const { sides, example, availability } = outcomes;
   const { answered } = words.outcomes;
-  const { text: verdict } = verdictOf(words, scenario, metricsOf(slice), outcomes);
+  const { text: verdict } = gradedVerdict(words, scenario, metricsOf(slice), outcomes);
   const shares = sides.map(
     (side) => `${sideName(words, scenario, [side.name])}: ${answered(side)}`,
   );
