@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { BUILT_IN, resolveScenario } from '../../src/engine/index.ts';
+import { resolveScenario } from '../../src/engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
   TOPICS,
@@ -133,24 +133,6 @@ test('validating a case study reports references to hosts, keys, metrics and tex
     'strategy pray',
     'host moon',
     'view boards/price',
-  ]);
-});
-
-// Append a new case study to this list only when it is released.
-test('released built-in scenarios keep their list positions, because share links refer to them by index', () => {
-  expect(BUILT_IN.slice(0, 12).map(({ name }) => name)).toEqual([
-    'mumbai',
-    'mumbai-island-cut',
-    'india',
-    'india-dc-cut',
-    'trains',
-    'merging',
-    'upi',
-    'upi-evening',
-    'paytm',
-    'whatif',
-    'monsoon-2023',
-    'cassandra-india',
   ]);
 });
 

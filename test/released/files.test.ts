@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { createSimulation, parseLesson, walkLesson } from '../../src/engine/index.ts';
+import { systemOf } from '../../src/engine/internal.ts';
+import { readDecisionFile } from '../../src/scenario-io/decision-file.ts';
+import { readRunFile } from '../../src/scenario-io/run-file.ts';
+import { systemText } from '../../src/scenario-io/system-file.ts';
+import { decodeDecision } from '../../src/share/decision.ts';
+import { decodeLink } from '../../src/share/link.ts';
+import { readLessonText } from '../../src/store/lesson/links.ts';
+import { released } from './fixture.ts';
+
+test('a released system file opens whole, and runs with the trace hash that it had', () => {
+  const text = released('system.json');
+  const read = readRunFile(text);
+  if (!read.ok) throw new Error(JSON.stringify(read.problem));
+  const { run } = read.file;
+  expect(JSON.parse(systemText(systemOf(run.scenario)!.record))).toMatchObject(JSON.parse(text));
+  const simulation = createSimulation(run);
+  simulation.runUntil(20_000_000);
+  expect(simulation.traceHash()).toBe('6faf0b62849b5d73');
+});
+
+test('a released decision opens whole, from its file and from its link', () => {
+  const file = released('decision.json');
+  const linked = decodeDecision(new URLSearchParams(released('decision.link')).get('decide')!)!;
+  const value = { ...JSON.parse(file), deadline: 800_000 };
+  for (const text of [file, linked]) expect(readDecisionFile(text)).toMatchObject({ value });
+});
+
+test('a released recorded lesson opens whole, from its file and from its link, and its question keeps its answer', () => {
+  const file = released('lesson.json');
+  const link = decodeLink(released('lesson.link').slice(1));
+  for (const lesson of [readLessonText(file), parseLesson(link.ok && link.value.lesson?.of)]) {
+    if (!lesson.ok) throw new Error(JSON.stringify(lesson.problem));
+    expect(lesson.value).toMatchObject(JSON.parse(file));
+    expect([...walkLesson(lesson.value)].map(({ right }) => right)).toEqual([[], [2], [], []]);
+  }
+});

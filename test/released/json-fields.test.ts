@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { command } from '../cli/command.ts';
+import { fieldsOf } from './fields.ts';
+import { released } from './fixture.ts';
+
+const OUTPUTS: { line: string; fields: string[] }[] = JSON.parse(released('json-fields.json'));
+
+const missing = (fields: string[], value: unknown): string[] => {
+  const present = new Set(fieldsOf(value));
+  return fields.filter((field) => !present.has(field));
+};
+
+test.each(OUTPUTS.map(({ line, fields }) => [line, fields] as const))(
+  '`%s` prints every released field, with its type',
+  async (line, fields) => {
+    const { code, stdout, stderr } = await command(line.split(' '));
+    expect(code, stderr).toBe(0);
+    expect(missing(fields, JSON.parse(stdout))).toEqual([]);
+  },
+);
+
+test('a renamed or retyped field counts as missing, and an added one does not', () => {
+  const fields = fieldsOf({ cells: [{ p50: 3, note: null }] });
+  expect(missing(fields, { cells: [{ p50: 4, note: 'a', p99: 9 }] })).toEqual([]);
+  expect(missing(fields, { cells: [{ p50: '3', remark: null }] })).toEqual([
+    '.cells[].p50: number',
+    '.cells[].note',
+  ]);
+});

@@ -1,0 +1,47 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { LESSONS } from '../../src/engine/index.ts';
+import { decodeLink } from '../../src/share/link.ts';
+import { loadScenarioDraft } from '../../src/store/editor/draft-storage.ts';
+import { loadLessonDraft } from '../../src/store/lesson/draft-storage.ts';
+import { Finished } from '../../src/store/lesson/finished.ts';
+import { isShown, openAppHarness } from '../worker/app-harness.ts';
+import { released } from './fixture.ts';
+
+/** Opens the app in a browser whose local storage holds the entries of the file. */
+function returnTo(file: string) {
+  const entries: Record<string, string> = JSON.parse(released(file));
+  const stored = (key: string) => JSON.parse(entries[key]!);
+  const saved = new Map(Object.entries(entries));
+  const harness = openAppHarness({ saved, traffic: true });
+  onTestFinished(harness.app.stop);
+  harness.until((state) => isShown(state) && state.playhead === stored('cap-local').playhead);
+  const storage = { getItem: (key: string) => saved.get(key) ?? null, setItem: () => undefined };
+  return { state: harness.state(), stored, storage };
+}
+
+test('released preferences and the last run come back, with the traffic and the hash that the run had', () => {
+  const { state, stored } = returnTo('storage.json');
+  expect(state).toMatchObject({ theme: 'dark', sound: true, showOtherMode: false });
+  expect(state.run).toMatchObject({
+    scenario: 'mumbai',
+    settings: [{ path: 'crowd.size', value: 12 }],
+    interventions: [{ kind: 'cut' }, { kind: 'invoke', client: 'ravi' }],
+  });
+  expect(decodeLink(stored('cap-local').fragment)).toMatchObject({
+    value: { prefixHash: state.slice.prefixHash },
+  });
+});
+
+test('released drafts of a topology and of a lesson come back whole, and a finished lesson stays finished', () => {
+  const { state, stored, storage } = returnTo('storage.json');
+  expect(loadScenarioDraft(storage)).toMatchObject(stored('cap-local-draft'));
+  expect(loadLessonDraft(storage, state.run)).toMatchObject(stored('cap-local-lesson').draft);
+  const finished = new Finished(storage);
+  expect(LESSONS.filter((one) => finished.has(one)).map(({ id }) => id)).toEqual(['pending']);
+});
+
+test('a released run that was too large for a link comes back whole', () => {
+  const { state, stored } = returnTo('storage-large-run.json');
+  const { engineRevision: _, ...run } = stored('cap-local-run');
+  expect(state.run).toMatchObject(run);
+});
