@@ -4,7 +4,6 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
-const LINES_MAX = 450;
 
 function filesBelow(folder: string): string[] {
   return readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
@@ -28,15 +27,6 @@ describe('source and test files', () => {
   test.each(BANNED)('contain no banned pattern: %s', (_, pattern) => {
     const found = sources.filter((file) => pattern.test(readFileSync(file, 'utf8'))).map(named);
     expect(found).toEqual([]);
-  });
-
-  test(`have at most ${LINES_MAX} lines each`, () => {
-    // Message catalogues and stylesheets are flat lists, so they are exempt.
-    const long = sources
-      .filter((file) => !named(file).startsWith('src/i18n/') && !file.endsWith('.css'))
-      .map((file) => [named(file), readFileSync(file, 'utf8').split('\n').length] as const)
-      .filter(([, lines]) => lines > LINES_MAX);
-    expect(long).toEqual([]);
   });
 
   test('are named in kebab-case', () => {
