@@ -10,6 +10,7 @@ export interface Part {
   readonly browsers?: { readonly paths?: readonly string[]; readonly shard?: string };
 }
 export declare const PARTS: Readonly<Record<string, Part>>;
+export declare const REMAINING: Part;
 export declare function everything(prove: boolean): Part;
 export declare function filesOf(paths: readonly string[], files: readonly string[]): string[];
 export declare function summaryOf(part: Part): string;

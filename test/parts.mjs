@@ -61,10 +61,13 @@ export const everything = (prove) => ({
   checks: true,
   build: true,
   swarm: { skip: 0, runs: prove ? 10_000 : 100 },
-  vitest: prove ? {} : { titles: '^(?!.*@prove)' },
+  vitest: prove ? {} : { titles: '^(?!.*@ci)' },
   coverage: prove,
   browsers: {},
 });
+
+/** The Vitest tests that `npm test` leaves to `.ci/run`. */
+export const REMAINING = { vitest: { titles: '@ci' } };
 
 export function filesOf(paths, files) {
   const longestFirst = Object.values({ ...VITEST, ...BROWSERS })

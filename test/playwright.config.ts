@@ -41,7 +41,7 @@ export default defineConfig({
     },
     {
       name: 'desktop',
-      // Slow, largely redundant tests (@prove) run only under `npm run prove`.
+      // The browser matrix (@prove) runs only under `npm run prove`.
       grepInvert: process.env['PROVE'] ? /@touch-only/ : /@touch-only|@prove/,
       use: { browserName: 'chromium', viewport: { width: 1280, height: 720 } },
     },

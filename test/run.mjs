@@ -1,4 +1,7 @@
-/** Runs `npm test`. `--prove` runs statistical and fuzz tests at full size; `--part NAME` runs one part. */
+/**
+ * Runs `npm test`. `--remaining` runs the Vitest tests that it leaves out. `--prove` runs everything at full size,
+ * or with `--part NAME` one part of it.
+ */
 import { execFile, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -10,7 +13,7 @@ import {
   findOrInstallFirefox,
   findOrInstallWebKit,
 } from './find-browsers.mjs';
-import { PARTS, everything, filesOf, summaryOf } from './parts.mjs';
+import { PARTS, REMAINING, everything, filesOf, summaryOf } from './parts.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const scratch = join(root, 'node_modules', '.cache', 'cap-local', 'test');
@@ -28,13 +31,18 @@ function refuse(reason) {
 function parsedOptions() {
   const [flag, text] = [{ type: 'boolean' }, { type: 'string', multiple: true }];
   try {
-    return parseArgs({ options: { prove: flag, list: flag, part: text } }).values;
+    return parseArgs({ options: { prove: flag, remaining: flag, list: flag, part: text } }).values;
   } catch (error) {
     return refuse(error.message);
   }
 }
 
-const { prove = false, list = false, part: [partName, ...otherParts] = [] } = parsedOptions();
+const {
+  prove = false,
+  remaining = false,
+  list = false,
+  part: [partName, ...otherParts] = [],
+} = parsedOptions();
 if (list) {
   process.stdout.write(LISTING);
   process.exit(0);
@@ -42,7 +50,9 @@ if (list) {
 if (otherParts.length > 0) refuse('One part at a time.');
 if (partName !== undefined && !Object.hasOwn(PARTS, partName)) refuse(`No part "${partName}".`);
 if (partName !== undefined && !prove) refuse('Only `npm run prove` has parts.');
-const part = partName === undefined ? everything(prove) : PARTS[partName];
+if (remaining && prove) refuse('`npm run prove` leaves no test remaining.');
+const whole = remaining ? REMAINING : everything(prove);
+const part = partName === undefined ? whole : PARTS[partName];
 
 let passed = 0;
 let failed = 0;

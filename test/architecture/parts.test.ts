@@ -3,9 +3,19 @@ import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from '../cli/command.ts';
 import { shellOrThrow, shell } from '../cli/shell.ts';
-import { PARTS, everything, filesOf } from '../parts.mjs';
+import { PARTS, REMAINING, everything, filesOf } from '../parts.mjs';
 
 const parts = Object.values(PARTS);
+
+test.each(['any title', 'any title @ci', 'a group @ci any title', 'any title @prove'])(
+  '`.ci/run` runs the Vitest test “%s” exactly once',
+  (title) => {
+    const steps = [everything(false), REMAINING].map(({ vitest }) => vitest!);
+    expect(
+      steps.filter(({ paths, titles }) => !paths && new RegExp(titles!).test(title)),
+    ).toHaveLength(1);
+  },
+);
 
 test('every step of the full test suite (`npm run prove`) can be selected with some `--part` value', () => {
   expect(new Set(parts.flatMap(Object.keys))).toEqual(new Set(Object.keys(everything(true))));

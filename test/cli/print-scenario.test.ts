@@ -5,6 +5,7 @@ import type { CommandResult } from '../../src/cli/usage.ts';
 import { BUILT_IN, builtIn } from '../../src/engine/index.ts';
 import { ms, pay, runOf } from '../engine/runs.ts';
 import { scratchFolder } from './scratch.ts';
+import { byTier, oneIn } from '../tiers.ts';
 
 const { put } = scratchFolder();
 
@@ -28,14 +29,18 @@ const ARGUMENT_LISTS: string[][] = [
   ['mumbai-island-cut', '--as-shipped', '--set', 'fibres.harbour.latency=40ms'],
 ];
 
-test.each(ARGUMENT_LISTS.map((argv) => [argv.join(' '), argv] as const))(
-  'simulating the --print-scenario output for %s reproduces the original run',
-  async (_, argv) => {
-    const { traceHash, mode, invariants } = await report(...argv);
-    const file = saved((await output(...argv, '--print-scenario')).text);
-    expect(await report(file)).toMatchObject({ traceHash, mode, invariants });
-  },
-);
+for (const [tag, cases] of byTier(
+  ARGUMENT_LISTS.map((argv) => [argv.join(' '), argv] as const),
+  oneIn(8),
+))
+  test.each(cases)(
+    `simulating the --print-scenario output for %s reproduces the original run${tag}`,
+    async (_, argv) => {
+      const { traceHash, mode, invariants } = await report(...argv);
+      const file = saved((await output(...argv, '--print-scenario')).text);
+      expect(await report(file)).toMatchObject({ traceHash, mode, invariants });
+    },
+  );
 
 test('--print-scenario moves a saved run’s user actions into the scenario’s timeline', async () => {
   const run = runOf({ seed: 9, interventions: [pay(ms(1100), 'asha', 30)] });

@@ -10,6 +10,7 @@ import { systemText } from '../../src/scenario-io/system-file.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { command, commandJson } from './command.ts';
 import { scratchFolder } from './scratch.ts';
+import { byTier, oneIn } from '../tiers.ts';
 
 const { put } = scratchFolder();
 
@@ -34,26 +35,27 @@ function edited(changes: Record<string, unknown>): string {
   return JSON.stringify(file, null, 2);
 }
 
-test.each(BUILT_IN_SYSTEMS)(
-  'the case study $scenario.name survives a round trip through a file, and through a share link, unchanged',
-  async (system) => {
-    const { name } = system.scenario;
-    const [en, hinglish, hi] = await Promise.all(
-      (['en', 'hi-Latn', 'hi'] as const).map((language) => loadText(name, language)),
-    );
-    const text = systemText({ ...system, text: { en: en!, 'hi-Latn': hinglish!, hi: hi! } });
-    expect(readSystemFile(text)).toEqual({ ...system, text: { en, 'hi-Latn': hinglish, hi } });
-    validate(JSON.parse(text));
-    expect(validate.errors ?? []).toEqual([]);
+for (const [tag, cases] of byTier(BUILT_IN_SYSTEMS, oneIn(6)))
+  test.each(cases)(
+    `the case study $scenario.name survives a round trip through a file, and through a share link, unchanged${tag}`,
+    async (system) => {
+      const { name } = system.scenario;
+      const [en, hinglish, hi] = await Promise.all(
+        (['en', 'hi-Latn', 'hi'] as const).map((language) => loadText(name, language)),
+      );
+      const text = systemText({ ...system, text: { en: en!, 'hi-Latn': hinglish!, hi: hi! } });
+      expect(readSystemFile(text)).toEqual({ ...system, text: { en, 'hi-Latn': hinglish, hi } });
+      validate(JSON.parse(text));
+      expect(validate.errors ?? []).toEqual([]);
 
-    // Test with the Hindi text, which makes the longest share link of all the languages.
-    const read = readRunFile(systemText({ ...system, text: { hi: hi! } }));
-    const encoded = read.ok ? encodeLink({ run: read.file.run, playhead: 0 }) : read;
-    const link = encoded.ok ? decodeLink(encoded.value) : encoded;
-    const opened = link.ok ? systemOf(link.value.run.scenario)?.record : link;
-    expect(opened).toEqual({ ...system, text: { hi } });
-  },
-);
+      // Test with the Hindi text, which makes the longest share link of all the languages.
+      const read = readRunFile(systemText({ ...system, text: { hi: hi! } }));
+      const encoded = read.ok ? encodeLink({ run: read.file.run, playhead: 0 }) : read;
+      const link = encoded.ok ? decodeLink(encoded.value) : encoded;
+      const opened = link.ok ? systemOf(link.value.run.scenario)?.record : link;
+      expect(opened).toEqual({ ...system, text: { hi } });
+    },
+  );
 
 test('the published case study schema equals the output of `schema --system`', async () => {
   expect((await command(['schema', '--system'])).stdout).toBe(published('system'));
@@ -190,7 +192,7 @@ test.each<[string, string, Record<string, unknown>]>([
   },
 );
 
-test('when a built-in case study is printed to a file, that file yields the same measurements', async () => {
+test('when a built-in case study is printed to a file, that file yields the same measurements @ci', async () => {
   const path = saved((await command(['systems', 'upi', '--print'])).stdout);
   const rows = async (what: string) =>
     (await commandJson<object[]>('systems', what, '--runs', '1')).map((row) => ({

@@ -2,13 +2,11 @@
  * Runs the shell commands shown in the manual. By default, only CLI commands run. With PROVE=1, build and server
  * commands run too, in a fresh copy of the sources.
  */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { CLI_COMMANDS } from '../../src/cli/commands.ts';
-import { NPM_RUN } from '../../src/cli/usage.ts';
 import { root } from '../cli/command.ts';
 import { copySources, shellOrThrow, withServer, shell } from '../cli/shell.ts';
 import { PAGES, blocksOf, codeSpansOf, commandsOf } from './pages.ts';
@@ -19,7 +17,8 @@ const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 
 /** Patterns that classify a documented command. The first match wins. */
 const KINDS = {
-  quick: /^npm run (?:--silent )?(simulate|check|swarm|systems|decide|schema)\b(?: --(?= ))?/,
+  quick:
+    /^npm run (?:--silent )?(simulate|check|swarm|battery|systems|decide|schema)\b(?: --(?= ))?/,
   server: /^npm (start|run dev)\b/,
   /** Never run here: these commands start the suite that contains this test. */
   suite: /^npm (test|run prove( -- --part \S+)?)$/,
@@ -35,11 +34,11 @@ const kindOf = (command: string): Kind | undefined =>
 const RUN_HERE: readonly unknown[] = PROVE ? ['quick', 'server', 'slow'] : ['quick'];
 
 function shortened(command: string, code: number): string {
-  // With PROVE=1, a command that is expected to fail keeps all its runs, which it may need to find a violation.
-  if (PROVE && code !== 0) return command;
-  // Reduce `--runs` to 1, or to 4 for the `systems` command, which checks averages.
-  const runs = `--runs ${command.includes(' systems') ? 4 : 1}`;
+  // A command that is expected to fail keeps all its runs, which it may need to find a violation.
+  if (code !== 0) return command;
+  const runs = `--runs ${PROVE && command.includes(' systems') ? 4 : 1}`;
   const fewer = command.replace(/--runs \d+/, runs).replace(/^PROVE=1 /, '');
+  if (/ decide /.test(fewer) && !/--runs/.test(fewer)) return fewer.replace(' -- ', ` -- ${runs} `);
   if (/ mutation /.test(fewer)) return `${fewer} --only no-such-mutant test/trace/raft.test.ts`;
   if (/--table/.test(fewer) && !/--runs/.test(fewer)) return `${fewer} --runs 2`;
   // Stop `simulate` after 2 s, unless it has `--list` or a later command may read its output.
@@ -49,29 +48,9 @@ function shortened(command: string, code: number): string {
 
 const folder = mkdtempSync(join(tmpdir(), 'cap-local-manual-'));
 
-const NEEDS_WORKERS = / (swarm|systems|decide|--incident)\b/;
-
-/**
- * Runs a CLI command in this process and returns its exit code. Worker threads are unavailable here, so commands that
- * need them do a single run or only parse their options.
- */
-async function inProcess(command: string): Promise<number> {
-  const name = KINDS.quick.exec(command)![1] as keyof typeof CLI_COMMANDS;
-  const options = command.replace(KINDS.quick, '').replaceAll(/--runs \d+| [>|] .*/g, '');
-  const argv = (options.match(/('[^']*'|"[^"]*"|\S)+/g) ?? []).map((word) =>
-    word.replaceAll(/['"]/g, ''),
-  );
-  process.chdir(folder);
-  try {
-    const result = await CLI_COMMANDS[name].run(
-      NEEDS_WORKERS.test(command) ? [...argv, '--help'] : argv,
-      NPM_RUN,
-    );
-    return typeof result === 'string' ? 0 : result.code;
-  } finally {
-    process.chdir(root);
-  }
-}
+/** Calls the launcher as its npm script does, which saves starting npm and installing a copy of the sources. */
+const withoutNpm = (command: string): string =>
+  command.replace(KINDS.quick, (_, name) => `node '${join(root, 'src/cli/launch.mjs')}' ${name}`);
 
 beforeAll(async () => {
   if (PROVE) {
@@ -80,6 +59,7 @@ beforeAll(async () => {
     if (existsSync(join(folder, 'dist'))) throw new Error('`npm ci` must not build the app');
   } else {
     symlinkSync(join(root, 'test'), join(folder, 'test'));
+    mkdirSync(join(folder, 'public'));
   }
 }, LONG);
 afterAll(() => rmSync(folder, { recursive: true, force: true }), LONG);
@@ -107,7 +87,7 @@ describe.each(WITH_COMMANDS)('the shell commands shown in the documentation page
   });
 
   test.each(commands.filter(({ command }) => RUN_HERE.includes(kindOf(command))))(
-    'a documented command works when it is run: $command',
+    'a documented command works when it is run: $command @ci',
     async ({ command, code }) => {
       if (kindOf(command) === 'server') {
         await withServer(`${command} -- --port 0`, folder, async (address) => {
@@ -115,13 +95,8 @@ describe.each(WITH_COMMANDS)('the shell commands shown in the documentation page
         });
         return;
       }
-      if (!PROVE) {
-        expect(await inProcess(shortened(command, code))).toBe(
-          NEEDS_WORKERS.test(command) ? 0 : code,
-        );
-        return;
-      }
-      const finished = await shell(shortened(command, code), folder);
+      const line = shortened(command, code);
+      const finished = await shell(PROVE ? line : withoutNpm(line), folder);
       expect(finished.code, finished.stdout + finished.stderr).toBe(code);
       // An uncaught error also exits with 1, so check that there is no stack trace.
       expect(finished.stderr).not.toMatch(/^\s+at /m);

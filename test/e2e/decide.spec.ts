@@ -57,7 +57,7 @@ test('the consistency-level advisor prints a two-page report, and the CLI reprod
   await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
 });
 
-test('the consistency-level advisor reports a missing round-trip time and waits until it is entered @prove', async ({
+test('the consistency-level advisor reports a missing round-trip time and waits until it is entered', async ({
   page,
 }) => {
   await page.goto('./?decide');
@@ -68,7 +68,7 @@ test('the consistency-level advisor reports a missing round-trip time and waits 
   await expect(page.getByRole('columnheader', { name: 'A, C apart' })).toBeVisible();
 });
 
-test('on a phone, a result in the consistency-level advisor’s table opens its run, and Back returns to the table @prove', async ({
+test('on a phone, a result in the consistency-level advisor’s table opens its run, and Back returns to the table', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });

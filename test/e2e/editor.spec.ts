@@ -243,7 +243,7 @@ test('by keyboard alone, the user can move a site, remove a host and run the sce
   }).toPass();
 });
 
-test('in the editor, a half-typed name is kept when Escape closes the panel, and the draft survives a reload @prove', async ({
+test('in the editor, a half-typed name is kept when Escape closes the panel, and the draft survives a reload', async ({
   page,
 }) => {
   await openFreePlay(page);

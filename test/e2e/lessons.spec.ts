@@ -45,7 +45,7 @@ test('the playground controls are hidden while a lesson loads, and reappear if l
   await expect(button(page, 'Asha: pay ₹400')).toBeVisible();
 });
 
-test('the first lesson can be completed by keyboard alone @prove', async ({ page }) => {
+test('the first lesson can be completed by keyboard alone', async ({ page }) => {
   const enter = async (name: string): Promise<void> => {
     await expect(button(page, name)).toBeVisible();
     await page.keyboard.press('Enter');
@@ -112,7 +112,7 @@ test('the lesson on pending payments can be completed using the ARIA roles and n
   expect(found).toEqual([]);
 });
 
-test('a lesson authored in the page can be played from its share link on a phone, in Hindi @prove', async ({
+test('a lesson authored in the page can be played from its share link on a phone, in Hindi', async ({
   page,
   browser,
 }) => {

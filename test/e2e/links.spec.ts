@@ -30,7 +30,7 @@ async function pause(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 }
 
-test('a link shared from one browser opens in another with the same playback position, trace hash and balances @prove', async ({
+test('a link shared from one browser opens in another with the same playback position, trace hash and balances', async ({
   browser,
 }) => {
   const sender = await (await browser.newContext()).newPage();

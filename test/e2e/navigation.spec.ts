@@ -96,7 +96,7 @@ for (const [language, width, height] of [
   }
 }
 
-test('reload, Back and Forward work for every page when hosted under a sub-path @prove', async ({
+test('reload, Back and Forward work for every page when hosted under a sub-path', async ({
   page,
 }) => {
   const { server, url } = await serveUnderSubPath();

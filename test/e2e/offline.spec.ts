@@ -17,7 +17,7 @@ async function served(): Promise<{ address: string; close: () => Promise<void> }
   return { address: server.resolvedUrls?.local[0] ?? '', close: () => server.close() };
 }
 
-test('a second visit works offline, including lazy-loaded modes and languages @prove', async ({
+test('a second visit works offline, including lazy-loaded modes and languages', async ({
   page,
 }) => {
   const { address, close } = await served();

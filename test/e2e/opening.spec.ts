@@ -76,7 +76,7 @@ const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
 });
 
 test.describe('the guided intro with animations on', () => {
-  test('plays to the closing screen by mouse @prove', async ({ page }) => {
+  test('plays to the closing screen by mouse', async ({ page }) => {
     const visit = await on.visit(page);
     await playOpening(visit, byMouse(visit));
   });

@@ -7,7 +7,7 @@ const FILE = readFileSync(
 );
 const LABEL = '<b>Refused</b>';
 
-test('an imported case study file shows its own text, even if it has a built-in case study’s name @prove', async ({
+test('an imported case study file shows its own text, even if it has a built-in case study’s name', async ({
   page,
 }) => {
   await page.goto('./?playground');

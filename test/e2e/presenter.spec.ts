@@ -30,9 +30,7 @@ test('in presenter view, the guided intro’s last steps never advance without a
   await expect(on.panel({ page })).toContainText(words.opening.end);
 });
 
-test('a presentation remote steps forward and back through the guided intro @prove', async ({
-  page,
-}) => {
+test('a presentation remote steps forward and back through the guided intro', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await on.visit(page);
   await fastForwardTo(page, 'end');

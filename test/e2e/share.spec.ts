@@ -131,7 +131,7 @@ test('an image exported from a comparison contains the maps of all compared runs
   expect(texts.filter((text) => text === 'Vashi')).toHaveLength(3);
 });
 
-test('the app, embedded in an iframe, fits widths from 360 to 1000 px and links to the full page @prove', async ({
+test('the app, embedded in an iframe, fits widths from 360 to 1000 px and links to the full page', async ({
   page,
   context,
 }) => {

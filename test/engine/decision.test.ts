@@ -282,8 +282,8 @@ test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
   },
 );
 
-test.runIf(PROVE)(
-  'the load test reports “limit not reached” for hosts too fast for the simulator to saturate',
+test(
+  'the load test reports “limit not reached” for hosts too fast for the simulator to saturate @ci',
   { timeout: LONG },
   () => {
     const decision = decisionWith({ machine: { rate: 1_000_000, busyPercent: 100 } });

@@ -5,6 +5,7 @@ import { BUILT_IN_SYSTEMS, distinct, measureClaims, runName } from '../../src/en
 import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
 import { simulated } from './runs.ts';
+import { byTier } from '../tiers.ts';
 
 test('a metric may miss its expected range in 3 of 100 runs, but must always match an expected exact value', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
@@ -21,7 +22,7 @@ test('a case study’s claim about a metric’s mean is checked only if there ar
   expect(borneOut(claim, Array<number>(100).fill(1)).holds).toBe(true);
 });
 
-/** For slow case studies, the names of the runs that are tested by default. `npm run prove` tests every run. */
+/** For slow case studies, the names of the runs of their main claims. `.ci/run` tests every run. */
 const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   merging: ['merge', 'shared-out'],
   'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
@@ -55,19 +56,21 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
     }
   });
 
-  const few = process.env['PROVE'] ? undefined : EVERY_DAY[scenario.name];
-  const setups = distinct(claims)
-    .map((setup) => [runName(system, setup), setup] as const)
-    .filter(([name]) => few?.includes(name) ?? true);
+  const few = EVERY_DAY[scenario.name];
+  const setups = distinct(claims).map((setup) => [runName(system, setup), setup] as const);
 
-  test.each(setups)('in the run %s, every metric is within its expected range', (_, setup) => {
-    const values = measureClaims(system, setup, 7);
-    expect(values.size).toBeGreaterThan(0);
-    for (const [id, value] of values) {
-      const claim = claims.find((one) => one.id === id)!;
-      expect.soft(borneOut(claim, [value]), `${id}: ${value}`).toMatchObject({ holds: true });
-    }
-  });
+  for (const [tag, cases] of byTier(setups, ([name]) => few?.includes(name) ?? true))
+    test.each(cases)(
+      `in the run %s, every metric is within its expected range${tag}`,
+      (_, setup) => {
+        const values = measureClaims(system, setup, 7);
+        expect(values.size).toBeGreaterThan(0);
+        for (const [id, value] of values) {
+          const claim = claims.find((one) => one.id === id)!;
+          expect.soft(borneOut(claim, [value]), `${id}: ${value}`).toMatchObject({ holds: true });
+        }
+      },
+    );
 });
 
 test('a case study’s expected result fails its check if the fault that it depends on never occurs', () => {

@@ -19,6 +19,7 @@ import { withName } from '../../src/store/editor/names.ts';
 import { openFragment, openText, runFileText } from '../../src/store/persistence/documents.ts';
 import type { OpenResult } from '../../src/store/persistence/documents.ts';
 import { simulated } from '../engine/runs.ts';
+import { byTier, oneIn } from '../tiers.ts';
 
 const FILE = readFileSync(
   new URL('../../src/engine/systems/cricket.json', import.meta.url),
@@ -130,14 +131,15 @@ test.each([
   },
 );
 
-test.each(BUILT_IN_SYSTEMS)(
-  'every text entry of the case study $scenario.name is used',
-  async (record) => {
-    const text = { en: await loadText(record.scenario.name, 'en') };
-    const opened = openText(systemText({ ...record, text }));
-    expect(opened.ok && opened.doubt?.parameters['name']).toBeUndefined();
-  },
-);
+for (const [tag, cases] of byTier(BUILT_IN_SYSTEMS, oneIn(8)))
+  test.each(cases)(
+    `every text entry of the case study $scenario.name is used${tag}`,
+    async (record) => {
+      const text = { en: await loadText(record.scenario.name, 'en') };
+      const opened = openText(systemText({ ...record, text }));
+      expect(opened.ok && opened.doubt?.parameters['name']).toBeUndefined();
+    },
+  );
 
 test('a share link to a modified version of a case study still contains the original scenario', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };

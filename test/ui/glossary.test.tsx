@@ -56,7 +56,7 @@ describe('the glossary', () => {
     expect(screen.getByText(says.found({ n: 0, of: GLOSSARY_TERMS.length }))).toBeVisible();
   });
 
-  it('opens each entry’s example run', async () => {
+  it('opens each entry’s example run @ci', async () => {
     const { house, app, run } = await openPage();
     for (const [term, [name, , example]] of Object.entries(ENTRIES)) {
       await run(() => app.actions.openPanel('glossary'));

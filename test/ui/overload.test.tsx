@@ -52,7 +52,7 @@ it('the train booking case study compares four ways to handle overload, and only
   expect(cells).toEqual(rows.flatMap((row) => [row, row]));
 });
 
-it('the train booking case study lets the user pick three of its four overload strategies to compare', async () => {
+it('the train booking case study lets the user pick three of its four overload strategies to compare @ci', async () => {
   const user = userEvent.setup();
   const { house, eventually } = await open('irctc', 9);
   // Wait for the case study to load, so that "Side by side" compares its overload strategies, not CP and AP.

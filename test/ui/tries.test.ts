@@ -13,8 +13,9 @@ import { filled } from '../../src/ui/base/system.ts';
 import { hurry, show } from '../../src/ui/panels/systems/show.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 import { simulated } from './runs.ts';
+import { byTier } from '../tiers.ts';
 
-/** Expected closing text by demo id, in one file per case study. Unlisted demos may end with any text. */
+/** Expected closing text by demo id, in one file per case study. */
 const ENDINGS = import.meta.glob<Readonly<Record<string, RegExp>>>('./endings/*.ts', {
   eager: true,
   import: 'endings',
@@ -107,32 +108,33 @@ it('in the Paytm demo with background clients, payments from two cities together
 describe.each(BUILT_IN_SYSTEMS)('the scripted demos of the case study $scenario.name', (system) => {
   const expected = ENDINGS[fileOf(system)] ?? {};
 
-  // Sort the demos by length, because only the shortest is tested unless PROVE is set.
+  // Sort the demos by length, because `npm test` plays only the shortest.
   const endOf = ({ from, steps }: Try): number => from + steps.at(-1)!.after;
   const tries = (system.tries ?? []).toSorted((a, b) => endOf(a) - endOf(b));
-  it.each(tries.slice(0, process.env['PROVE'] ? undefined : 1))(
-    'the demo $id shows each of its captions and then a closing text',
-    async (one) => {
-      const { captions, run, playhead, playing, parked } = play(system, one);
-      expect(captions).toEqual(one.steps.flatMap(({ say }) => say ?? []));
-      expect({ playing, parked }).toEqual({ playing: false, parked: [] });
+  for (const [tag, cases] of byTier(tries, (_, index) => index === 0))
+    it.each(cases)(
+      `the demo $id shows each of its captions and then a closing text${tag}`,
+      async (one) => {
+        const { captions, run, playhead, playing, parked } = play(system, one);
+        expect(captions).toEqual(one.steps.flatMap(({ say }) => say ?? []));
+        expect({ playing, parked }).toEqual({ playing: false, parked: [] });
 
-      const simulation = simulated(run, playhead);
-      const text = await loadText(system.scenario.name, 'en');
-      const names = readingsForEndings(system, one, text);
-      const readings = Object.fromEntries(names.map((name) => [name, system.readings[name]!]));
-      const values = valuesOf(readings, simulation);
-      const ending = endingOf(system, one, values)
-        .map((key) => filled(text[key]!, system.readings, values))
-        .join(' ');
-      expect(ending).toMatch(expected[one.id] ?? /\S/);
-      // The text shows a dash in place of any metric that has no value, so it must contain no dash.
-      expect(ending).not.toContain('—');
-    },
-  );
+        const simulation = simulated(run, playhead);
+        const text = await loadText(system.scenario.name, 'en');
+        const names = readingsForEndings(system, one, text);
+        const readings = Object.fromEntries(names.map((name) => [name, system.readings[name]!]));
+        const values = valuesOf(readings, simulation);
+        const ending = endingOf(system, one, values)
+          .map((key) => filled(text[key]!, system.readings, values))
+          .join(' ');
+        expect(ending).toMatch(expected[one.id]!);
+        // The text shows a dash in place of any metric that has no value, so it must contain no dash.
+        expect(ending).not.toContain('—');
+      },
+    );
 
-  it('every demo that has an expected closing text in `endings/` exists in the case study', () => {
+  it('`endings/` has an expected closing text for exactly these demos', () => {
     const ids = (system.tries ?? []).map(({ id }) => id);
-    expect(ids).toEqual(expect.arrayContaining(Object.keys(expected)));
+    expect(Object.keys(expected).toSorted()).toEqual(ids.toSorted());
   });
 });

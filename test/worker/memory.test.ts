@@ -54,20 +54,17 @@ test('after re-simulating the same run, only new operation records are sent to t
   expect(receiver.unpack(sender.pack(other, whole))).toEqual(other);
 });
 
-test.runIf(process.env['PROVE'])(
-  'the displayed simulation and the look-ahead simulation share one copy of the operation records',
-  () => {
-    let now = 0;
-    const host = hostOf(runOf({ mode: 'cp', settings: crowd(200) }), () => now);
-    const END = ms(16_000);
-    for (let time = 0; time < END; time += ms(200)) {
-      host.approach(time + ms(400), Infinity);
-      host.frame(time, Infinity);
-    }
-    now += 1000;
-    expect(host.frame(END, Infinity).slice?.operations[2000]).toBe(host.ahead.operations.at(2000));
-  },
-);
+test('the displayed simulation and the look-ahead simulation share one copy of the operation records', () => {
+  let now = 0;
+  const host = hostOf(runOf({ mode: 'cp', settings: crowd(200) }), () => now);
+  const END = ms(16_000);
+  for (let time = 0; time < END; time += ms(200)) {
+    host.approach(time + ms(400), Infinity);
+    host.frame(time, Infinity);
+  }
+  now += 1000;
+  expect(host.frame(END, Infinity).slice?.operations[2000]).toBe(host.ahead.operations.at(2000));
+});
 
 test('the longer the history, the fewer simulation snapshots (keyframes) are kept for seeking', () => {
   const keptAt = (length: number): number => {
