@@ -124,6 +124,29 @@ describe(
       expect(engine.hourCostOf(plan.decision, cell('RAFT', 'off:Delhi')).refused).toBe(36_000);
     });
 
+    test.each([
+      ['money', 21_600],
+      ['stock', 0],
+      ['merges', 0],
+    ] as const)(
+      'an hour prices lost writes, and timed-out writes only if the data is money: %s',
+      (data, late) => {
+        const calm = cell('RAFT', 'none');
+        const sites = calm.sites.map((site) => ({
+          ...site,
+          exposed: 10,
+          lostWrites: 1,
+          timedOutWrites: 2,
+        }));
+        // Of 108,000 requests, a tenth is lost (0.1 % of them at ₹575) and a fifth is late (1 % of them at ₹100).
+        expect(engine.hourCostOf(decisionWith({ data }), { ...calm, sites })).toEqual({
+          refused: 0,
+          lost: expect.closeTo(6210),
+          late: expect.closeTo(late),
+        });
+      },
+    );
+
     test('two consistency levels have the same yearly cost at their break-even number of outage hours', () => {
       const prices = { ...DEFAULT_DECISION.prices, machineMonth: 0 };
       // Give LOCAL_QUORUM (row 3) a lost write in the fault-free case. Otherwise it never breaks even with Raft.

@@ -130,6 +130,7 @@ describe('leadership metrics', () => {
     expect(metricsOf(apart)).toMatchObject({
       'raft.leaderChanges': 0,
       'raft.leaderlessMs': 16_000,
+      'raft.longestLeaderlessMs': 16_000,
     });
     const switched = metricsOf([
       ...apart,

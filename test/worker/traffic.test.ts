@@ -196,6 +196,14 @@ describe('a page that the user leaves idle', () => {
     expect(state().playing).toBe(true);
   });
 
+  it('after the automatic pause, choosing a speed resumes playback', () => {
+    const harness = idle();
+    watch(harness, IDLE_PAUSE_MS, STEP_MS);
+    expect(harness.state().playing).toBe(false);
+    harness.app.actions.setSpeed(2);
+    expect(harness.state().playing).toBe(true);
+  });
+
   it('if the user paused playback, an intervention does not resume it', () => {
     const { app, state } = idle();
     app.actions.play(false);

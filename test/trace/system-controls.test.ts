@@ -1,0 +1,15 @@
+/**
+ * No claim or trace depends on what a system's sliders, phones and scoreboard offer, so a golden file holds it.
+ * After an intended change, run `vitest -u` and read the difference.
+ */
+import { expect, test } from 'vitest';
+import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+
+test('each system offers the choices, sliders, views and scoreboard of the golden file', async () => {
+  const lines = BUILT_IN_SYSTEMS.flatMap((system) =>
+    (['choices', 'sliders', 'views', 'scoreboard'] as const).flatMap((part) =>
+      (system[part] ?? []).map((one) => `${system.scenario.name} ${part} ${JSON.stringify(one)}\n`),
+    ),
+  );
+  await expect(lines.join('')).toMatchFileSnapshot('system-controls.txt');
+});
