@@ -79,6 +79,8 @@ test.describe('on a 360x640 touch screen', () => {
       await on.payButton(visit, 'asha', 400).click();
       await expect(on.ticket(visit, 'asha')).toContainText(REFUSED, { timeout: 4000 });
     }).toPass();
+    await expect(availability(visit, words.groups.north)).toHaveCount(0);
+    await on.checkButton(visit, 'ravi').click();
     for (const side of [words.groups.south, words.groups.north]) {
       const name = availability(visit, side).getByText(side);
       await expect(name).toBeVisible();

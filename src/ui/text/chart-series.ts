@@ -1,5 +1,5 @@
 import { SECOND } from '../../engine/internal.ts';
-import type { OutcomeSecond } from '../../engine/internal.ts';
+import type { OutcomeSecond, Outcomes } from '../../engine/internal.ts';
 import type { Availability, Micros } from '../../engine/index.ts';
 import type { Metrics } from '../../store/state/state.ts';
 import { sumAvailability } from './figures.ts';
@@ -54,11 +54,16 @@ export function availabilitySteps(metrics: Metrics, side: number | undefined): C
   return heldUntil(metrics.time, points);
 }
 
-/** The running total of a window's anomalies. */
-export const anomalyPoints = (totals: readonly number[], time: Micros): ChartPoint[] =>
+/** The running total of a window's anomalies. It starts with the window, since earlier ones are not counted. */
+export const anomalyPoints = (
+  { anomalySeries, window: { since } }: Outcomes,
+  time: Micros,
+): ChartPoint[] =>
   heldUntil(time, [
-    { at: 0, value: 0 },
-    ...totals.map((value, second) => ({ at: Math.min((second + 1) * SECOND, time), value })),
+    { at: Math.min(since, time), value: 0 },
+    ...anomalySeries
+      .map((value, second) => ({ at: Math.min((second + 1) * SECOND, time), value }))
+      .filter(({ at }) => at > since),
   ]);
 
 export function divergenceSteps({ samples, time }: Metrics, service: string): ChartPoint[] {

@@ -263,7 +263,7 @@ async function settledBeats(context: OpeningContext): Promise<void> {
       () => ({ rupees: 200 }),
     );
     for (const { id } of mumbai.fibres) await expect(on.cable(visit, id, false)).toBeVisible();
-    await expect(on.chip(visit, 'south')).toHaveCount(0);
+    await expect(on.chip(visit, 'south')).toContainText(/1|400/);
     // Client Asha still shows the old balance of ₹100, because she has received no reply since her payment.
     await expectBalance(context, 'asha', 100);
     await expect(on.verdict(visit)).toContainText(words.verdict.paidFrom({ paid: 700, had: 500 }));

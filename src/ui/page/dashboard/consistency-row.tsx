@@ -60,7 +60,7 @@ export function ConsistencyRow({ view }: ViewProps) {
   const isCounted = isRegister || anomalies > 0;
   const pointsOf = (run: Counted) =>
     isCounted
-      ? anomalyPoints(run.outcomes.anomalySeries, run.metrics.time)
+      ? anomalyPoints(run.outcomes, run.metrics.time)
       : divergenceSteps(run.metrics, service);
   const figureOf = (run: Counted): string =>
     count(isCounted ? run.outcomes.anomalies : pointsOf(run).at(-1)!.value);

@@ -1,3 +1,4 @@
+import { memo } from 'react';
 import type { ReactNode } from 'react';
 import type { RequestFilter } from '../../../engine/internal.ts';
 import { useActions } from '../../base/context.ts';
@@ -6,7 +7,13 @@ import { useBreakpoint } from '../../base/use-breakpoint.ts';
 import type { Grade } from '../../text/figures.ts';
 import type { ViewProps } from './view.ts';
 
-export function RowHeading({ term, gloss }: { readonly term: string; readonly gloss: string }) {
+export const RowHeading = memo(function RowHeading({
+  term,
+  gloss,
+}: {
+  readonly term: string;
+  readonly gloss: string;
+}) {
   // On a phone a link this small would catch taps meant for the figure below it.
   const isCompact = useBreakpoint('compact');
   return (
@@ -14,7 +21,7 @@ export function RowHeading({ term, gloss }: { readonly term: string; readonly gl
       {isCompact ? term : linkTerms(term)} <small>{gloss}</small>
     </h2>
   );
-}
+});
 
 /** A number that opens the requests it counts. */
 export function Figure(

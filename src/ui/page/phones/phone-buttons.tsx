@@ -1,4 +1,4 @@
-import { createElement } from 'react';
+import { createElement, memo } from 'react';
 import type { ComponentType } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { CHANGES, focusOf } from '../../../store/run/focus.ts';
@@ -20,7 +20,7 @@ const loadEditPopover: Load<ComponentType<PhoneOwnerProps>> = async () =>
 
 export const loadFlowPhone = () => import('./flow-phone.tsx');
 
-export function PhoneButtons(props: PhoneOwnerProps & { readonly index: number }) {
+export const PhoneButtons = memo(function PhoneButtons(props: PayerProps) {
   const words = useMessages();
   const actions = useActions();
   const { app, kept: valueKind = 'rupees' } = useShell();
@@ -48,7 +48,7 @@ export function PhoneButtons(props: PhoneOwnerProps & { readonly index: number }
       {!isReadOnly && <Pay {...props} />}
     </div>
   );
-}
+});
 
 type PayerProps = PhoneOwnerProps & { readonly index: number };
 
