@@ -348,3 +348,28 @@ test('one press on “Both pay at once” makes overlapping quorums lose an upda
   expect(get.button('1 lost write')).toBeVisible();
   expect(row('Consistency').querySelector('.live-main')).toHaveAttribute('data-grade', 'bad');
 });
+
+test('where traffic shares the wallet, a phone shows a balance only once it has asked', async () => {
+  const settings = [{ path: 'traffic', value: 'light' }];
+  await pausedAt(3000, { settings, interventions: [pay(ms(2100), 'asha', 400)] });
+  expect(get.button(/^Asha was told ₹8,5/)).toBeVisible();
+  expect(get.region(/^Ravi/)).toHaveTextContent('—not asked yet');
+});
+
+test('overdue requests and the first try stand beside availability, which is then not green', async () => {
+  const house = await pausedAt(3000, { mode: 'ap' });
+  expect(get.button(/^100\s%/)).toHaveAttribute('data-grade', 'good');
+  const { slice } = house.state();
+  const outcomes = {
+    ...slice.outcomes,
+    waiting: 9,
+    overdue: 7,
+    firstTry: { answered: 20, closed: 40 },
+  };
+  act(() => house.theatre.app.store.setState({ slice: { ...slice, outcomes } }));
+  expect(figures('Availability').slice(1)).toEqual([
+    '7 waiting past the deadline',
+    '50 % at the first try',
+  ]);
+  expect(get.button(/^100\s%/)).toHaveAttribute('data-grade', 'partial');
+});

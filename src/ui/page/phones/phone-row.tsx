@@ -40,7 +40,13 @@ export function FlowRow({ phone, index, followed }: PhoneProps & { readonly foll
   );
 }
 
-export function PhoneRow({ phone, index }: PhoneProps) {
+export function PhoneRow({ phone: known, index }: PhoneProps) {
+  // Traffic spends from the wallet at once, so its opening balance would only contradict the map.
+  const isShared = useApp(({ scenario: { crowd } }) => crowd?.key === known.key && crowd.size > 0);
+  const phone =
+    isShared && known.toldAt === 0
+      ? { ...known, balance: null, toldAt: null, outOfDateBy: null }
+      : known;
   const words = useMessages();
   const { openPanel } = useActions();
   const { name, place, style, seconds, ticket, label } = usePhone(phone);
