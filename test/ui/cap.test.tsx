@@ -49,8 +49,8 @@ describe('the UI’s explanation of CAP and the modes', () => {
       /partitioned into (South and North|North and South)\.$/,
     );
     click(/1 of 2 requests/, card);
-    const behind = get.dialog('The operations behind it');
-    expect(within(behind).getAllByRole('row')).toHaveLength(3);
+    const behind = await find.dialog('The requests behind it');
+    await house.eventually(() => expect(within(behind).getAllByRole('row')).toHaveLength(3));
     click('Close', behind);
     fireEvent.click(get.radio(/^AP/));
     house.settleAfter(({ mode, slice }) => mode === 'ap' && slice.violations.length > 0);

@@ -263,7 +263,8 @@ async function settledBeats(context: OpeningContext): Promise<void> {
       () => ({ rupees: 200 }),
     );
     for (const { id } of mumbai.fibres) await expect(on.cable(visit, id, false)).toBeVisible();
-    await expect(on.chip(visit, 'south')).toContainText(/1|400/);
+    const lost = [words.map.lost({ n: 1, wallets: true }), words.map.lostBrief({ n: 1 })];
+    await expect(on.chip(visit, 'south')).toContainText(new RegExp(lost.join('|')));
     // Client Asha still shows the old balance of ₹100, because she has received no reply since her payment.
     await expectBalance(context, 'asha', 100);
     await expect(on.verdict(visit)).toContainText(words.verdict.paidFrom({ paid: 700, had: 500 }));

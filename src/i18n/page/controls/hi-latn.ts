@@ -9,7 +9,7 @@ export const hiLatn: ControlMessages = {
     undo: 'Undo',
     redo: 'Redo',
     others: 'Baaki controls',
-    bothPay: 'Dono saath pay karein',
+    bothPay: 'Dono ka saath payment',
     explain: 'Poori baat',
     repairAll: 'Sab repair',
     beside: 'Saath-saath',
