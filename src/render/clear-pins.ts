@@ -53,7 +53,7 @@ export function clearPins(
         ({ foot }) =>
           distance(foot, spot.foot) > RADIUS * unit && distance(foot, pin) < RADIUS * unit,
       ) ||
-      overlays.some((overlay) => holds(overlay, buttonCentreOf(spot.foot, pin, unit)));
+      [...overlays, ...nodes].some((rect) => holds(rect, buttonCentreOf(spot.foot, pin, unit)));
     const isFree = (pin: Point): boolean =>
       contains({ x: 0, y: 0, width, height }, boxOf(pin)) &&
       !isMisplaced(pin) &&

@@ -8,7 +8,7 @@ import { textWidth } from './text-width.ts';
 /** Width of the frame drawn around a label, in drawing units. */
 export const CASING = 0.12;
 
-export interface Measures {
+export interface SignMeasures {
   readonly name: number;
   readonly value: number;
   readonly band: number;
@@ -28,7 +28,7 @@ const MEASURES = {
   room: { name: 1.42, value: 1.9, band: 1.8, flap: 2.2, inset: 0.5, least: 7.6 },
   // Presenter view with several maps side by side, or many labels.
   part: { name: 1.42, value: 1.42, band: 1.6, flap: 1.65, inset: 0.4, least: 4.8 },
-} satisfies Record<string, Measures>;
+} satisfies Record<string, SignMeasures>;
 
 /** A long value is set smaller, down to this size in drawing units, so that its label keeps its size and place. */
 const LEAST_VALUE = { wide: 1.42, phone: 1 };
@@ -38,7 +38,7 @@ const FEW = 5;
 const LOW_MAP = 270;
 
 /** Font size of a replica's name: at least 10.5 px, to stay legible when a crowded map shrinks its labels. */
-const nameSizeOf = (m: Measures, unit: number): number => Math.max(10.5, m.name * unit);
+const nameSizeOf = (m: SignMeasures, unit: number): number => Math.max(10.5, m.name * unit);
 
 /** The width that a label's status lights take, in drawing units. Several stand in two staggered rows. */
 export const lampsWidth = (lamps: number): number => 1.35 + (lamps - 1) * LAMP_STEP;
@@ -56,7 +56,7 @@ export function signMeasures(
   presenter: PresenterScale,
   texts: readonly SignText[],
   height = Infinity,
-): Measures {
+): SignMeasures {
   const isDense =
     height < LOW_MAP || texts.length > FEW || texts.some(({ aged, status }) => aged ?? status);
   if (presenter === 'part') return MEASURES.part;
@@ -69,7 +69,7 @@ export const signSize = (
   kind: LayoutKind,
   unit: number,
   presenter: PresenterScale,
-  m: Measures,
+  m: SignMeasures,
 ): SignSize => {
   const name = presenter || kind === 'phone' ? text.shortName : text.name;
   const cell = CELL * LEAST_VALUE[presenter === 'part' ? 'wide' : kind];
@@ -118,7 +118,7 @@ export const placeSign = (
   spot: SignSpot,
   unit: number,
   viewport: ViewportSize,
-  m: Measures,
+  m: SignMeasures,
 ): Omit<SignBox, 'flag'> => {
   const corner = signRect(node, spot, sign, unit);
   // Clamp to the viewport: in a narrow one, not all value labels fit beside the network.

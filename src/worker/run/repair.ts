@@ -9,7 +9,7 @@ import type { RunSummary } from '../shared/slice-types.ts';
 const STAYS: Micros = 15_000_000;
 const EXAMPLES = 3;
 
-export function repairOf(
+export function repairedSidesOf(
   simulation: Simulation,
   scenario: Scenario,
   { periods }: Measures,

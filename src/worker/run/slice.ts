@@ -21,7 +21,7 @@ import { figuresOf } from './figures.ts';
 import type { Phone, RunSummary } from '../shared/slice-types.ts';
 import { soldOf } from '../shared/sold.ts';
 import { outOfDate } from './out-of-date.ts';
-import { repairOf } from './repair.ts';
+import { repairedSidesOf } from './repair.ts';
 import { replicationOf } from './replication.ts';
 import { refusingIn } from './refusing.ts';
 
@@ -236,7 +236,7 @@ export function takeSlice(
     keepers: simulation.keepers(service, focus.key),
     groups,
     ...refusingIn(simulation, scenario, groups),
-    ...repairOf(simulation, scenario, measured, figures.outcomes),
+    ...repairedSidesOf(simulation, scenario, measured, figures.outcomes),
     ...skippedOf(simulation),
     ...(focus.settings.policy && {
       policyChanges: simulation.policyChanges.slice(-POLICY_CHANGES),

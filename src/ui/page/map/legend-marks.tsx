@@ -26,7 +26,7 @@ import { MapPeople } from '../../map/map-people.tsx';
 import { MapCounter } from '../../map/map-plates.tsx';
 import { SignBoard, StatusLamp, LeaderTag, MapNodes } from '../../map/map-signs.tsx';
 import { readPalette } from '../../map/palette.ts';
-import { Stop } from '../../panels/faults/map-marks.tsx';
+import { StopBadge } from '../../panels/faults/map-marks.tsx';
 
 type Mark = keyof LegendMessages['marks'];
 
@@ -274,8 +274,8 @@ function onCable(mark: CableMark): ReactNode {
             />
           ) : (
             <>
-              <Stop way={SAMPLE_CABLE} where={300} kind="block" layout={SAMPLE_LAYOUT} />
-              <Stop way={SAMPLE_CABLE} where={700} kind="hold" layout={SAMPLE_LAYOUT} />
+              <StopBadge way={SAMPLE_CABLE} where={300} kind="block" layout={SAMPLE_LAYOUT} />
+              <StopBadge way={SAMPLE_CABLE} where={700} kind="hold" layout={SAMPLE_LAYOUT} />
             </>
           )}
         </g>

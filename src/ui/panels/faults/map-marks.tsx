@@ -147,7 +147,7 @@ function BlockedDirections(props: MarksProps) {
               strokeWidth={0.19 * layout.unit}
             />
           ))}
-        <Stop
+        <StopBadge
           way={path}
           where={towards === 'b' ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET}
           kind={kind}
@@ -158,7 +158,7 @@ function BlockedDirections(props: MarksProps) {
   });
 }
 
-export function Stop(props: {
+export function StopBadge(props: {
   readonly way: CableCurve;
   readonly where: number;
   readonly kind: 'block' | 'hold';
