@@ -104,8 +104,8 @@ export interface MapLayout extends ViewportSize {
 }
 
 const PHONE_UNIT = 13.8;
-/** The minimum layout unit in px when presenter view shows several maps, so that text is legible from afar. */
-const PART_UNIT = 17;
+/** The minimum layout unit in px in presenter view, so that text is legible from afar. */
+const PRESENTER_UNIT = 17;
 
 /**
  * Whether to draw the map larger for presenter view: true for a single map, `part` for one of several maps, and false
@@ -128,16 +128,16 @@ const PHONE_UNDER: ViewportSize = { width: 560, height: 400 };
 export const kindFor = ({ width, height, letter = 1 }: ViewportSize): LayoutKind =>
   width < PHONE_UNDER.width * letter || height < PHONE_UNDER.height * letter ? 'phone' : 'wide';
 
-const PRESENTER_SCALE = 1.18;
+const PRESENTER_SCALE = 1.2;
 
 /** Scale factor for the phone layout: 1 in a 360 x 260 px viewport, the smallest in which its labels fit. */
 const onPhones = ({ width, height }: ViewportSize): number => Math.min(width / 360, height / 260);
 
 const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale): number => {
-  if (presenter === 'part') return Math.max(PART_UNIT, PHONE_UNIT * onPhones(size));
+  if (presenter === 'part') return Math.max(PRESENTER_UNIT, PHONE_UNIT * onPhones(size));
   if (kind === 'phone') return PHONE_UNIT * (presenter ? Math.max(1, onPhones(size)) : 1);
   const scale = Math.min(size.width / REFERENCE.width, size.height / REFERENCE.height);
-  if (presenter) return Math.max(16, PRESENTER_SCALE * REFERENCE.unit * scale);
+  if (presenter) return Math.max(PRESENTER_UNIT, PRESENTER_SCALE * REFERENCE.unit * scale);
   return Math.min(24, Math.max(12, REFERENCE.unit * scale));
 };
 

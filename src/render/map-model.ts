@@ -23,6 +23,8 @@ export interface SignModel {
   /** For a city that a partition splits in two: what each side shows, instead of `value`. */
   readonly halves?: readonly { readonly side: SideColour; readonly text: string }[];
   readonly leader: boolean;
+  /** True while the replica asks for votes. It then has a hollow leader badge. */
+  readonly isCandidate?: boolean;
   /** `leads` is the leader badge's text. `tagRoom` is its longest possible text, used to reserve space. */
   readonly leads?: string;
   readonly tagRoom?: string;

@@ -103,8 +103,7 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
     own,
     foreign: side(false).filter((rect) => !isRack || isApart(rect)),
     near: middleOf(chip.hosts.flatMap((host) => layout.nodes[host] ?? [])),
-    // A cut's scissors are wider than its link.
-    margin: 0.85,
+    side: chip.hosts,
     within: CHIP_REACH[layout.kind] * layout.unit,
   };
   // Any replica may become the leader, so the badges' places are kept free where there is room.
@@ -115,7 +114,7 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
       !(isSmall && lines.includes('detail')) && (nameLines < 2 || chip.name.includes(' ')),
   );
   // Background clients stand around the nodes.
-  const crowds = Object.values(layout.nodes).map((node) => squareAround(node, 0.9 * layout.unit));
+  const crowds = Object.values(layout.nodes).map((node) => squareAround(node, 0.7 * layout.unit));
   const outline = layout.lands.find(({ kind }) => kind === 'country')?.ring ?? [];
   const roomy = {
     avoid: isSmall ? taken : [...taken, ...flags, ...crowds],

@@ -19,11 +19,16 @@ export const obstaclesOf = (layout: MapLayout): Rect[] => [
   ...Object.values(layout.nodes).map((node) => squareAround(node, 0.5 * layout.unit)),
 ];
 
-/** True if a link comes within `margin` drawing units of `rect`. */
-export const onCable = (layout: MapLayout, rect: Rect, margin = 0.3): boolean => {
-  const wide = grown(rect, margin * layout.unit);
-  return layout.cables.some(({ points }) => points.some((p) => holds(wide, p)));
-};
+/** Distances to keep from a link, in drawing units. A cut's scissors are wider than its link. */
+const MARGIN = { whole: 0.3, cut: 0.85 };
+
+/** True if `rect` touches a link. If the hosts of a partition's `side` are given, links that leave it count as cut. */
+export const onCable = (layout: MapLayout, rect: Rect, side?: readonly string[]): boolean =>
+  layout.cables.some(({ a, b, points }) => {
+    const isCut = side && !(side.includes(a) && side.includes(b));
+    const wide = grown(rect, MARGIN[isCut ? 'cut' : 'whole'] * layout.unit);
+    return points.some((p) => holds(wide, p));
+  });
 
 export const pointRect = (at: Point): Rect => squareAround(at, 0);
 
@@ -41,8 +46,8 @@ export interface SpotRequest {
   readonly avoid: readonly Rect[];
   /** Points of a line that must stay in view, such as a country's outline. */
   readonly clearOf?: readonly Point[];
-  /** The distance to keep from links, in drawing units. */
-  readonly margin?: number;
+  /** The hosts of the partition's side that the label describes. */
+  readonly side?: readonly string[];
   readonly mayCrossCables?: boolean;
 }
 
@@ -73,7 +78,7 @@ export function freeSpot(layout: MapLayout, request: SpotRequest): Rect | null {
       const far = reach(own, rect);
       if (far > within || reach(foreign, rect) < far) continue;
       if (request.clearOf?.some((p) => holds(rect, p))) continue;
-      if (request.mayCrossCables || !onCable(layout, rect, request.margin))
+      if (request.mayCrossCables || !onCable(layout, rect, request.side))
         [best, least] = [rect, cost];
     }
   }

@@ -155,6 +155,23 @@ test('the map labels the leader with its current term', async () => {
   expect(get.button(new RegExp(`, leader, term ${term}$`))).toBeInTheDocument();
 });
 
+test('after the leader crashes, the map marks the replica that asks for votes', () => {
+  const { leader } = appAt('cp', {}, 2e6).state.slice;
+  const { simulation, state } = appAt(
+    'cp',
+    { interventions: [{ kind: 'crash', at: 2e6, host: leader! }] },
+    2e6,
+  );
+  const badges = new Set<string>();
+  while (simulation.now < 3e6) {
+    simulation.runUntil(simulation.now + 10_000);
+    const slice = takeSlice(simulation, state.run);
+    const { signs } = mapModel(en, { ...state, slice }, takePicture(simulation).replicas, false);
+    for (const { leads } of signs) if (leads) badges.add(leads);
+  }
+  expect([...badges]).toEqual(['candidate', expect.stringMatching(/^leader, term/)]);
+});
+
 test('the map shows background clients at their sites with the outcome of their last request', async () => {
   await show(appAt('cp', { settings: [crowd(12)], interventions: [CUT] }, 8e6));
   const south = await screen.findByRole('img', {

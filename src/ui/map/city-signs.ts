@@ -64,7 +64,9 @@ const sidesOf = (words: Messages, copies: readonly SignModel[]): NonNullable<Sig
 function signOf(words: Messages, place: string, copies: readonly SignModel[]): SignModel {
   const name = placeName(words, place);
   const lamps = new Set(copies.map(({ lamp }) => lamp));
-  const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
+  const leads = (
+    copies.find(({ leader }) => leader) ?? copies.find(({ isCandidate }) => isCandidate)
+  )?.leads;
   const [lamp = 'running'] = lamps;
   // Choose which replica's value the shared label shows. Prefer replicas that store data (not payment coordinators) and
   // that belong to the displayed service.
@@ -96,6 +98,7 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
     ...(isNegative && { isNegative }),
     lamp: lamps.size === 1 ? lamp : 'running',
     leader: copies.some(({ leader }) => leader),
+    ...(copies.some(({ isCandidate }) => isCandidate) && { isCandidate: true }),
     ...(leads !== undefined && { leads }),
     ...(copies[0]?.tagRoom !== undefined && { tagRoom: copies[0].tagRoom }),
     stale: copies.some(({ stale }) => stale),

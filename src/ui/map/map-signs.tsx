@@ -277,6 +277,7 @@ export function LeaderTag(props: {
   box: Pick<SignBox, 'host' | 'rect' | 'flag'>;
   text: string | undefined;
   isRival?: boolean | undefined;
+  isCandidate?: boolean;
 }) {
   const { layout, box } = props;
   const { y, height: h } = box.flag;
@@ -287,7 +288,12 @@ export function LeaderTag(props: {
   const x = box.flag.x + (box.flag.x < box.rect.x - 1 ? box.flag.width - width : 0);
   const size = tagType(layout);
   return (
-    <g className="map-flag" data-leader={box.host} data-rival={props.isRival} aria-hidden="true">
+    <g
+      className="map-flag"
+      data-leader={props.isCandidate ? undefined : box.host}
+      data-rival={props.isRival}
+      aria-hidden="true"
+    >
       {text !== undefined && <rect x={x} y={y} width={width} height={h} rx={h / 4} />}
       <path
         d={`M${x + 0.28 * h} ${y + 0.82 * h}v${-0.62 * h}h${0.48 * h}l${-0.14 * h} ${0.17 * h}l${0.14 * h} ${0.17 * h}h${-0.48 * h}`}
@@ -373,7 +379,7 @@ export function MapLeaders({
   return layout.signs.map((box) => {
     const sign = signs.find(({ host }) => host === box.host);
     return (
-      sign?.leader && (
+      (sign?.leader || sign?.isCandidate) && (
         <LeaderTag
           key={box.host}
           layout={layout}
@@ -384,6 +390,7 @@ export function MapLeaders({
           }
           text={sign.leads}
           isRival={sign.isRival}
+          isCandidate={!sign.leader}
         />
       )
     );

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import type { Rect } from '../../render/geometry.ts';
 import type { MapLayout } from '../../render/layout.ts';
 import type { MapModel } from '../../render/map-model.ts';
@@ -49,7 +49,8 @@ export const usePlates = (
     room,
     hosts,
   }));
-  const sidesKey = JSON.stringify([shapes, reserved]);
+  // The frame of a cut is the page's busiest, so the search for free places follows in a task of its own.
+  const sidesKey = useDeferredValue(JSON.stringify([shapes, reserved]));
   const sides = useMemo(() => {
     const [wanted, overlays] = JSON.parse(sidesKey) as [ChipShape[], Rect[]];
     return { overlays, chips: drawn?.placeChips(whole, wanted, overlays) ?? [] };

@@ -20,8 +20,8 @@ import { sharePaths } from './shared-paths.ts';
 const STILLS = [
   { id: 'wide-16-9', kind: 'wide', size: { width: 760, height: 616 } },
   { id: 'wide-16-10', kind: 'wide', size: { width: 855, height: 783 } },
-  { id: 'phone-tall', kind: 'phone', size: { width: 390, height: 566 } },
-  { id: 'phone-short', kind: 'phone', size: { width: 360, height: 364 } },
+  { id: 'phone-tall', kind: 'phone', size: { width: 390, height: 622 } },
+  { id: 'phone-short', kind: 'phone', size: { width: 360, height: 420 } },
 ] as const;
 
 function stillShell(): ShellContext {

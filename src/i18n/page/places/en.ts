@@ -141,6 +141,7 @@ export const en = {
   map: {
     wholeMap: 'Whole map',
     leader: 'leader',
+    candidate: 'candidate',
     leaderIn: (p: { term: number }) => `leader, term ${p.term}`,
     /** Text for the two status lines (role and lag) on a replica's map label, in a service with Raft learners. */
     replication: {

@@ -86,6 +86,7 @@ export const hiLatn: PlaceMessages = {
   map: {
     wholeMap: 'Poora map',
     leader: 'leader',
+    candidate: 'candidate',
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
       primary: 'primary',

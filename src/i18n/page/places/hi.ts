@@ -142,6 +142,7 @@ export const hi: PlaceMessages = {
   map: {
     wholeMap: 'पूरा मैप',
     leader: 'leader',
+    candidate: 'उम्मीदवार',
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
       primary: 'primary',

@@ -15,7 +15,7 @@ const SELECTORS: Readonly<Record<Group, Partial<Record<Mark, string>>>> = {
     diverged: '.map-sign [data-colour]',
     stale: '.map-dog-ear',
     lag: '.map-lag',
-    leader: '.map-flag',
+    leader: '[data-leader]',
     running: '.map-lamp-lit',
     refusing: '.map-lamp-refusing',
     'read-only': '.map-lamp-read-only',

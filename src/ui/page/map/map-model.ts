@@ -184,7 +184,18 @@ function signs(
     const stale = replica?.stale === true && isKeeper && !isDark;
     const hides =
       lamp === 'refusing' && isKeeper && !isDark && isWallet(scenario) && !waitsForQuorum(state);
-    const leads = leader ? leadsIn(replica?.term ?? 0) : undefined;
+    // A minority's replicas stand for election again and again in vain, so only a narrated election is marked.
+    const isCandidate =
+      openingStep === null &&
+      !leader &&
+      lamp === 'running' &&
+      slice.election?.host === host.id &&
+      replica?.role === 'candidate';
+    const leads = leader
+      ? leadsIn(replica?.term ?? 0)
+      : isCandidate
+        ? words.map.candidate
+        : undefined;
     return {
       host: host.id,
       name,
@@ -194,6 +205,7 @@ function signs(
       lamp,
       ...(hides && { refusal: words.map.refuses }),
       leader,
+      ...(isCandidate && { isCandidate }),
       ...(leads !== undefined && { leads }),
       tagRoom: leadsIn(10),
       stale,
