@@ -142,7 +142,7 @@ export const hi: PlaceMessages = {
   map: {
     wholeMap: 'पूरा मैप',
     leader: 'leader',
-    candidate: 'उम्मीदवार',
+    candidate: 'candidate',
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
       primary: 'primary',

@@ -22,9 +22,10 @@ import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../ma
 import type { Tone } from '../../map/map-crowd.tsx';
 import { LagRing } from '../../map/map-lag.tsx';
 import { MapHulls } from '../../map/map-hulls.tsx';
+import { MapNodes } from '../../map/map-nodes.tsx';
 import { MapPeople } from '../../map/map-people.tsx';
 import { MapCounter } from '../../map/map-plates.tsx';
-import { SignBoard, StatusLamp, LeaderTag, MapNodes } from '../../map/map-signs.tsx';
+import { SignBoard, StatusLamp, LeaderTag } from '../../map/map-signs.tsx';
 import { readPalette } from '../../map/palette.ts';
 import { StopBadge } from '../../panels/faults/map-marks.tsx';
 
