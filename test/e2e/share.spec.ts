@@ -20,11 +20,12 @@ test('the exported map image is self-contained, with explicit sizes, fonts and c
   const elsewhere = await context.newPage();
   const requests: string[] = [];
   elsewhere.on('request', (request) => requests.push(request.url()));
-  const picture = await elsewhere.evaluate((markup) => {
+  const picture = await elsewhere.evaluate(async (markup) => {
     const parsed = new DOMParser().parseFromString(markup, 'image/svg+xml');
     const root = document.adoptNode(parsed.documentElement) as unknown as SVGSVGElement;
     document.body.style.margin = '0';
     document.body.append(root);
+    await Promise.all([...document.fonts].map((face) => face.load()));
     const all = [...root.querySelectorAll('*')];
     const attributes = all.flatMap((element) => [...element.attributes]);
     const references = attributes.flatMap(({ name, value }) =>

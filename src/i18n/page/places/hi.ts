@@ -142,7 +142,7 @@ export const hi: PlaceMessages = {
   map: {
     wholeMap: 'पूरा मैप',
     leader: 'leader',
-    candidate: 'candidate',
+    candidate: 'candidate है',
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
       primary: 'primary',
