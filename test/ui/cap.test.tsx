@@ -1,4 +1,4 @@
-import { fireEvent, screen, within } from '@testing-library/react';
+import { fireEvent, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { en as says } from '../../src/i18n/cap/en.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
