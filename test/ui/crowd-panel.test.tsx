@@ -1,4 +1,4 @@
-import { act, fireEvent, screen, within } from '@testing-library/react';
+import { act, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { count } from '../../src/i18n/format.ts';
 import { renderApp } from './render-app.tsx';
