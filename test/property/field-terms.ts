@@ -11,7 +11,7 @@ const TERMS = `
   rate limit, retry, retry storm, saga, serial, siblings, stale read, three, two,
   adaptive consistency, ap, async, bft, cloud, confirmation, dual write, dual writes, edge, eventual, failover, home region,
   in place, lag, log shipping, longest chain, or-set, outbox, primary, raft, read-your-writes, region, semi-sync, session,
-  split brain, sync`
+  split brain, sync, anomaly, anomalies, converged, linearizable, timeout`
   .split(',')
   .map((term) => term.trim())
   .toSorted((a, b) => b.length - a.length);
