@@ -104,7 +104,9 @@ function RequestRow({
         {askedText(words, says, request)}{' '}
         {reply && (
           <small>
-            {record.outcome === 'ok' && record.op.f === 'read' ? `→ ${reply.tail}` : `${reply.head}: ${reply.tail}`}
+            {record.outcome === 'ok' && record.op.f === 'read'
+              ? `→ ${reply.tail}`
+              : `${reply.head}: ${reply.tail}`}
           </small>
         )}
       </td>
