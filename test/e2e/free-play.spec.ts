@@ -78,7 +78,7 @@ const pays = words.operations.pay;
 const [asha, ravi] = [words.people.asha, words.people.ravi];
 const ASHA_50 = [asha, pays({ amount: 50 }), words.outcome.paid];
 const RAVI_300 = [ravi, pays({ amount: 300 }), words.outcome.paid];
-const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.checked];
+const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.sees({ sees: 250 })];
 
 /** Client Asha pays ₹50, and the network is partitioned. Asha then tries to pay ₹400; Ravi pays ₹300 and reads. */
 async function crisis(visit: Visit): Promise<void> {
