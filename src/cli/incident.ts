@@ -1,6 +1,13 @@
 /** `simulate --incident`, plus helpers shared with the other commands that report on failures. */
 import { MODES, modeOf, strategyOf } from '../engine/index.ts';
-import { KPIS, TARGETS, adviceOf, alternativesTo, meetsTarget } from '../engine/internal.ts';
+import {
+  KPIS,
+  TARGETS,
+  adviceOf,
+  alternativesTo,
+  countedAdviceOf,
+  meetsTarget,
+} from '../engine/internal.ts';
 import type { Incident, Language } from '../engine/internal.ts';
 import { en } from '../i18n/operate/en.ts';
 import { hiLatn } from '../i18n/operate/hi-latn.ts';
@@ -92,13 +99,14 @@ export async function incidentOutput(
   const { run, scenario, end: until } = chosen;
   const w = wordingIn(options.language);
   const [[incident]] = (await runTasks('incident', [{ run, until }])) as [[Incident]];
-  const others = incident.wrong > 0 ? alternativesTo(run, scenario) : [];
+  const { wrong } = options.json ? incident : incident.counted;
+  const others = wrong > 0 ? alternativesTo(run, scenario) : [];
   const reruns = await runTasks(
     'incident',
     others.map((other) => ({ run: other.run, until })),
     (n) => w.says.battery.progress({ n, of: others.length }),
   );
-  const list = adviceOf(incident, others, reruns.flat());
+  const list = (options.json ? adviceOf : countedAdviceOf)(incident, others, reruns.flat());
   const targets = TARGETS[options.targets];
   if (options.json) {
     const missed = KPI_NAMES.filter(
@@ -121,9 +129,7 @@ export async function incidentOutput(
     incident,
     targets,
     advice:
-      incident.wrong > 0
-        ? { list, reruns: reruns.flat().filter(Boolean).length, before: incident }
-        : null,
+      wrong > 0 ? { list, reruns: reruns.flat().filter(Boolean).length, before: incident } : null,
     link: report.link,
   });
   return options.html ? htmlOf(printable) : forTerminal(plainTextOf(printable));

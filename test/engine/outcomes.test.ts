@@ -44,6 +44,9 @@ describe('the outcome of a request', () => {
     const skew = { kind: 'skew', at: ms(2500), host: 'nariman-point', offset: SECOND } as const;
     const acts = [
       ...CUT,
+      // A stale read from before the fault must not change the window's verdict.
+      pay(ms(1000), 'asha', 1),
+      check(ms(1010), 'ravi'),
       skew,
       sets(3000, 'asha', 1),
       sets(3100, 'ravi', 2),

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { incidentJson, wordingIn } from '../../src/cli/incident.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { TARGETS, incidentIn } from '../../src/engine/internal.ts';
+import { TARGETS, adviceOf, countedAdviceOf, incidentIn } from '../../src/engine/internal.ts';
 import { kpiCell, summaryOf } from '../../src/report/operate/incident-report.ts';
-import { ISLAND, SECOND, runOf, simulated } from '../engine/runs.ts';
+import { ISLAND, SECOND, runOf, simulated, update } from '../engine/runs.ts';
 
 const until = 8 * SECOND;
 const crowded = (interventions: Run['interventions']): Run =>
@@ -38,4 +38,34 @@ test('the incident report counts the requests that a client never sent because i
   const scenario = structuredClone(simulated(runOf({ mode: 'cp' }), 0).scenario);
   scenario.services['main']!.retry = { backoff: [SECOND, 2 * SECOND], id: 'same' };
   expectStated({ ...run, scenario }, 'skipped');
+});
+
+test('the availability KPI prints the share that it judges, with the clients of a crashed replica', () => {
+  const incident = incidentIn({
+    run: { ...crowded([{ kind: 'crash', at: SECOND, host: 'vashi' }]), mode: 'ap' },
+    until,
+  })!;
+  const cell = kpiCell(wordingIn('en'), 'availability', incident, TARGETS.fintech);
+  expect(JSON.stringify(cell)).toMatch(
+    /"[78]\d[.\d]*\s%.*✕.*counting \d+ to a replica that was down/,
+  );
+});
+
+test('answers that no checker covers do not count as consistent', () => {
+  const { counted } = incidentIn({ run: runOf({ scenario: 'merging' }), until: 3 * SECOND })!;
+  expect(counted.requests).toBeGreaterThan(0);
+  expect(counted.kpis.consistentAnswers).toBeNull();
+});
+
+test('the report gives no advice against writes that were only overwritten', () => {
+  const interventions = ['asha', 'ravi'].map((client, amount) =>
+    update(2 * SECOND, client, 'wallet', { kind: 'set', amount }),
+  );
+  const run = runOf({ mode: 'cp', interventions });
+  const before = incidentIn({ run: { ...run, mode: 'ap' }, until })!;
+  const advised = [adviceOf, countedAdviceOf].map(
+    (advise) =>
+      advise(before, [{ kind: 'mode', id: 'cp', run }], [incidentIn({ run, until })]).length,
+  );
+  expect(advised).toEqual([1, 0]);
 });

@@ -149,3 +149,31 @@ export function recount(observed: ObservedRun): Recounted[] {
     ];
   });
 }
+
+/** Why a read after the repair was stale, where the history leaves no doubt. */
+export function evidentCause(
+  simulation: Simulation,
+  read: OperationRecord,
+  repairedAt: Micros,
+): 'fault' | 'lag' | null {
+  const written = simulation.operation(read.seen!.id)?.finishedIndex ?? -1;
+  const missed = simulation.history.filter(
+    ({ service, op, outcome, invokedIndex, finishedIndex }) =>
+      service === read.service &&
+      op.key === read.op.key &&
+      op.f !== 'read' &&
+      outcome === 'ok' &&
+      invokedIndex > written &&
+      finishedIndex < read.invokedIndex,
+  );
+  if (missed.some(({ finishedAt }) => finishedAt < repairedAt)) return 'fault';
+  const isOneBehind = missed.every(
+    ({ invokedAt, seen }) => invokedAt >= repairedAt && seen?.id === read.seen!.id,
+  );
+  const reports = simulation
+    .measures()
+    .violations.filter(
+      ({ blame, cause }) => blame === read.id || missed.some(({ id }) => id === cause.missed),
+    );
+  return isOneBehind && reports.every(({ cause }) => cause.kind === 'lag') ? 'lag' : null;
+}

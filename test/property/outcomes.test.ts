@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MODES, nearestRankQuantile } from '../../src/engine/index.ts';
-import type { Run } from '../../src/engine/index.ts';
+import type { Run, Simulation } from '../../src/engine/index.ts';
 import {
   ANOMALY_OUTCOMES,
   BUILT_IN_SYSTEMS,
@@ -11,13 +11,13 @@ import {
   listRequests,
   runOf,
 } from '../../src/engine/internal.ts';
-import type { Outcomes } from '../../src/engine/internal.ts';
+import type { Outcomes, RunOutcomes } from '../../src/engine/internal.ts';
 import { OutcomeCounter } from '../../src/engine/scenario/outcomes.ts';
 import { Dice } from '../../src/engine/swarm/dice.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { drawFaults, repairOf } from '../../src/engine/swarm/faults.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
-import { ObservedRun, recount } from './outcome-recount.ts';
+import { ObservedRun, evidentCause, recount } from './outcome-recount.ts';
 import type { Recounted } from './outcome-recount.ts';
 
 const IS_FULL = Boolean(process.env['PROVE']);
@@ -58,6 +58,29 @@ function expectCounts(
   if (sides.length > 0) expect(sum(sides.map(({ closed }) => closed))).toBe(availability.closed);
 }
 
+function expectDetails(
+  simulation: Simulation,
+  counted: RunOutcomes['outcomes'],
+  due: readonly Recounted[],
+): void {
+  const { clients, services } = simulation.scenario;
+  const kept = among(due, 'correct', 'unchecked', 'staleRead', 'otherAnomaly').map(
+    ({ record }) => record!,
+  );
+  const answers = [...kept, ...among(due, 'lostWrite').map(({ record }) => record!)];
+  const replaced = new Set(simulation.measures().lostWrites.map(({ version }) => version));
+  expect(counted.overwritten).toBe(kept.filter(({ id }) => replaced.has(id)).length);
+  // The history does not show a resend within the deadline.
+  if (clients.every(({ retries }) => !retries)) {
+    const atOnce = answers.filter(({ id }) => simulation.firstTry(id) === undefined);
+    expect((counted.firstTry ?? counted.availability).answered).toBe(atOnce.length);
+  }
+  if (counted.sides.some(({ hosts }) => hosts.length === 0)) return;
+  const asked = answers.map(({ service, replica }) => services[service]!.hosts[replica]!);
+  for (const { hosts, answered } of counted.sides)
+    expect(answered).toBe(asked.filter((host) => hosts.includes(host)).length);
+}
+
 function expectRecount(observed: ObservedRun): void {
   const { simulation, window } = observed;
   const counted = countOutcomes(simulation);
@@ -69,7 +92,6 @@ function expectRecount(observed: ObservedRun): void {
   expect(sum(series.map(({ closed, down }) => closed + down))).toBe(wholeRun.requests);
   expect(outcomes.window).toMatchObject(window ?? { kind: 'run' });
   const [since, until] = [window?.since ?? 0, window?.until ?? Infinity];
-  // Which later anomalies the faults caused is tested by example, in test/engine/outcomes.test.ts.
   const listed = new Set(
     listRequests(simulation, { figure: 'anomalies' }).requests.map(({ record }) => record!.id),
   );
@@ -80,6 +102,17 @@ function expectRecount(observed: ObservedRun): void {
       ({ dueAt, record }) => dueAt >= until && listed.has(record!.id),
     ),
   );
+  const due = all.filter(({ dueAt }) => dueAt >= since && dueAt < until);
+  expectDetails(simulation, outcomes, due);
+  const seconds = series.filter(({ at }) => at >= since && at < until);
+  expect({
+    answered: sum(seconds.map(({ answered }) => answered)),
+    closed: sum(seconds.map(({ closed }) => closed)),
+  }).toEqual(outcomes.availability);
+  for (const { record } of among(all, 'staleRead').filter(({ dueAt }) => dueAt >= until)) {
+    const cause = evidentCause(simulation, record!, until);
+    if (cause) expect(listed.has(record!.id), cause).toBe(cause === 'fault');
+  }
   for (const figure of ['requests', 'lostWrite', 'overwritten', 'down', 'overdue'] as const)
     expect(listRequests(simulation, { figure, limit: 0 }).total, figure).toBe(outcomes[figure]);
 }

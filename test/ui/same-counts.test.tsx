@@ -9,11 +9,13 @@ import { wordingIn } from '../../src/cli/incident.ts';
 import { summaryOf } from '../../src/report/operate/incident-report.ts';
 import { rendered } from '../../src/ui/base/report.tsx';
 import { below } from '../../src/ui/panels/export/picture.ts';
+import { measureMetrics } from '../../src/worker/run/figures.ts';
+import { availabilitySteps } from '../../src/ui/text/chart-series.ts';
 import { availabilityText } from '../../src/ui/text/figures.ts';
 import { renderLessonApp } from './render-lesson.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-import { ISLAND, SECOND, check, ms, outage, partition, pay, runOf } from './runs.ts';
+import { ISLAND, SECOND, check, ms, outage, partition, pay, runOf, simulated } from './runs.ts';
 import { click, find, get, textsByRole } from './user.ts';
 
 const [CUT, HEAL] = partition(ISLAND, ms(2200), ms(8000));
@@ -135,3 +137,22 @@ test('a lesson’s own window counts the payment made just before the cut, and e
   await settle();
   expect(house.state().slice.outcomes).toMatchObject({ window: { kind: 'fault' }, timedOut: 0 });
 });
+
+test.each([3000, 3400, 3990])(
+  'the chart of a side that answers nothing is at zero from the cut at %i ms to the repair',
+  (cutAt) => {
+    const interventions = partition(ISLAND, ms(cutAt), ms(7500));
+    const metrics = measureMetrics(
+      simulated(
+        { mode: 'cp', interventions, settings: [{ path: 'traffic', value: 'light' }] },
+        UNTIL,
+      ),
+    );
+    const south = metrics.outcomes.sides.find(({ answered }) => answered === 0)!;
+    const during = availabilitySteps(metrics, south.id).filter(
+      ({ at }) => at >= ms(cutAt) && at < ms(7500),
+    );
+    expect(during[0]?.at).toBe(ms(cutAt));
+    expect(during.filter(({ value }) => value > 0)).toEqual([]);
+  },
+);

@@ -13,16 +13,19 @@ import type { PageProfile } from './watch.ts';
 
 const FROM = 20_000_000;
 const SECONDS = 10;
+const HEAVY_P95_MAX_MS = 33;
 const TASK_MAX_MS = 50;
 
 const WHOLE = playground('mumbai', 'heavy', 'cp');
 /** The run to benchmark. Its partition starts and heals within the measured interval. */
 const RUN = partitioned(WHOLE, FROM + 5_000_000, FROM + 10_000_000);
+const LIGHT = { ...playground('mumbai', 'light', 'cp'), interventions: RUN.interventions };
 
 const DASHED = `document.querySelector('.dashboard .live-line[data-style=other]') !== null`;
 const THREE = `document.querySelectorAll('.lane').length === 3 && !document.querySelector('.replay')`;
 
 interface Frames {
+  readonly light: PageProfile;
   readonly alone: PageProfile;
   readonly three: PageProfile;
   readonly imported: ImportTimings;
@@ -31,8 +34,9 @@ interface Frames {
 export async function frameTimes(root: string): Promise<BenchRow> {
   const frames = await withBuiltPage(root, measureFrames);
   if (frames === null) return notMeasured('P7', NO_CHROMIUM);
-  const { alone, three, imported } = frames;
+  const { light, alone, three, imported } = frames;
   const details = {
+    heavyP95Ms: tenths(gapAt(alone, 0.95)),
     medianMs: tenths(gapAt(alone, 0.5)),
     maxMs: tenths(gapAt(alone, 1)),
     mainMsAFrame: tenths(alone.main),
@@ -49,9 +53,11 @@ export async function frameTimes(root: string): Promise<BenchRow> {
     importMs: Math.round(imported.tookMs),
     importLongestTaskMs: Math.round(Math.max(0, ...imported.tasks)),
   };
-  return measuredRow('P7', gapAt(alone, 0.95), details, {
-    met: Math.max(longest(alone), ...imported.tasks) <= TASK_MAX_MS,
-    reason: `also: no task over ${TASK_MAX_MS} ms, nor while a file of 20,000 lines is checked`,
+  return measuredRow('P7', gapAt(light, 0.95), details, {
+    met:
+      Math.max(longest(alone), ...imported.tasks) <= TASK_MAX_MS &&
+      details.heavyP95Ms <= HEAVY_P95_MAX_MS,
+    reason: `also, with heavy traffic: p95 within ${HEAVY_P95_MAX_MS} ms and no task over ${TASK_MAX_MS} ms, nor while a file of 20,000 lines is checked`,
   });
 }
 
@@ -63,17 +69,18 @@ function inFlight(): number {
   return simulation.flights(0).length;
 }
 
-/** Profiles playback in a browser. `ready` is a JS expression that must be true before and after playback. */
+/** Profiles playback in a browser. The JS expression `ready` must be true before playback, and `after` after it. */
 async function measurePlayback(
   built: BuiltPage,
-  compare: readonly Run[],
+  [run, ...compare]: readonly [Run, ...Run[]],
   ready: string,
+  after = ready,
 ): Promise<PageProfile> {
-  const link = { run: RUN, playhead: FROM, playing: true, compare };
+  const link = { run, playhead: FROM, playing: true, compare };
   const page = await openLink(built, link, COUNT_COMMITS);
   await waitFor(page, `${HASH} !== '' && ${ready}`, 'the run');
   const seen = await watch(page, SECONDS);
-  if (!(await page.evaluate(ready))) throw new Error('the page did not keep showing the run');
+  if (!(await page.evaluate(after))) throw new Error('the page did not keep showing the run');
   await page.close();
   return seen;
 }
@@ -81,8 +88,10 @@ async function measurePlayback(
 async function measureFrames(built: BuiltPage): Promise<Frames> {
   const others = (['ap', 'tunable'] as const).map((mode) => ({ ...RUN, mode }));
   return {
-    alone: await measurePlayback(built, [], `${CHARTS} && ${DASHED}`),
-    three: await measurePlayback(built, others, THREE),
+    // The dashed line comes with the cut, whose frame must be measured too.
+    light: await measurePlayback(built, [LIGHT], CHARTS, DASHED),
+    alone: await measurePlayback(built, [RUN], CHARTS, DASHED),
+    three: await measurePlayback(built, [RUN, ...others], THREE),
     imported: await measureImport(built, WHOLE),
   };
 }

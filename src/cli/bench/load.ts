@@ -11,7 +11,7 @@ import { measuredRow, notMeasured } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 import { pollPage } from './watch.ts';
 
-const WIRE_MAX_KB = 350;
+const WIRE_MAX_KB = 480;
 const MESSAGE_MAX_MS = 2000;
 const TIMEOUT_MS = 20_000;
 

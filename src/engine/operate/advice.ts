@@ -15,8 +15,6 @@ export type Harm = 'unanswered' | 'inconsistent';
 
 export interface Advice extends Rerun, Readonly<Record<Harm, number>> {
   readonly helps: Harm;
-  /** The same two totals as the report shows them, by the rerun's outcomes. */
-  readonly counted: Readonly<Record<Harm, number>>;
 }
 
 const LEVELS = ['LOCAL_QUORUM', 'QUORUM', 'SERIAL'];
@@ -88,18 +86,27 @@ export function adviceOf(
         ({ result }) => incident[helps] > 0 && result[helps] <= (1 - MARGIN) * incident[helps],
       )
       .sort((a, b) => a.result[helps] - b.result[helps] || a.result.wrong - b.result.wrong)
-      .map(({ alternative, result: { unanswered, inconsistent, counted } }) => ({
+      .map(({ alternative, result: { unanswered, inconsistent } }) => ({
         ...alternative,
         helps,
         unanswered,
         inconsistent,
-        counted: { unanswered: counted.unanswered, inconsistent: counted.inconsistent },
       }))
       .filter((one, at, all) => !all.slice(0, at).some((better) => isAsGood(better, one)))
       .slice(0, PER_HARM),
   );
   return advice.filter((one, at) => at === advice.findIndex(({ run }) => run === one.run));
 }
+
+const asCounted = (incident: Incident): Incident => ({ ...incident, ...incident.counted });
+
+/** The advice that a report prints: chosen by the totals that it shows. */
+export const countedAdviceOf: typeof adviceOf = (incident, alternatives, results) =>
+  adviceOf(
+    asCounted(incident),
+    alternatives,
+    results.map((result) => result && asCounted(result)),
+  );
 
 const isAsGood = (a: Advice, b: Advice): boolean =>
   a.unanswered <= b.unanswered && a.inconsistent <= b.inconsistent;

@@ -223,8 +223,10 @@ function impactOf(
 }
 
 function countedOf(impact: Impact, { wholeRun }: ReportedOutcomes, kpis: Kpis): CountedImpact {
-  const { requests, notSent, lostWrite, availability, byPlace } = wholeRun;
-  const { answered, closed } = availability;
+  const { requests, notSent, lostWrite, unchecked, anomalies, availability, byPlace } = wholeRun;
+  const { answered } = availability;
+  // An answer that no checker covers counts only where the audit of the money has found fault with some.
+  const checked = impact.inconsistent > anomalies ? answered : answered - unchecked;
   return {
     ...impact,
     requests,
@@ -236,8 +238,9 @@ function countedOf(impact: Impact, { wholeRun }: ReportedOutcomes, kpis: Kpis): 
     }),
     kpis: {
       ...kpis,
-      availability: closed > 0 ? answered / closed : null,
-      consistentAnswers: answered > 0 ? 1 - impact.inconsistent / answered : null,
+      // A target is about all clients, those of a crashed replica too.
+      availability: requests > 0 ? answered / requests : null,
+      consistentAnswers: checked > 0 ? 1 - impact.inconsistent / checked : null,
       lostWrites: lostWrite,
     },
   };

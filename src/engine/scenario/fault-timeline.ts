@@ -129,6 +129,11 @@ export class FaultTimeline {
     );
   }
 
+  /** When a fault begins or ends, in order. */
+  get edges(): Micros[] {
+    return this.stretches.map(({ since }) => since);
+  }
+
   readonly wasDown = (host: number, from: Micros, to: Micros): boolean =>
     this.downtimes[host]!.some(({ since, until }) => since <= to && from < until);
 

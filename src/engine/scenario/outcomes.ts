@@ -35,7 +35,7 @@ export class OutcomeCounter {
   faults: FaultTimeline;
   private readonly part: KeySubset | undefined;
   private readonly wholeRun: WindowTally;
-  private readonly seconds = new SecondsTally();
+  private seconds = { name: '', tally: new SecondsTally() };
   private windowed: { readonly name: string; readonly tally: WindowTally } | null = null;
   private run: Run;
   private events: number;
@@ -83,11 +83,16 @@ export class OutcomeCounter {
     const window = this.window(named);
     const { sides = [], sideOf } = this.faults.latestPartition(window, judge.source.now) ?? {};
     const wholeRun = { ...this.wholeRun.read(WHOLE_RUN), sides: [] };
-    const series = this.seconds.read(judge, has, sideOf);
+    const own = named ? [named.since, named.until ?? Infinity] : [];
+    if (this.seconds.name !== own.join())
+      this.seconds = { name: own.join(), tally: new SecondsTally() };
+    const edges = [...this.faults.edges, ...own].sort((a, b) => a - b);
+    const series = this.seconds.tally.read(judge, has, sideOf, edges);
     if (window.kind === 'run') return { outcomes: wholeRun, wholeRun, series };
     const name = [window.kind, window.since, named?.until].join();
-    if (this.windowed?.name !== name) this.windowed = { name, tally: new WindowTally(judge, has) };
-    const counted = this.windowed.tally.read(window);
+    if (this.windowed?.name !== name)
+      this.windowed = { name, tally: new WindowTally(judge, has, window.since) };
+    const counted = this.windowed.tally.read(window, wholeRun.anomalies);
     const bySide = this.windowed.tally.routes.bySide(sideOf);
     const asked = sides
       .filter(({ id }) => id in bySide)
@@ -99,16 +104,18 @@ export class OutcomeCounter {
 /** A simulation and its clones share their `World`, and so one counter: restoring a later keyframe recounts nothing. */
 const counters = new WeakMap<World, OutcomeCounter>();
 
-export function countOutcomes(
-  simulation: Simulation,
-  { part, named }: OutcomeScope = {},
-): RunOutcomes {
+export function counterAt(simulation: Simulation, part?: KeySubset): OutcomeCounter {
   const { requests } = simulation;
   const { world } = requests.measurer;
   if (!counters.get(world)?.advance(simulation, requests, part))
     counters.set(world, new OutcomeCounter(simulation, part));
-  return counters.get(world)!.read(named);
+  return counters.get(world)!;
 }
+
+export const countOutcomes = (
+  simulation: Simulation,
+  { part, named }: OutcomeScope = {},
+): RunOutcomes => counterAt(simulation, part).read(named);
 
 export interface ReportedOutcomes {
   readonly wholeRun: Outcomes<Side>;

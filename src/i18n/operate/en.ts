@@ -40,6 +40,7 @@ export const en = {
     errors: 'Requests unanswered',
   },
   kpis: {
+    withDown: (p: { n: number }) => `counting ${count(p.n)} to a replica that was down`,
     title: 'KPIs',
     heads: ['KPI', 'Measured', 'Target'],
     preset: 'Targets (assumed)',

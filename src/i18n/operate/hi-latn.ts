@@ -41,6 +41,7 @@ export const hiLatn: OperateMessages = {
     errors: 'Bina jawab ki requests',
   },
   kpis: {
+    withDown: (p) => `band replica ko gayi ${count(p.n)} bhi gini hain`,
     title: 'KPIs',
     heads: ['KPI', 'Naapa gaya', 'Target'],
     preset: 'Targets (maane hue)',

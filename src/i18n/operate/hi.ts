@@ -41,6 +41,7 @@ export const hi: OperateMessages = {
     errors: 'बिना जवाब की रिक्वेस्ट',
   },
   kpis: {
+    withDown: (p) => `बंद replica को गईं ${count(p.n)} भी गिनी हैं`,
     title: 'KPI',
     heads: ['KPI', 'नापा गया', 'लक्ष्य'],
     preset: 'लक्ष्य (माने हुए)',

@@ -1,5 +1,11 @@
 /** The incident report: what went wrong, why, which clients were affected, and when. */
-import { INCIDENT_CLASSES, KPIS, beginsFault, meetsTarget } from '../../engine/internal.ts';
+import {
+  INCIDENT_CLASSES,
+  KPIS,
+  NO_COUNTS,
+  beginsFault,
+  meetsTarget,
+} from '../../engine/internal.ts';
 import type { Advice, Incident, KpiName, Targets } from '../../engine/internal.ts';
 import { count, duration, moment } from '../../i18n/format.ts';
 import { availabilityNotes, outcomeSum, windowName } from '../outcomes.ts';
@@ -158,18 +164,18 @@ export function timelineOf(
 export function kpiCell({ says }: Wording, name: KpiName, incident: Incident, targets: Targets) {
   const value = incident.counted.kpis[name];
   if (value === null) return el('td', el('small', says.kpis.none));
-  // A share of the requests that working replicas settled cannot meet a target on behalf of the others.
-  const { down, overdue, availability } = incident.outcomes.wholeRun;
-  const isPartial = name === 'availability' && down + overdue > 0;
-  const judged = isPartial ? availability.answered / (availability.closed + down) : value;
-  const isMet = meetsTarget(name, judged, targets) && !(isPartial && overdue > 0);
+  const { down, overdue } = name === 'availability' ? incident.outcomes.wholeRun : NO_COUNTS;
+  const isMet = meetsTarget(name, value, targets) && overdue === 0;
   const verdict = isMet ? `✓ ${says.kpis.met}` : `✕ ${says.kpis.missed}`;
-  const notes = availabilityNotes(says, { ...incident.outcomes.wholeRun, firstTry: null });
+  const notes = [
+    down > 0 && says.kpis.withDown({ n: down }),
+    overdue > 0 && says.outcomes.count.overdue({ n: overdue }),
+  ].filter(Boolean);
   return el(
     isMet ? 'td.good' : 'td.bad',
     el('b', kpiText(name, value)),
     el('small', ` ${unbroken(verdict)}`),
-    isPartial && el('small', ` (${notes.join(', ')})`),
+    notes.length > 0 && el('small', ` (${notes.join(', ')})`),
   );
 }
 

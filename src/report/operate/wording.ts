@@ -80,10 +80,11 @@ export function guaranteeLines(w: Wording, { broken, breached }: Incident): stri
 }
 
 export function adviceText({ says, name }: Wording, { counted: before }: Incident, advice: Advice) {
-  const { kind, id, helps, counted: after } = advice;
+  const { kind, id, helps } = advice;
   const other = helps === 'unanswered' ? 'inconsistent' : 'unanswered';
-  const change = (harm: typeof helps) => says.advice[harm]({ from: before[harm], to: after[harm] });
-  const joint = after[other] > before[other] ? `, ${says.advice.but} ` : ', ';
+  const change = (harm: typeof helps) =>
+    says.advice[harm]({ from: before[harm], to: advice[harm] });
+  const joint = advice[other] > before[other] ? `, ${says.advice.but} ` : ', ';
   return {
     title: kind === 'no-bug' ? says.advice.noBug : kind === 'level' ? id : name(kind, id),
     text: `${change(helps)}${joint}${change(other)}`,

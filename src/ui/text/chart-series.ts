@@ -19,10 +19,17 @@ const corners = (points: readonly ChartPoint[]): ChartPoint[] =>
 const heldUntil = (time: Micros, points: readonly ChartPoint[]): ChartPoint[] =>
   points.length === 0 ? [] : corners([...points, { at: time, value: points.at(-1)!.value }]);
 
-/** Under steady traffic, leaves out the second in progress, whose first few requests would make a line's end jump. */
-function chartedSeconds({ series, time }: Metrics): readonly OutcomeSecond[] {
-  const isUnfinished = series.length > 1 && series.at(-2)!.at + 2 * SECOND > time;
-  return isUnfinished ? series.slice(0, -1) : series;
+/**
+ * Under steady traffic, leaves out the newest seconds until their requests have settled. Answers come before timeouts,
+ * so a line's end would jump. What follows a fault or repair is drawn at once, as the figure counts it.
+ */
+function chartedSeconds({ series, time, outcomes: { window } }: Metrics): readonly OutcomeSecond[] {
+  const from = Math.max(window.until ?? window.since, time - (RECENT + 1) * SECOND);
+  const unsettled = series.findIndex(
+    ({ at, isOpen }, i) =>
+      i > 0 && series[i - 1]!.at >= Math.max(from, at - SECOND) && (isOpen || at + SECOND > time),
+  );
+  return unsettled < 0 ? series : series.slice(0, unsettled);
 }
 
 /** The last few seconds, but none from before the latest fault or repair. */
@@ -43,13 +50,14 @@ export const recentRequests = (metrics: Metrics, side: number | undefined): Avai
 /** The share answered in each second, as steps, on one side of the window's partition or everywhere. */
 export function availabilitySteps(metrics: Metrics, side: number | undefined): ChartPoint[] {
   const { since, until } = metrics.outcomes.window;
-  const points = chartedSeconds(metrics).flatMap((second) => {
+  const asked = chartedSeconds(metrics).filter((second) => requestsOf(second, side).closed > 0);
+  const points = asked.map((second, i) => {
     const { answered, closed } = requestsOf(second, side);
-    // A step must not come before the fault or repair that caused it.
+    // The level from before a fault or repair must not reach past it for want of a request.
     const change = [until, since].find(
-      (at) => at !== null && at > second.at && at < second.at + SECOND,
+      (at) => at !== null && i > 0 && asked[i - 1]!.at < at && at < second.at,
     );
-    return closed === 0 ? [] : { at: change ?? second.at, value: answered / closed };
+    return { at: change ?? second.at, value: answered / closed };
   });
   return heldUntil(metrics.time, points);
 }

@@ -1,9 +1,10 @@
 /** Tells the map what became of each side's writes when the latest partition was repaired. */
 import type { Measures, Micros, Scenario, Simulation } from '../../engine/index.ts';
 import { lostWritesIn } from '../../engine/internal.ts';
-import { focusOf, measuredPart } from '../shared/focus.ts';
+import { focusOf } from '../shared/focus.ts';
 import { groupsIn } from '../shared/groups.ts';
 import type { RunSummary } from '../shared/slice-types.ts';
+import { scopeOf } from './figures.ts';
 
 /** How long the map goes on showing a repaired partition's sides. */
 const STAYS: Micros = 15_000_000;
@@ -20,7 +21,7 @@ export function repairedSidesOf(
   if (!partition || until < window.since || simulation.now > until + STAYS) return {};
   const { service, settings } = focusOf(scenario);
   const cut = partition.cut.map((fibre) => scenario.fibres[fibre]!.id);
-  const lost = lostWritesIn(simulation, window, measuredPart(scenario))
+  const lost = lostWritesIn(simulation, window, scopeOf(simulation, scenario).part)
     .filter((one) => one.service === service)
     .sort((a, b) => Number(b.byHand) - Number(a.byHand) || a.invokedAt - b.invokedAt);
   const sides = groupsIn(simulation, cut, scenario).map((group) => {

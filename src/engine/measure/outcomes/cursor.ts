@@ -3,10 +3,15 @@ import type { AnyRequest, RequestSource } from './judge.ts';
 
 /** Follows a run, and visits each request once, after it has settled. */
 export class RequestCursor {
-  private invoked = 0;
+  private invoked: number;
   private skipped = 0;
   /** The operations that were open at the last `advance`. */
   open: readonly OperationRecord[] = [];
+
+  /** Skips the first `from` operations of the history. */
+  constructor(from = 0) {
+    this.invoked = from;
+  }
 
   advance({ history, log }: RequestSource, visit: (request: AnyRequest) => void): void {
     const open: OperationRecord[] = [];

@@ -15,46 +15,48 @@ interface Second {
   summary: OutcomeSecond | null;
 }
 
-/** Availability and latency for each second of the run. */
+/** Availability and latency of the requests that were due in each second of the run. */
 export class SecondsTally {
   private readonly cursor = new RequestCursor();
-  private readonly seconds: Second[] = [];
+  private readonly seconds = new Map<Micros, Second>();
   private sideOf: SideOf | undefined;
 
+  /** A second is split at each of the ascending `edges`, so that no part lies both inside and outside a window. */
   read(
     judge: RequestJudge,
     has: (request: AnyRequest) => boolean,
     sideOf: SideOf | undefined,
+    edges: readonly Micros[],
   ): OutcomeSecond[] {
+    const startOf = (request: AnyRequest): Micros => {
+      const dueAt = judge.dueAt(request);
+      return Math.max(dueAt - (dueAt % SECOND), edges.findLast((edge) => edge <= dueAt) ?? 0);
+    };
     this.cursor.advance(judge.source, (request) => {
-      if (has(request)) this.count(judge, request);
+      if (has(request)) this.count(judge, request, startOf(request));
     });
+    const open = new Set(this.cursor.open.filter(has).map(startOf));
     const hasOtherSides = sideOf !== this.sideOf;
     this.sideOf = sideOf;
-    // `flatMap` skips the holes, which are the seconds without a request.
-    return this.seconds.flatMap((second, index) => {
+    return Array.from(this.seconds, ([at, second]) => {
       const { routes, latencies, summary } = second;
-      if (summary && hasOtherSides) second.summary = { ...summary, sides: routes.bySide(sideOf) };
-      return (second.summary ??= {
-        at: index * SECOND,
-        ...routes.sum(),
-        p50: nearestRankQuantile(new Float64Array(latencies).sort(), 0.5),
-        sides: routes.bySide(sideOf),
-      });
-    });
+      const isOpen = open.has(at);
+      if (summary?.isOpen === isOpen && !hasOtherSides) return summary;
+      const p50 = summary
+        ? summary.p50
+        : nearestRankQuantile(new Float64Array(latencies).sort(), 0.5);
+      return (second.summary = { at, isOpen, ...routes.sum(), p50, sides: routes.bySide(sideOf) });
+    }).sort((a, b) => a.at - b.at);
   }
 
-  private count(judge: RequestJudge, request: AnyRequest): void {
-    const at = settledAt(request);
+  private count(judge: RequestJudge, request: AnyRequest, at: Micros): void {
     const outcome = judge.firstOutcome(request);
-    const second = (this.seconds[Math.floor(at / SECOND)] ??= {
-      routes: new RouteCounts(),
-      latencies: [],
-      summary: null,
-    });
+    let second = this.seconds.get(at);
+    if (!second)
+      this.seconds.set(at, (second = { routes: new RouteCounts(), latencies: [], summary: null }));
     const { site } = judge.replicaOf(request);
     second.routes.add(request.place, site, isAnswer(outcome), judge.isDown(request, outcome));
-    if (isAnswer(outcome)) second.latencies.push(at - judge.dueAt(request));
+    if (isAnswer(outcome)) second.latencies.push(settledAt(request) - judge.dueAt(request));
     second.summary = null;
   }
 }

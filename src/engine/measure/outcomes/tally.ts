@@ -16,7 +16,7 @@ export class WindowTally {
   readonly routes = new RouteCounts();
   private readonly judge: RequestJudge;
   private readonly has: (request: AnyRequest) => boolean;
-  private readonly cursor = new RequestCursor();
+  private readonly cursor: RequestCursor;
   private readonly counts = { ...NO_COUNTS };
   private readonly latencies = new ExactQuantiles();
   /** By second of the run, the anomalies that became known in it. */
@@ -24,17 +24,21 @@ export class WindowTally {
   private lossesRead = 0;
   private retried = 0;
   private answeredAtOnce = 0;
-  /** What the whole run has shown, inside or outside the window. */
-  private readonly run = { isViolated: false, hasLostWrite: false };
+  /** True once an answer has shown that the window is not linearizable. */
+  private isRejected = false;
   private example: { readonly record: OperationRecord; readonly rank: number } | null = null;
 
-  constructor(judge: RequestJudge, has: (request: AnyRequest) => boolean) {
+  constructor(judge: RequestJudge, has: (request: AnyRequest) => boolean, since: Micros = 0) {
+    const { history } = judge.source;
+    let from = history.length;
+    while (from > 0 && history.at(from - 1)!.invokedAt >= since) from--;
+    this.cursor = new RequestCursor(from);
     this.judge = judge;
     this.has = has;
   }
 
   /** `window` must be that of the previous call, except that it may have ended since. */
-  read(window: OutcomeWindow): Omit<Outcomes, 'sides'> {
+  read(window: OutcomeWindow, anomaliesOfRun = 0): Omit<Outcomes, 'sides'> {
     const { judge, counts, routes, latencies, example } = this.advance(window);
     const { now, measurer, queued } = judge.source;
     const { answered, closed, down } = routes.sum();
@@ -49,7 +53,7 @@ export class WindowTally {
       waiting: waiting.length,
       overdue: waiting.filter((request) => judge.isOverdue(request)).length,
       window,
-      verdict: this.verdict(),
+      verdict: this.verdict(anomaliesOfRun),
       availability: { answered, closed },
       firstTry: this.retried > 0 ? { answered: this.answeredAtOnce, closed } : null,
       byPlace: Array.from({ length: measurer.world.sites }, (_, site) =>
@@ -83,8 +87,10 @@ export class WindowTally {
     const dueAt = judge.dueAt(request);
     const isDue = isDueIn(window, dueAt);
     if (isAnomaly(outcome) && isSent(request)) {
-      this.run.isViolated = true;
+      // A named window takes in no later anomalies, yet one of them may have shown its lost write.
+      if (window.kind === 'named' && dueAt >= window.since) this.isRejected = true;
       if (!isDue && !isLaterAnswer(judge, window, request)) return;
+      this.isRejected = true;
       this.countAnomaly(request.finishedAt, isDue);
       this.offerExample(request, false);
     } else if (!isDue) return;
@@ -109,7 +115,6 @@ export class WindowTally {
     const isDue = isDueIn(window, judge.dueAt(write));
     if (isDue && judge.isOverwritten(write)) counts.overwritten++;
     if (judge.outcome(write) !== 'lostWrite') return;
-    this.run.hasLostWrite = true;
     const before = isDue || isLaterAnswer(judge, window, write) ? judge.firstOutcome(write) : null;
     if (before) counts[before]--;
     else if (!isLaterLoss(judge, window, write)) return;
@@ -142,11 +147,10 @@ export class WindowTally {
       this.example = { record, rank };
   }
 
-  private verdict(): OutcomeVerdict {
+  private verdict(anomaliesOfRun: number): OutcomeVerdict {
     const { anomalies, correct, unchecked } = this.counts;
-    const { isViolated, hasLostWrite } = this.run;
-    if (anomalies > 0) return isViolated ? 'notLinearizable' : 'lostWrite';
+    if (anomalies > 0) return this.isRejected ? 'notLinearizable' : 'lostWrite';
     if (correct === 0) return unchecked > 0 ? 'unchecked' : 'noAnswers';
-    return isViolated || hasLostWrite ? 'noAnomaly' : 'linearizable';
+    return anomaliesOfRun > 0 ? 'noAnomaly' : 'linearizable';
   }
 }

@@ -106,9 +106,11 @@ export interface Outcomes<Side = unknown> extends OutcomeCounts {
   readonly example: JudgedRequest | null;
 }
 
-/** The requests that settled in one second of the run. Availability leaves out `down`. */
+/** The settled requests that were due in one second, or in its part before or after a fault or repair. */
 export interface OutcomeSecond extends Availability {
   readonly at: Micros;
+  /** True while a request of this second still awaits its answer. */
+  readonly isOpen: boolean;
   readonly down: number;
   readonly p50: Micros | null;
   /** By the `id` of the window's sides, also before and after their partition. */

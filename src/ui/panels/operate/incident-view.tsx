@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { adviceOf } from '../../../engine/internal.ts';
+import { countedAdviceOf } from '../../../engine/internal.ts';
 import { moment } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
 import {
@@ -48,7 +48,7 @@ export function IncidentView(props: ViewProps) {
   const advice =
     reruns && done === reruns.others.length
       ? {
-          list: adviceOf(reruns.before, reruns.others, reruns.incidents),
+          list: countedAdviceOf(reruns.before, reruns.others, reruns.incidents),
           reruns: reruns.incidents.filter(Boolean).length,
           before: reruns.before,
         }

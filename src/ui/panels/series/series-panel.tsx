@@ -6,7 +6,7 @@ import { focusOf } from '../../../store/run/focus.ts';
 import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import type { Metrics } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
-import { count, shortTime, wholeSeconds } from '../../../i18n/format.ts';
+import { count, exactMoment, shortTime, wholeSeconds } from '../../../i18n/format.ts';
 import { loadDashboard } from '../../../i18n/catalogues.ts';
 import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
@@ -25,6 +25,8 @@ import './series.css';
 
 const ROWS = 30;
 
+const endOf = ({ at }: OutcomeSecond): number => at - (at % SECOND) + SECOND;
+
 function cellsOf(
   words: Messages,
   scenario: Scenario,
@@ -38,11 +40,13 @@ function cellsOf(
   const availability = sides
     .filter(({ id }) => id in second.sides)
     .map(({ id, name }) => `${sideName(words, scenario, [name])} ${ratio(second.sides[id]!)}`);
-  const sample = metrics.samples.list.findLast(({ at }) => at <= second.at + SECOND);
+  const sample = metrics.samples.list.findLast(({ at }) => at <= endOf(second));
   const behind = sample?.behindByService?.[focusOf(scenario).service] ?? sample?.behind;
   return [
     availability.join(', ') || ratio(second),
-    count(focusOf(scenario).merges ? (behind ?? 0) : anomalySeries[second.at / SECOND]!),
+    count(
+      focusOf(scenario).merges ? (behind ?? 0) : anomalySeries[Math.floor(second.at / SECOND)]!,
+    ),
     second.p50 === null ? '–' : shortTime(second.p50),
   ];
 }
@@ -102,9 +106,9 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
               <NumberButton
                 key="seek"
                 title={text.table.seek}
-                onClick={() => look(Math.min(second.at + SECOND - 1, metrics.time))}
+                onClick={() => look(Math.min(endOf(second) - 1, metrics.time))}
               >
-                {wholeSeconds(second.at)}
+                {(second.at % SECOND === 0 ? wholeSeconds : exactMoment)(second.at)}
               </NumberButton>,
               ...cells(second),
             ],
