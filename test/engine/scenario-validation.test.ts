@@ -113,6 +113,21 @@ describe('the built-in scenarios', () => {
   });
 });
 
+test.each(BUILT_IN)(
+  'each named partition of $name separates exactly the sides that it names',
+  (scenario) => {
+    const siteOf = (host: string): string => scenario.hosts.find(({ id }) => id === host)!.site;
+    for (const { id, fibres, groups } of scenario.cuts.filter(({ oneWay }) => !oneWay)) {
+      const sides = groups.map(({ hosts }) => hosts);
+      const reached = sides.map(([first]) => {
+        const sites = component(scenario, siteOf(first!), fibres);
+        return sides.flat().filter((host) => sites.includes(siteOf(host)));
+      });
+      expect(reached, id).toEqual(sides);
+    }
+  },
+);
+
 describe('scenario validation, which reports the kind and the field of each problem', () => {
   test('rejects missing, unknown, mistyped and out-of-range fields', () => {
     expect(problemOf(null)).toEqual(['wrong-type', '']);

@@ -81,6 +81,12 @@ describe.each([
   },
 );
 
+test('a learner that is handed the leadership takes the old leader’s place among the voters', () => {
+  const transfer = { kind: 'transfer', at: 2 * S, service: 'main', host: 'b' };
+  const simulation = played({ ...sites(ASYNC, [transfer]), clients: [] }, 5 * S);
+  expect([leaders(simulation), simulation.deciders('main', 'x', HOSTS)]).toEqual([['b'], [['b']]]);
+});
+
 describe('a multi-step payment during the failover of a service that it calls', () => {
   const flow = {
     request: 'pay',
