@@ -29,6 +29,8 @@ const config: ViteUserConfig = {
   build: {
     target: 'es2023',
     sourcemap: true,
+    // The first load is one chunk on purpose. Its budget is in gzipped bytes, and a browser test checks it.
+    chunkSizeWarningLimit: 600,
     rolldownOptions: {
       // Suppresses plugin timing warnings, which are noise for someone starting the app.
       checks: { pluginTimings: false },

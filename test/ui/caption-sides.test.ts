@@ -83,7 +83,7 @@ describe('how the map’s caption names the sides of a partition', () => {
   test('when one or two cities are cut off, the caption names them', () => {
     const five = ring(CITIES);
     expect(pageOf(five, ['mumbai-delhi', 'delhi-kolkata']).says).toBe(
-      'Network partition: Delhi is cut off. Delhi has no majority and must refuse.',
+      'Network partition: Delhi is cut off. That side must refuse.',
     );
     const three = ['mumbai-delhi', 'delhi-kolkata', 'kolkata-chennai'];
     expect(pageOf(five, three).says).toBe(

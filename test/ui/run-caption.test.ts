@@ -86,7 +86,9 @@ describe.each([
       const { lostWrite, availability } = outcomes;
       const unanswered = availability.closed - availability.answered;
       const wrong =
-        lostWrite > 0 ? `Repaired, but ${lostWrite} payment` : 'Repaired. Some answers were wrong.';
+        lostWrite > 0
+          ? `Repaired, but ${lostWrite} payment`
+          : `Repaired. ${outcomes.anomalies} answer`;
       expect(`${headline} ${line}`).toContain(
         mode === 'ap'
           ? wrong
@@ -94,6 +96,24 @@ describe.each([
       );
     },
   );
+});
+
+test('after a crash, the caption counts the requests that went to the crashed replica', () => {
+  const { line, outcomes } = play('cp', outage('bkc', FROM, TO))(16_000);
+  expect(line).toContain(`${outcomes.down} more requests went to a replica that was down.`);
+});
+
+test.each<['disk' | 'skew', Intervention]>([
+  ['disk', { kind: 'set', at: FROM, path: 'hosts.worli.disk', value: ms(500) }],
+  ['skew', { kind: 'skew', at: FROM, host: 'worli', offset: ms(500) }],
+])('a fault of a working host is named while it lasts: %s', (fault, act) => {
+  const at = play('cp', [act]);
+  expect(at(7000).headline).toBe(en.headline[fault]);
+});
+
+test('in a one-way fault, only the modes with a failure detector say why writes stop in the open direction', () => {
+  const isSaid = (mode: Mode) => play(mode, ONE_WAY)(8000).line.includes(en.caption.suspected);
+  expect([isSaid('ap'), isSaid('tunable'), isSaid('cp')]).toEqual([true, true, false]);
 });
 
 test('the headline speaks of two balances only once the sides differ', () => {

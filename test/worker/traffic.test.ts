@@ -205,6 +205,22 @@ describe.each(['mumbai', 'india'])(
   },
 );
 
+it('an own anomaly after a repair shows the whole run, until the next fault', () => {
+  const harness = playground('mumbai');
+  const { actions } = harness.app;
+  actions.setSpeed(1);
+  actions.setMode('tunable');
+  harness.until((now) => now.mode === 'tunable' && now.playhead > 2_000_000);
+  const cut = () => actions.cut(['harbour']);
+  const heal = () => actions.intervene({ kind: 'heal', fibres: ['harbour'] });
+  const shown = [cut, heal, () => actions.payTogether([400, 300]), cut].map((act) => {
+    act();
+    watch(harness, 2000);
+    return harness.state().showWholeRun;
+  });
+  expect(shown).toEqual([false, false, true, false]);
+});
+
 describe('a page that the user leaves idle', () => {
   const STEP_MS = 400;
   const idle = (): AppHarness => {

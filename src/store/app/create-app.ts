@@ -11,6 +11,7 @@ import { Director } from '../opening/director.ts';
 import type { OpenResult } from '../persistence/documents.ts';
 import { firstState, freshStart } from './fresh.ts';
 import { withLockGuard } from './guarded.ts';
+import { wantsWholeRun } from './follow-window.ts';
 import { IdlePause } from './idle-pause.ts';
 import { freshCheckpoint } from '../run/initial.ts';
 import { Autosave } from './autosave.ts';
@@ -119,6 +120,8 @@ class Application implements App {
         this.session.attend(now);
       // A reload restores the state from the URL, so request an immediate save when a field kept in the URL changes.
       if (IN_ADDRESS.some((field) => now[field] !== before[field])) this.unsaved = true;
+      const showWholeRun = wantsWholeRun(now, before);
+      if (showWholeRun !== now.showWholeRun) this.patch({ showWholeRun });
     });
   }
 

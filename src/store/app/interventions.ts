@@ -106,14 +106,12 @@ export class InterventionController {
   };
 
   readonly payTogether = (amounts: readonly number[]): void => {
-    const { phones, outcomes } = this.state.slice;
+    const { phones } = this.state.slice;
     const requests = phones.slice(0, amounts.length).map(({ client, key }, index): Request => ({
       client,
       act: { kind: 'change', key, change: { kind: 'pay', amount: amounts[index]! } },
     }));
-    // A fault's window that has ended would leave the result out of the figures.
-    if (this.invoke(...requests) && outcomes.window.until !== null)
-      this.patch({ showWholeRun: true });
+    this.invoke(...requests);
   };
 
   readonly intervene = (intervention: UntimedIntervention): void => this.submit([intervention]);
@@ -128,21 +126,20 @@ export class InterventionController {
       this.pending = this.pendingOf(interventions[0]!);
   }
 
-  /** Sends all the requests at one instant or, if one of their clients is busy, none. Returns true if it sent them. */
-  private invoke(...requests: readonly Request[]): boolean {
-    if (this.parts.director.playing || requests.length === 0) return false;
+  /** Sends all the requests at one instant or, if one of their clients is busy, none. */
+  private invoke(...requests: readonly Request[]): void {
+    if (this.parts.director.playing || requests.length === 0) return;
     for (const { client } of requests) {
       const phone = this.state.slice.phones.find((candidate) => candidate.client === client);
       const systems = this.parts.beside()?.waits(client) ?? '';
       if (systems !== '' || (phone && isWaiting(phone))) {
         this.parts.session.say({ key: 'busy', parameters: { client, systems } });
-        return false;
+        return;
       }
     }
     this.submit(requests.map((request) => ({ kind: 'invoke', ...request })));
     // Resume playback, or the requests would never complete.
     this.patch({ playing: true });
-    return true;
   }
 
   private keyOf(client: string): string | undefined {

@@ -76,7 +76,7 @@ export function effectText({ caption }: Messages, state: CaptionedRun): string {
 function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
   const { headline, caption, free } = words;
   const { convergedAt, agree, outcomes } = state.slice;
-  const { window, lostWrite, anomalies, availability, example } = shownOutcomes(state);
+  const { window, lostWrite, anomalies, availability, down, example } = shownOutcomes(state);
   const wasApart = outcomes.window.faults.some((kind) =>
     /partition|crash|pause|block|hold/.test(kind),
   );
@@ -86,15 +86,21 @@ function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
     return [headline.repaired, own ?? (effectText(words, state) || free.joined)];
   const quote = own ?? (example ? anomalyText(words, state.scenario, example) : '');
   if (lostWrite > 0) {
-    const isQuoted =
-      own !== null || example?.outcome === 'lostWrite' || isVoted(currentMode(state));
+    // Any other fault can lose a write in its own way, such as a crash before the disk has synced.
+    const isByConflict =
+      !isVoted(currentMode(state)) &&
+      window.faults.every((kind) => /partition|cut|block|hold/.test(kind));
+    const isQuoted = own !== null || example?.outcome === 'lostWrite' || !isByConflict;
     return [headline.lost({ n: lostWrite }), isQuoted ? quote : caption.lastWriteWins];
   }
-  if (anomalies > 0) return [headline.someWrong, quote];
+  if (anomalies > 0) return [headline.someWrong({ n: anomalies }), quote];
   const n = availability.closed - availability.answered;
-  return n > 0
-    ? [headline.noneWrong, caption.price({ n })]
-    : [headline.repaired, restingLine(words, state)];
+  if (n + down === 0) return [headline.repaired, restingLine(words, state)];
+  const costs = [
+    n > 0 && caption.price({ n }),
+    down > 0 && caption.toDownReplica({ n: down, isMore: n > 0 }),
+  ];
+  return [headline.noneWrong, costs.filter(Boolean).join(' ')];
 }
 
 function restingLine({ free }: Messages, { lock, slice, scenario }: CaptionedRun): string {

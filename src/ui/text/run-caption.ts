@@ -29,7 +29,10 @@ export function runCaption(words: Messages, state: CaptionedRun): Headlined {
     splitBrainCaption(words, state) ?? electionCaption(words, state) ?? loadCaption(words, state);
   if (urgent) return urgent;
   const fault =
-    partitionCaption(words, state) ?? crashCaption(words, state) ?? linkCaption(words, state);
+    partitionCaption(words, state) ??
+    crashCaption(words, state) ??
+    linkCaption(words, state) ??
+    hostCaption(words, state);
   if (!fault) return healthyCaption(words, state);
   return [fault[0], ownAnomalyText(words, state) ?? fault[1]];
 }
@@ -102,6 +105,7 @@ function partitionCaption(words: Messages, state: CaptionedRun): Headlined | nul
   if (!decides) return [headline.nobody, free.cpNobody];
   const others = slice.groups.filter((group) => group !== decides).map(({ name }) => name);
   const minority = upperFirst(sideName(words, scenario, others, 'sentence'));
+  if (others.length === 1 && minority === cut) return [headline.majority, free.cpCutOff({ cut })];
   return [headline.majority, free.cpOneSide({ cut, without: minority })];
 }
 
@@ -187,6 +191,10 @@ function linkCaption(words: Messages, state: CaptionedRun): Headlined | null {
       senders!.length * receivers!.length === pairs.length
         ? caption.unheard({ from: named(senders!), to: named(receivers!) })
         : free.notAllHear;
+    const mode = currentMode(state);
+    // The failure detector is why boards also diverge in the direction that still works.
+    if (isOneWay && isPlayground(state.run) && !isVoted(mode) && !agreesOnBlocks(mode))
+      return [headline.oneWay, `${line} ${caption.suspected}`];
     return [isOneWay ? headline.oneWay : headline.unheard, withEffect(words, state, line)];
   }
   const cables = Object.keys(cuts).length;
@@ -195,4 +203,13 @@ function linkCaption(words: Messages, state: CaptionedRun): Headlined | null {
     ({ loss, extra, stormUntil }) => loss > 0 || extra > 0 || stormUntil !== null,
   );
   return isRough ? [headline.rough, withEffect(words, state, free.rough)] : null;
+}
+
+/** Faults of a host that goes on working. The window stays open until they are repaired. */
+function hostCaption(words: Messages, state: CaptionedRun): Headlined | null {
+  const { until, faults } = state.slice.outcomes.window;
+  const [skew, disk] = [faults.includes('skew'), faults.includes('disk')];
+  if (until !== null || !(skew || disk) || !hasPlainWallets(state.scenario)) return null;
+  const fault = skew && disk ? 'skewOrDisk' : skew ? 'skew' : 'disk';
+  return [words.headline[fault], withEffect(words, state, words.free.joined)];
 }

@@ -38,6 +38,9 @@ export const en = {
     unheard: 'Some messages do not arrive.',
     rerouted: 'A detour, but no partition.',
     rough: 'The network is unreliable.',
+    skew: 'A replica’s clock is wrong.',
+    disk: 'A replica’s disk is slow.',
+    skewOrDisk: 'A clock or a disk is faulty.',
     leaderDown: 'The leader is out of action.',
     leaderCutOff: 'The leader has lost its majority.',
     noLeader: 'There is no leader.',
@@ -47,7 +50,8 @@ export const en = {
     elected: (p: Candidate) => `${p.name} is the new leader.`,
     repaired: 'All is repaired.',
     lost: (p: { n: number }) => `Repaired, but ${plural(p.n, 'payment is', 'payments are')} lost.`,
-    someWrong: 'Repaired. Some answers were wrong.',
+    someWrong: (p: { n: number }) =>
+      `Repaired. ${plural(p.n, 'answer was', 'answers were')} wrong.`,
     noneWrong: 'Repaired. No answer was wrong.',
   },
   /** Lines below a headline, in addition to those of `free`. */
@@ -65,6 +69,7 @@ export const en = {
       'Every side answers alone. This run’s traffic uses other wallets than the one on the map.',
     replicas: (p: { n: number }) => `${p.n} replicas`,
     unheard: (p: { from: string; to: string }) => `Nothing from ${p.from} reaches ${p.to}.`,
+    suspected: 'A silent replica is taken for down, and is sent no writes.',
     unanswered: 'Some requests went unanswered.',
     wrong: 'Some answers were wrong.',
     unansweredAndWrong: 'Some answers were missing, some wrong.',
@@ -86,6 +91,8 @@ export const en = {
     catchingUp: 'The replicas can talk again, and have yet to converge.',
     lastWriteWins:
       'Last write wins: the replicas kept the newest balance, and dropped whatever it did not include.',
+    toDownReplica: (p: { n: number; isMore: boolean }) =>
+      `${plural(p.n, p.isMore ? 'more request' : 'request')} went to a replica that was down.`,
     price: (p: { n: number }) =>
       `The price was availability: ${plural(p.n, 'request')} went unanswered.`,
   },

@@ -29,6 +29,9 @@ export const hiLatn: CaptionMessages = {
     unheard: 'Kuch messages nahi pahunch rahe.',
     rerouted: 'Raasta lamba hua, partition nahi.',
     rough: 'Network ka bharosa nahi.',
+    skew: 'Replica ki ghadi galat chal rahi hai.',
+    disk: 'Replica ki disk dheemi hai.',
+    skewOrDisk: 'Kisi ghadi ya disk mein gadbad hai.',
     leaderDown: 'Leader band ho gaya.',
     leaderCutOff: 'Leader majority se kat gaya.',
     noLeader: 'Abhi koi leader nahi hai.',
@@ -38,7 +41,7 @@ export const hiLatn: CaptionMessages = {
     elected: (p) => `${p.name} naya leader hai.`,
     repaired: 'Kharabi theek ho gayi.',
     lost: (p) => `Repair hua, par ${plural(p.n, 'payment')} gayab.`,
-    someWrong: 'Repair hua. Kuch jawab galat mile.',
+    someWrong: (p) => `Repair hua. ${plural(p.n, 'jawab galat mila', 'jawab galat mile')}.`,
     noneWrong: 'Repair hua. Koi jawab galat nahi tha.',
   },
   caption: {
@@ -56,6 +59,7 @@ export const hiLatn: CaptionMessages = {
       'Har taraf apna jawab milta hai. Is run ka traffic doosre wallets par hai, jo map par nahi hain.',
     replicas: (p) => `${p.n} replicas`,
     unheard: (p) => `${p.from} ke messages ${p.to} tak nahi pahunchte.`,
+    suspected: 'Chup replica ko band maankar use writes nahi bheje jaate.',
     unanswered: 'Kuch requests ko jawab nahi mila.',
     wrong: 'Kuch jawab galat mile.',
     unansweredAndWrong: 'Kuch jawab mile nahi, kuch galat mile.',
@@ -77,6 +81,8 @@ export const hiLatn: CaptionMessages = {
     catchingUp: 'Replicas phir jud gaye hain, par abhi sabki value ek nahi hui.',
     lastWriteWins:
       'Last write wins: replicas ne sabse naya balance rakha; jo payment usmein nahi tha, woh mit gaya.',
+    toDownReplica: (p) =>
+      `${p.isMore ? 'Iske alawa ' : ''}${plural(p.n, 'request')} ko replica band mila.`,
     price: (p) => `Keemat availability ne chukayi: ${plural(p.n, 'request')} ko jawab nahi mila.`,
   },
 };

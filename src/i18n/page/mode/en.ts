@@ -32,6 +32,7 @@ export const en = {
       `${isCutOff(p.names)} Whoever is there reaches no replica.`,
     cpOneSide: (p: { cut: string; without: string }) =>
       `${partition(p.cut)} ${noMajority(p.without)} and must refuse.`,
+    cpCutOff: (p: { cut: string }) => `${partition(p.cut)} That side must refuse.`,
     cpNobody: 'Network partition. No side has a majority, so every side must refuse.',
     apAll: (p: { cut: string }) => `${partition(p.cut)} Every side answers alone.`,
     apParts: (p: { parts: number }) =>
