@@ -59,7 +59,7 @@ export const hiLatn: CaptionMessages = {
       'Har taraf apna jawab milta hai. Is run ka traffic doosre wallets par hai, jo map par nahi hain.',
     replicas: (p) => `${p.n} replicas`,
     unheard: (p) => `${p.from} ke messages ${p.to} tak nahi pahunchte.`,
-    suspected: 'Chup replica ko band maankar use writes nahi bheje jaate.',
+    suspected: 'Chup replica ko band maankar usko writes nahi bheje jaate.',
     unanswered: 'Kuch requests ko jawab nahi mila.',
     wrong: 'Kuch jawab galat mile.',
     unansweredAndWrong: 'Kuch jawab mile nahi, kuch galat mile.',
