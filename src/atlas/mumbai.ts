@@ -36,8 +36,8 @@ export interface MapAtlas {
     readonly fibre: string;
     readonly a: string;
     readonly b: string;
-    /** Curvature: sideways offset divided by length. Negative values bend to the other side. */
-    readonly bow: { readonly wide: number; readonly phone: number };
+    /** Curvature: sideways offset divided by length. Negative values bend to the other side. `room`, for presenter view, defaults to `phone`. */
+    readonly bow: { readonly wide: number; readonly phone: number; readonly room?: number };
   }[];
   /** For each host that has no network links of its own, the map node whose links carry its traffic. */
   readonly beside?: Readonly<Record<string, string>>;
@@ -84,27 +84,42 @@ export const MUMBAI: MapAtlas = {
     vashi: [72.9986, 19.0631],
   },
   cables: [
-    { fibre: 'coast-road', a: 'nariman-point', b: 'worli', bow: { wide: -0.13, phone: -0.12 } },
-    { fibre: 'mahim-causeway', a: 'worli', b: 'bkc', bow: { wide: -0.16, phone: -0.16 } },
+    { fibre: 'coast-road', a: 'nariman-point', b: 'worli', bow: { wide: -0.07, phone: -0.07 } },
+    {
+      fibre: 'mahim-causeway',
+      a: 'worli',
+      b: 'bkc',
+      bow: { wide: -0.08, phone: -0.04, room: -0.16 },
+    },
     { fibre: 'dadar-sion-rail', a: 'nariman-point', b: 'bkc', bow: { wide: 0.07, phone: 0.06 } },
-    { fibre: 'harbour', a: 'nariman-point', b: 'vashi', bow: { wide: 0.2, phone: 0.36 } },
+    {
+      fibre: 'harbour',
+      a: 'nariman-point',
+      b: 'vashi',
+      bow: { wide: 0.2, phone: 0.2, room: 0.36 },
+    },
     { fibre: 'western-line', a: 'bkc', b: 'andheri', bow: { wide: -0.16, phone: -0.16 } },
-    { fibre: 'sion-panvel-bridge', a: 'bkc', b: 'vashi', bow: { wide: 0.11, phone: -0.04 } },
-    { fibre: 'airoli', a: 'andheri', b: 'vashi', bow: { wide: -0.17, phone: 0.06 } },
+    {
+      fibre: 'sion-panvel-bridge',
+      a: 'bkc',
+      b: 'vashi',
+      bow: { wide: 0.11, phone: 0.14, room: -0.04 },
+    },
+    { fibre: 'airoli', a: 'andheri', b: 'vashi', bow: { wide: -0.17, phone: -0.17, room: 0.06 } },
   ],
   signs: {
-    'nariman-point': { wide: west(0, -1), phone: west(0.2) },
-    worli: { wide: west(0, -0.4), phone: west(-0.2) },
-    andheri: { wide: west(-0.2, -0.4), phone: west(-0.2) },
+    'nariman-point': { wide: west(0, -1.5), phone: west(0.2) },
+    worli: { wide: west(0, -0.9), phone: west(-0.2) },
+    andheri: { wide: west(-0.2, -0.4), phone: west(-0.9), room: west(-0.2, -0.4) },
     bkc: {
-      wide: west(-0.6, -1.8),
-      phone: { side: 'south', dx: 0.4, dy: 0.8 },
+      wide: west(-0.9, -1.8),
+      phone: west(-0.5, -0.5),
       room: { side: 'south', dx: 0.4, dy: 0.8 },
     },
     // On phones, Vashi's label goes above its node. A label beside the node would take a quarter of the map's width.
     vashi: {
       wide: { side: 'east', dx: 0.4, dy: 0 },
-      phone: { side: 'north', dx: -2.4, dy: -1.6 },
+      phone: { side: 'north', dx: -1.7, dy: -1.6 },
       room: { side: 'north', dx: -5.6, dy: -2.2 },
     },
   },

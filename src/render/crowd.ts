@@ -62,7 +62,9 @@ export function crowdSpots(
       const isFree =
         contains(viewport, squareAround(at, radius)) &&
         !solid.some((rect) => holds(rect, at)) &&
-        rings.every((ring) => distance(ring, at) > 0.6 * unit + radius) &&
+        rings.every(
+          (ring) => distance(ring, at) > (layout.collapsed ? 0.9 : 0.6) * unit + radius,
+        ) &&
         // Keep each client's symbol clearly nearest to its own node, or it would seem to belong to another.
         homes.every(
           (other) => other === home || distance(other, at) > distance(home, at) + 2 * radius,

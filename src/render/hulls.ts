@@ -16,7 +16,7 @@ export interface Hull {
 }
 
 /** A hull's margin around its nodes, in drawing units. */
-const RADIUS = { wide: 2.3, phone: 1.35, least: 0.6 };
+export const HULL_RADIUS = { wide: 2, phone: 1.35, least: 0.6 };
 
 export function hullsOf(
   { nodes, cables, kind, unit }: MapLayout,
@@ -36,7 +36,10 @@ export function hullsOf(
     const apart = Math.min(
       ...foreign.map((node) => Math.min(...points.map((p) => distance(p, node)))),
     );
-    const radius = Math.max(RADIUS.least * unit, Math.min(RADIUS[kind] * unit, 0.48 * apart));
+    const radius = Math.max(
+      HULL_RADIUS.least * unit,
+      Math.min(HULL_RADIUS[kind] * unit, 0.48 * apart),
+    );
     const ring = (polygonHull(points.map(({ x, y }) => [x, y])) ?? []).map(([x, y]) => ({ x, y }));
     const covers = (node: Point): boolean =>
       insidePolygon(node, ring) ||

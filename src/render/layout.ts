@@ -91,6 +91,8 @@ export interface MapLayout extends ViewportSize {
   readonly lakes: readonly Outline[];
   /** Ids of the nodes that are drawn slightly away from their site's position, because several nodes share that site. */
   readonly racks: readonly string[];
+  /** For each node that is not drawn, the node that stands for it. */
+  readonly collapsed?: Readonly<Record<string, string>>;
   /** Zero-length links between hosts of the same site. They cannot be cut. */
   readonly joints: readonly { readonly fibre: ''; readonly a: string; readonly b: string }[];
   /** The names of the places that have a client but no value label. */
@@ -150,7 +152,7 @@ type Spotted = readonly { readonly sign: SignSize; readonly usual: SignSpot }[];
 const fitProjection = (
   atlas: MapAtlas,
   signs: Spotted,
-  bent: LayoutKind,
+  bent: LayoutKind | 'room',
   viewport: Pick<MapLayout, 'width' | 'height' | 'kind' | 'unit' | 'room' | 'gap' | 'overlays'>,
 ): ((place: LonLat) => Point) => {
   const { unit } = viewport;
@@ -178,7 +180,11 @@ const fitProjection = (
     })),
     ...atlas.cables
       .filter(({ a, b }) => atlas.hosts[a] && atlas.hosts[b])
-      .flatMap((cable) => bowedCable('', cable, at(cable.a), at(cable.b), cable.bow[bent]).points)
+      .flatMap(
+        (cable) =>
+          bowedCable('', cable, at(cable.a), at(cable.b), cable.bow[bent] ?? cable.bow.phone)
+            .points,
+      )
       .map(passing),
     ...(atlas.shows ?? []).map(plane).map(passing),
   ];
@@ -273,7 +279,7 @@ function arrange(
   // Presenter view enlarges the labels if the map is wide or is one of several shown side by side.
   const isLarge = presenter === 'part' || (presenter && kind === 'wide');
   const viewport = { ...size, kind, unit, gap, overlays, room: isLarge };
-  const measures = signMeasures(kind, presenter, texts, size.height);
+  const measures = signMeasures(kind, presenter, texts, size);
   const spotted = texts.flatMap((text) => {
     const spots = atlas.signs[text.host];
     const usual = (presenter && spots?.room) || spots?.[kind];
@@ -281,8 +287,7 @@ function arrange(
       ? [{ sign: signSize(text, kind, unit, presenter, measures), usual }]
       : [];
   });
-  // Presenter view uses the phone layout's cable routes, because its large labels leave little room.
-  const bent = presenter ? 'phone' : kind;
+  const bent = presenter ? 'room' : kind;
   const project = fitOutline(atlas, spotted, bent, viewport);
   const nodes = Object.fromEntries(
     Object.entries(atlas.hosts).map(([host, place]) => {
@@ -294,7 +299,7 @@ function arrange(
   const cables = atlas.cables.flatMap(({ fibre, a, b, bow }) => {
     const from = nodes[a];
     const to = nodes[b];
-    return from && to ? [bowedCable(fibre, { a, b }, from, to, bow[bent])] : [];
+    return from && to ? [bowedCable(fibre, { a, b }, from, to, bow[bent] ?? bow.phone)] : [];
   });
   const boards = spotted.map(({ sign, usual }): UnplacedSign => ({
     usual,

@@ -16,7 +16,7 @@ export interface SignModel {
   /** Formatted value, e.g. "₹500". */
   readonly value: string;
   readonly lamp: ReplicaLampState;
-  /** The word shown instead of `value` while the replica refuses to tell it. */
+  /** The word shown instead of `value` while the replica refuses or fails to tell it. */
   readonly refusal?: string;
   /** Set while the sides of a partition hold different values, or one refuses. */
   readonly side?: SideColour;
@@ -53,8 +53,10 @@ export interface SignModel {
   readonly isFlow?: boolean;
   /** A warning text, set only if the service being displayed cannot reach this host. */
   readonly cutOff?: string;
+  /** The number that `value` shows. */
+  readonly amount?: number;
   readonly isNegative?: boolean;
-  /** True if the replica is missing an acknowledged write. Drawn as a folded corner. */
+  /** True if the replica is missing an acknowledged write. Drawn as a folded corner on a plain label. */
   readonly stale: boolean;
   /** The accessible name, as one full sentence. */
   readonly label: string;
@@ -92,7 +94,7 @@ export interface PlaceModel {
 export interface Statement {
   readonly full: string;
   readonly brief: string;
-  /** A second line, shown where there is room. */
+  /** Shown instead of `full` where there is room. */
   readonly detail?: string;
 }
 

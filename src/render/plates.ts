@@ -1,7 +1,9 @@
 /** Places the map's floating labels: names of partition sides, the quorum counter and a cut's preview. */
+import { polygonContains, polygonHull } from 'd3';
 import type { Point, Rect } from './geometry.ts';
 import { thinned } from './coast.ts';
-import { gapBetween, grown, holds, overlaps, squareAround } from './geometry.ts';
+import { distanceToRect, gapBetween, grown, holds, overlaps, squareAround } from './geometry.ts';
+import { HULL_RADIUS } from './hulls.ts';
 import { plateType } from './layout.ts';
 import type { MapLayout, ViewportSize } from './layout.ts';
 import type { ChipModel, MapModel, Statement } from './map-model.ts';
@@ -11,12 +13,12 @@ import { textWidth } from './text-width.ts';
 /** What decides where a side's label stands. It leaves out the current statement, so that the label stays put. */
 export type ChipShape = Pick<ChipModel, 'group' | 'name' | 'copies' | 'short' | 'room' | 'hosts'>;
 
-/** The parts of a side's label: which replica count follows the name, and the lines under it. */
+/** The parts of a side's label: which replica count follows the name, and the line under it. */
 export interface ChipForm {
   /** The number of lines that the name takes. */
   readonly nameLines: 0 | 1 | 2;
   readonly count: 'copies' | 'short';
-  readonly lines: readonly (keyof Statement)[];
+  readonly line: keyof Statement | null;
 }
 
 export interface PlacedChip {
@@ -43,15 +45,16 @@ export const CHIP_LEADING = 1.3;
 const FORMS: readonly ChipForm[] = [
   ...(
     [
-      { count: 'copies', lines: ['full', 'detail'] },
-      { count: 'short', lines: ['full', 'detail'] },
-      { count: 'short', lines: ['full'] },
-      { count: 'short', lines: ['brief'] },
-      { count: 'short', lines: [] },
+      { count: 'copies', line: 'detail' },
+      { count: 'short', line: 'detail' },
+      { count: 'copies', line: 'full' },
+      { count: 'short', line: 'full' },
+      { count: 'short', line: 'brief' },
+      { count: 'short', line: null },
     ] as const
   ).flatMap((form) => ([1, 2] as const).map((nameLines) => ({ ...form, nameLines }))),
-  { nameLines: 0, count: 'short', lines: ['brief'] },
-  { nameLines: 0, count: 'short', lines: [] },
+  { nameLines: 0, count: 'short', line: 'brief' },
+  { nameLines: 0, count: 'short', line: null },
 ];
 
 /** The lines of a side's name. The replica count follows the last one. */
@@ -64,13 +67,13 @@ export function nameLinesOf(name: string, { nameLines }: ChipForm): readonly str
 
 function chipSize(layout: MapLayout, chip: ChipShape, form: ChipForm): ViewportSize {
   const { title, line } = chipType(layout);
-  const lines = form.lines.flatMap((part) => chip.room[part] ?? []);
+  const lines = form.line ? [chip.room[form.line] ?? chip.room.full] : [];
   const names = nameLinesOf(chip.name, form).map((text) => textWidth(text, title));
   return {
     width: Math.max(
       ...names,
       names.at(-1)! + textWidth(chip[form.count], line, 400),
-      ...lines.map((text) => textWidth(text, line)),
+      ...lines.map((text) => textWidth(text, line, 400)),
     ),
     height: CHIP_LEADING * (names.length * title + lines.length * line),
   };
@@ -85,6 +88,20 @@ export const middleOf = (points: readonly Point[]): Point => ({
 const CHIP_REACH = { wide: 5, phone: 1.5 };
 /** The width of a city with its racks, in drawing units. */
 const CITY = 4;
+
+/** Tests whether a label stands between a side's links, and whether it keeps off the edge of the side's hull. */
+function hullTests({ cables, kind, unit }: MapLayout, hosts: readonly string[]) {
+  const points = cables
+    .filter(({ a, b }) => hosts.includes(a) && hosts.includes(b))
+    .flatMap((cable) => thinned(cable.points, unit));
+  const ring = polygonHull(points.map(({ x, y }) => [x, y]));
+  const isInside = ({ x, y, width, height }: Rect): boolean =>
+    ring !== null && polygonContains(ring, [x + width / 2, y + height / 2]);
+  const isOffEdge = (rect: Rect): boolean =>
+    isInside(rect) ||
+    points.every((p) => distanceToRect(p, rect) > 0.85 * HULL_RADIUS[kind] * unit);
+  return { isInside, isOffEdge };
+}
 
 /** Places a side's label, in the fullest form that fits nearer to that side than to any other. */
 function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): PlacedChip[] {
@@ -110,8 +127,9 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
   const flags = layout.signs.map(({ flag }) => flag);
   const isSmall = layout.kind === 'phone' || layout.room;
   const forms = FORMS.filter(
-    ({ lines, nameLines }) =>
-      !(isSmall && lines.includes('detail')) && (nameLines < 2 || chip.name.includes(' ')),
+    ({ line, count, nameLines }) =>
+      !(isSmall && (line === 'detail' || count === 'copies')) &&
+      (nameLines < 2 || chip.name.includes(' ')),
   );
   // Background clients stand around the nodes.
   const crowds = Object.values(layout.nodes).map((node) => squareAround(node, 0.7 * layout.unit));
@@ -120,12 +138,26 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
     avoid: isSmall ? taken : [...taken, ...flags, ...crowds],
     clearOf: thinned(outline, 0.5 * layout.unit),
   };
-  const fullest = forms.filter(
-    ({ lines, nameLines }) => nameLines > 0 && lines.length === forms[0]!.lines.length,
-  );
+  const fullest = forms.filter(({ line, nameLines }) => nameLines > 0 && line === forms[0]!.line);
+  // There is no room between a country's cities, so the label lines up under or over one of its side's value labels.
+  const boards = layout.signs.filter(({ host }) => outline.length > 0 && chip.hosts.includes(host));
+  const aligned = (form: ChipForm): Point[] => {
+    const [{ height }, air] = [chipSize(layout, chip, form), layout.gap + 1];
+    return [
+      ...boards.map(({ rect }) => ({ x: rect.x, y: rect.y + rect.height + air })),
+      ...boards.map(({ rect }) => ({ x: rect.x, y: rect.y - height - air })),
+    ];
+  };
+  const { isInside, isOffEdge } = hullTests(layout, chip.hosts);
+  // On a phone, a short label inside its side is better than a full one outside it.
+  const inner = layout.kind === 'phone' ? forms.filter(({ nameLines }) => nameLines === 1) : [];
   const tries = [
-    ...fullest.map((form) => ({ form, ...roomy })),
-    ...forms.map((form) => ({ form, avoid: taken })),
+    ...fullest.map((form) => ({ form, ...roomy, avoid: taken, among: aligned(form) })),
+    ...inner.map((form) => ({ form, avoid: taken, admits: isInside })),
+    ...[
+      ...fullest.map((form) => ({ form, ...roomy })),
+      ...forms.map((form) => ({ form, avoid: taken })),
+    ].flatMap((one) => [{ ...one, admits: isOffEdge }, one]),
     { form: FORMS.at(-1)!, avoid: taken, mayCrossCables: true },
   ];
   for (const { form, ...rules } of tries) {

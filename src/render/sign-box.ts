@@ -34,8 +34,8 @@ const MEASURES = {
 const LEAST_VALUE = { wide: 1.42, phone: 1 };
 /** A map with more labels than this, or with extra lines on them, gets the smaller labels. */
 const FEW = 5;
-/** So does a map that is fewer pixels high than this. */
-const LOW_MAP = 270;
+/** So does a map that is narrower or lower than this, in pixels. */
+const SMALL_MAP = { width: 350, height: 270 };
 
 /** Font size of a replica's name: at least 10.5 px, to stay legible when a crowded map shrinks its labels. */
 const nameSizeOf = (m: SignMeasures, unit: number): number => Math.max(10.5, m.name * unit);
@@ -55,10 +55,13 @@ export function signMeasures(
   kind: LayoutKind,
   presenter: PresenterScale,
   texts: readonly SignText[],
-  height = Infinity,
+  { width, height }: ViewportSize = SMALL_MAP,
 ): SignMeasures {
   const isDense =
-    height < LOW_MAP || texts.length > FEW || texts.some(({ aged, status }) => aged ?? status);
+    width < SMALL_MAP.width ||
+    height < SMALL_MAP.height ||
+    texts.length > FEW ||
+    texts.some(({ aged, status }) => aged ?? status);
   if (presenter === 'part') return MEASURES.part;
   if (presenter && kind === 'wide') return MEASURES[isDense ? 'part' : 'room'];
   return MEASURES[isDense ? (`${kind}-dense` as const) : kind];

@@ -1,5 +1,6 @@
 import {
   centreOf,
+  contains,
   distance,
   gapBetween,
   grown,
@@ -48,6 +49,10 @@ export interface SpotRequest {
   readonly clearOf?: readonly Point[];
   /** The hosts of the partition's side that the label describes. */
   readonly side?: readonly string[];
+  /** If set, only these top left corners are tried, in order. */
+  readonly among?: readonly Point[];
+  /** A further condition on the label's place. */
+  readonly admits?: (rect: Rect) => boolean;
   readonly mayCrossCables?: boolean;
 }
 
@@ -57,6 +62,19 @@ export function freeSpot(layout: MapLayout, request: SpotRequest): Rect | null {
   const { width, height } = request.size;
   const { gap } = layout;
   const obstacles = request.avoid.map((rect) => grown(rect, gap));
+  const isFree = (rect: Rect): boolean => {
+    if (obstacles.some((obstacle) => overlaps(obstacle, rect))) return false;
+    const far = reach(own, rect);
+    if (far > within || reach(foreign, rect) < far) return false;
+    if (request.admits?.(rect) === false) return false;
+    if (request.clearOf?.some((p) => holds(rect, p))) return false;
+    return request.mayCrossCables === true || !onCable(layout, rect, request.side);
+  };
+  if (request.among) {
+    const area = grown({ x: 0, y: 0, width: layout.width, height: layout.height }, -gap);
+    const rects = request.among.map((corner) => ({ ...corner, width, height }));
+    return rects.find((rect) => contains(area, rect) && isFree(rect)) ?? null;
+  }
   const step = STEP * layout.unit;
   const left = Math.max(gap, Math.min(...own.map(({ x }) => x)) - within - width);
   const top = Math.max(gap, Math.min(...own.map(({ y }) => y)) - within - height);
@@ -74,12 +92,7 @@ export function freeSpot(layout: MapLayout, request: SpotRequest): Rect | null {
     for (let x = left; x <= right; x += step) {
       const rect = { x, y, width, height };
       const cost = distance(request.near, centreOf(rect));
-      if (cost >= least || obstacles.some((obstacle) => overlaps(obstacle, rect))) continue;
-      const far = reach(own, rect);
-      if (far > within || reach(foreign, rect) < far) continue;
-      if (request.clearOf?.some((p) => holds(rect, p))) continue;
-      if (request.mayCrossCables || !onCable(layout, rect, request.side))
-        [best, least] = [rect, cost];
+      if (cost < least && isFree(rect)) [best, least] = [rect, cost];
     }
   }
   return best;

@@ -32,7 +32,7 @@ test('@touch on the India map, dragging across network links partitions Delhi', 
     /^Mumbai: ₹600, 3 replicas\. Mumbai 1: ₹600/,
   );
   await expect(page.locator('.map-sign')).toHaveCount(3);
-  await expect(page.locator('.map-person')).toHaveCount(4);
+  await expect(page.locator('.map-person')).toHaveCount(2);
 
   const pen = info.project.name === 'touch' ? await finger(page) : mouse(page);
   await draw(pen, await lineAcross(page, DELHI_OFF));
@@ -56,6 +56,7 @@ test('a keyboard user can expand a city on the map into its replicas and open on
   await openRun(page, india({ interventions: [] }), 2_000_000);
   await sign(page, 'delhi').focus();
   await expect(page.locator('.city-glance')).toContainText('Delhi 2');
+  await expect(page.locator('[data-fibre$="-link"]')).toHaveCount(9);
   await page.keyboard.press('Enter');
   const replicas = page.getByRole('group', { name: 'Delhi', exact: true });
   await expect(replicas.getByRole('button')).toHaveCount(3);
@@ -113,9 +114,8 @@ test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and the
     await expect(quorum({ page }, letter)).toHaveValue('LOCAL_QUORUM');
   }
   await expect(page.locator('.map-chip')).toHaveCount(2);
-  for (const chip of await page.locator('.map-chip').all()) {
-    await expect(chip).toContainText(words.map.statements['answers-alone']);
-  }
+  await expect(on.chip({ page }, 'delhi')).toContainText('₹600 − ₹300 paid here');
+  await expect(on.chip({ page }, 'mumbai-and-bengaluru')).toContainText('₹600 − ₹400 paid here');
   const held = (host: string): string =>
     rupees(node.held(INDIA_HOSTS.indexOf(host), 'wallet')?.data ?? 0);
   expect(held('mumbai-1')).not.toBe(held('delhi-1'));

@@ -16,6 +16,7 @@ import { createFrameSource } from '../../src/ui/page/map/frame-source.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
 import { en } from '../../src/i18n/en.ts';
+import { rupees } from '../../src/i18n/format.ts';
 import { loadLegendWords } from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
@@ -281,18 +282,43 @@ describe('under light traffic', () => {
   );
 
   test('the sides’ labels tell CP from AP', () => {
-    const said = (mode: Mode) =>
-      modelOf(appAt(mode, { settings, interventions: [CUT] }, 8e6)).chips.map(({ statement }) =>
-        `${statement?.full}: ${statement?.detail}`.replace(/₹[\d,]+/, 'value'),
-      );
-    expect(said('cp')).toEqual([
-      'must refuse: its value is stale',
-      'has a quorum: its value is current',
+    const [cp, ap] = (['cp', 'ap'] as const).map((mode) =>
+      appAt(mode, { settings, interventions: [CUT] }, 8e6),
+    );
+    const said = (at: typeof cp) => modelOf(at!).chips.map(({ statement }) => statement?.detail);
+    const before = appAt('ap', { settings }, CUT.at).frame.replicas[0]!.value!;
+    const sum = (at: typeof cp, replica: number) =>
+      `${rupees(before)} − ${rupees(before - at!.frame.replicas[replica]!.value!)} paid here`;
+    expect(said(cp)).toEqual([`hides its old ${rupees(before)}`, sum(cp, 4)]);
+    expect(said(ap)).toEqual([sum(ap, 0), sum(ap, 4)]);
+  });
+
+  test.each([
+    ['cp', 'Times out'],
+    ['tunable', 'Times out'],
+    ['ap', undefined],
+  ] as const)('in a one-way fault, a replica that answers nobody says so (%s)', (mode, word) => {
+    const pairs = ['nariman-point', 'worli'].flatMap((from) =>
+      ['bkc', 'andheri', 'vashi'].map((to): [string, string] => [from, to]),
+    );
+    const at = appAt(mode, { settings, interventions: [{ kind: 'block', at: 2e6, pairs }] }, 8e6);
+    expect(modelOf(at).signs.map(({ refusal }) => refusal)).toEqual([
+      word,
+      word,
+      undefined,
+      undefined,
+      undefined,
     ]);
-    expect(said('ap')).toEqual([
-      'answers alone: its value is stale',
-      'answers alone: its value is stale',
-    ]);
+  });
+
+  test('a run that opens paused shows messages away from their senders, standing still', () => {
+    const speed = { auto: false, factor: 1, because: 'chosen' } as const;
+    const { app } = appAt('ap', { settings, interventions: [CUT] }, 5e6, { speed, playing: false });
+    const source = createFrameSource(app, en);
+    const { dots } = source()!;
+    expect(new Set(dots.map(({ died }) => died))).toEqual(new Set([true, false]));
+    expect(dots.filter(({ at }) => at.where % 1000 === 0)).toEqual([]);
+    expect(source()!.dots).toEqual(dots);
   });
 
   test('after a repair the replicas converge, and the losing side’s label counts the dashboard’s lost writes', () => {
@@ -331,10 +357,13 @@ describe('under light traffic', () => {
   });
 });
 
+const rackLinks = () => document.querySelectorAll('[data-fibre$="-link"]');
+
 test('a city with one rack cut off shows both sides on its label', async () => {
   const interventions: Intervention[] = [{ kind: 'cut', at: 2e6, fibres: ['mumbai-3-link'] }];
   await show(appAt('cp', { scenario: 'india', interventions }));
   expect(await find.button(/^Mumbai: ₹600, Refuses/)).toHaveTextContent('Mumbai ₹600 Refuses');
+  expect(rackLinks()).toHaveLength(3);
 });
 
 test('sides that hold the same value and both answer keep the plain colour', () => {
@@ -343,9 +372,25 @@ test('sides that hold the same value and both answer keep the plain colour', () 
   );
 });
 
-test('the map names a place that has a client but no replica', async () => {
-  await show(appAt('cp', { scenario: 'india' }, 0));
-  expect(await screen.findByText('Indore')).toBeInTheDocument();
+test('the map names a place without a replica once its client’s phone is on screen', async () => {
+  const shell = await show(appAt('cp', { scenario: 'india' }, 0));
+  await find.button(/^Mumbai: /);
+  expect(screen.queryByText('Indore')).toBeNull();
+  act(() => shell.screen.setState({ cards: ['meera', 'lata'] }));
+  expect(screen.getByText('Indore')).toBeInTheDocument();
+});
+
+test('racks and idle clients appear when a city is opened or the map is zoomed', async () => {
+  const shell = await show(appAt('cp', { scenario: 'india' }, 0));
+  const city = await find.button(/^Mumbai: /);
+  const drawn = () => [rackLinks().length, document.querySelectorAll('.map-person').length];
+  expect(drawn()).toEqual([0, 2]);
+  press('Enter', city);
+  expect(drawn()).toEqual([9, 4]);
+  fireEvent.pointerDown(document.body);
+  expect(drawn()).toEqual([0, 2]);
+  act(() => shell.screen.setState({ view: { k: 1.5, x: -0.2, y: -0.2 } }));
+  expect(drawn()).toEqual([9, 4]);
 });
 
 test('messages on the map are labelled with their type, such as RequestVote, in slow motion but not at full speed', () => {

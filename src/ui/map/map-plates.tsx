@@ -22,12 +22,19 @@ export function MapChips(props: {
   placed: readonly PlacedChip[];
 }) {
   const { title, line } = chipType(props.layout);
-  return props.placed.map(({ chip: { group }, rect: { x, y }, form }) => {
+  return props.placed.map(({ chip: { group }, rect: { x, y, width }, form }) => {
     const chip = props.chips.find((one) => one.group === group);
     if (!chip) return null;
     // After a repair, a label of one line gives the loss instead of the name.
-    const loss = chip.fate && form.lines.length === 0 && chip.statement?.brief;
+    const loss = chip.fate && !form.line && chip.statement?.brief;
     const names = loss ? [loss] : nameLinesOf(chip.name, form);
+    const { statement } = chip;
+    // Where the second line lists the lost payments, their number follows the name.
+    const left = width + props.layout.gap - textWidth(names.at(-1)!, title);
+    const lost =
+      form.line === 'detail' &&
+      statement?.detail &&
+      (textWidth(statement.full, line, 400) <= left ? statement.full : statement.brief);
     return (
       <g
         key={group}
@@ -41,21 +48,21 @@ export function MapChips(props: {
             <tspan className="map-strong" fontSize={title}>
               {name}
             </tspan>
-            {i === names.length - 1 && !chip.fate && chip[form.count]}
+            {i === names.length - 1 && (
+              <tspan className="map-count">{chip.fate ? lost : chip[form.count]}</tspan>
+            )}
           </text>
         ))}
-        {form.lines.map((part, i) => (
+        {form.line && statement && (
           <text
-            key={part}
             className="map-statement"
-            data-part={part}
             x={x}
-            y={y + CHIP_LEADING * (names.length * title + i * line) + line}
+            y={y + CHIP_LEADING * names.length * title + line}
             fontSize={line}
           >
-            {chip.statement?.[part]}
+            {statement[form.line] ?? statement.full}
           </text>
-        ))}
+        )}
       </g>
     );
   });

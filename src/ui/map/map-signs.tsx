@@ -198,10 +198,12 @@ export function SignBoard({
   const bottom = y + height;
   const right = x + width;
   const r = 0.38 * unit;
-  const fold = sign.stale ? 0.6 * unit : 0;
+  // A side's colour or a refusal already says that the replicas differ.
+  const isFolded = sign.stale && !sign.side && !sign.refusal;
+  const fold = isFolded ? 0.6 * unit : 0;
   const ear = `M${right - fold} ${bottom}V${bottom - fold}H${right}Z`;
   const round = `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
-  const corner = sign.stale ? `V${bottom - fold}L${right - fold} ${bottom}` : round;
+  const corner = isFolded ? `V${bottom - fold}L${right - fold} ${bottom}` : round;
   const line = (sign.age ?? sign.note) === undefined ? 0 : ageLine(unit, layout.room);
   const statusLine = sign.status ? ageLine(unit, layout.room) : 0;
   const valueEnd = bottom - (sign.status?.lines.length ?? 0) * statusLine;
@@ -244,7 +246,7 @@ export function SignBoard({
         className="map-flap"
         d={`M${x} ${band}H${right}${corner}H${x + r}a${r} ${r} 0 0 1 ${-r} ${-r}Z`}
       />
-      {sign.stale && <path className="map-dog-ear" d={ear} />}
+      {isFolded && <path className="map-dog-ear" d={ear} />}
       <g className="map-flap-value" data-negative={sign.isNegative}>
         {sign.halves ? (
           <Halves {...value} halves={sign.halves} />

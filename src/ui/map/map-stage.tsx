@@ -3,6 +3,7 @@ import { useRef, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { MUMBAI } from '../../atlas/mumbai.ts';
 import type { MapAtlas } from '../../atlas/mumbai.ts';
+import type { Details } from '../../render/collapsed.ts';
 import type { Rect } from '../../render/geometry.ts';
 import type { PreviewGroup } from '../../render/groups.ts';
 import type { LayoutKind, MapLayout, PresenterScale, ViewportSize } from '../../render/layout.ts';
@@ -26,6 +27,7 @@ import {
   useMovedClients,
   withPlaces,
 } from './map-selectors.ts';
+import { useDetails } from './use-details.ts';
 import { usePinDrag } from './use-pin-drag.ts';
 import { useMapGestures } from './use-gestures.ts';
 import { usePainter, usePainterTargets } from './use-painter.ts';
@@ -49,6 +51,8 @@ export interface MapStageProps {
   readonly view?: MapViewTransform;
   /** Called at most once a frame when a gesture or keyboard focus moves the map. If absent, the view is fixed. */
   readonly onView?: (view: MapViewTransform) => void;
+  /** Clients and places that take no part. If set, they and the racks of healthy cities are drawn only on demand. */
+  readonly idle?: Details | undefined;
   readonly wholeMap?: string;
   /** Areas of the map covered by the page's overlays, in map pixels. */
   readonly reserved?: readonly Rect[];
@@ -143,9 +147,10 @@ function useCutting(
     readonly cutBefore: ReadonlyMap<string, unknown>;
     readonly pick: (kind: PickedKind) => (id: string) => void;
     readonly setPicked: (picked: Picked) => void;
+    readonly showDetails: (isShown: boolean) => void;
   },
 ) {
-  const { layout, model, cutBefore, pick, setPicked } = at;
+  const { layout, model, cutBefore, pick, setPicked, showDetails } = at;
   const preview = (marks: readonly CableCutMark[]): StrokePreview =>
     previewOf(layout, model, props.groupsOf, marks);
   const whole = layout.cables.filter(({ fibre }) => !cutBefore.has(fibre));
@@ -164,7 +169,10 @@ function useCutting(
   const carry = usePinDrag({
     layout,
     onCarry: props.onCarry,
-    onHold: (held) => (held ? props.onStrokeStart : props.onStrokeCancel)?.(),
+    onHold: (held) => {
+      showDetails(held);
+      (held ? props.onStrokeStart : props.onStrokeCancel)?.();
+    },
     onTap: pick('person'),
   });
   return { stroke, carry, shown: preview(stroke.marks) };
@@ -189,12 +197,17 @@ export function MapStage(props: MapStageProps) {
     useMovedClients(laidOut, props.model.people, layers?.roamed),
     view,
   );
-  const { layout } = viewport;
+  const [layout, showDetails] = useDetails(
+    stage,
+    viewport.layout,
+    props.model,
+    lit ? undefined : props.idle,
+  );
   const [focused, setFocused] = useState<string | null>(null);
   const [picked, setPicked] = useState<Picked>(null);
   const [tagLayer, tagLayerRef] = useState<SVGGElement | null>(null);
 
-  const model = joinedChips(props.model, layout);
+  const model = joinedChips(props.model, viewport.layout);
   const cutBefore = cutPlaces(model.cables);
   const pick = (kind: PickedKind) => (id: string) => {
     setPicked({ kind, id });
@@ -202,8 +215,16 @@ export function MapStage(props: MapStageProps) {
     else if (kind === 'person') props.onPerson?.(id);
     // Skip `onSign` for a label shared by several replicas: tapping that label opens a list of them.
     else if (!replicasOfSign(model, id)) onSign?.(id);
+    else showDetails(true);
   };
-  const { stroke, carry, shown } = useCutting(props, { layout, model, cutBefore, pick, setPicked });
+  const { stroke, carry, shown } = useCutting(props, {
+    layout,
+    model,
+    cutBefore,
+    pick,
+    setPicked,
+    showDetails,
+  });
   const marks = new Map(stroke.marks.map(({ fibre, where }) => [fibre, where]));
   // Show the partition's current sides or, while the user is drawing a cut, the sides that it would create.
   const groups =
@@ -232,7 +253,7 @@ export function MapStage(props: MapStageProps) {
     >
       <span ref={probe} className="map-probe" />
       <MapScene
-        {...{ sight: viewport, model, sides, plates, marks, targets, tagLayerRef }}
+        {...{ sight: { ...viewport, layout }, model, sides, plates, marks, targets, tagLayerRef }}
         drawing={stroke.drawing}
         dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.deafTo)}
         bubble={stroke.drawing ? (props.bubble?.(shown) ?? null) : null}

@@ -23,6 +23,8 @@ import { soldOf } from '../shared/sold.ts';
 import { outOfDate } from './out-of-date.ts';
 import { repairedSidesOf } from './repair.ts';
 import { replicationOf } from './replication.ts';
+import { paidFromOf } from './paid-from.ts';
+import { unansweredIn } from './unanswered.ts';
 import { refusingIn } from './refusing.ts';
 
 function reportedValue(record: OperationRecord): Value | null {
@@ -236,6 +238,8 @@ export function takeSlice(
     keepers: simulation.keepers(service, focus.key),
     groups,
     ...refusingIn(simulation, scenario, groups),
+    ...unansweredIn(simulation, focus),
+    ...paidFromOf(simulation, focus, groups, measured),
     ...repairedSidesOf(simulation, scenario, measured, figures.outcomes),
     ...skippedOf(simulation),
     ...(focus.settings.policy && {

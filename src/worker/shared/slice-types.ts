@@ -144,6 +144,10 @@ export interface RunSummary extends Situation, Holdings, Figures {
   readonly repair?: { readonly cut: readonly string[]; readonly sides: readonly RepairedSide[] };
   /** For each host, which requests its replica must refuse because it cannot reach a quorum. */
   readonly refusing?: Readonly<Record<string, 'all' | 'writes'>>;
+  /** The hosts whose latest requests all went unanswered while messages are blocked or held, and how they ended. */
+  readonly unanswered?: Readonly<Record<string, 'refuses' | 'timesOut'>>;
+  /** For each side of a partition that has taken payments, the balance before them. */
+  readonly paidFrom?: Readonly<Record<string, number>>;
   /**
    * The latest changes made by adaptive policies. Set only if the displayed service has a policy, even a disabled one.
    */

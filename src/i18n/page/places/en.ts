@@ -172,11 +172,10 @@ export const en = {
     },
     mustWait: { full: 'must wait', brief: 'waits' },
     refuses: 'Refuses',
-    holds: {
-      latest: (p: { value: string }) => `its ${p.value} is current`,
-      unsure: (p: { value: string }) => `${p.value} may be stale`,
-      stale: (p: { value: string }) => `its ${p.value} is stale`,
-    },
+    timesOut: 'Times out',
+    hides: (p: { value: string }) => `hides its old ${p.value}`,
+    paidHere: (p: { from: number; paid: number }) =>
+      `${rupees(p.from)} − ${rupees(p.paid)} paid here`,
     lost: (p: { n: number; wallets: boolean }) =>
       `${plural(p.n, p.wallets ? 'payment' : 'write')} lost`,
     lostBrief: (p: { n: number }) => `${p.n} lost`,

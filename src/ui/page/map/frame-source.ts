@@ -14,6 +14,9 @@ const userOperationsById = (
 ): ReadonlyMap<number, OperationRecord> =>
   new Map(userOperations(operations).map((one) => [one.id, one]));
 
+/** A paused run that moves on by more playing time than this was sought, not stepped. */
+const SEEK_MS = 500;
+
 export function createFrameSource(
   app: App,
   words: Messages,
@@ -35,11 +38,12 @@ export function createFrameSource(
     // Playing time, not wall time, so that the sample stands still with the run.
     const playedMs = Math.max(0, frame.time - last) / 1000 / factor;
     const cutNow = Object.keys(slice.cuts).length + slice.faults.blocked.length;
-    // After a rewind or a heal, clear the crosses that mark lost messages, or they would look like cut links.
-    if (frame.time < last || cutNow < cuts) {
+    // After a seek or a heal, clear the crosses that mark lost messages, or they would look like cut links.
+    const isSought = frame.time < last || (!playing && playedMs > SEEK_MS);
+    if (isSought || cutNow < cuts) {
       epoch += 1;
       sample.clear();
-      repairedAt = frame.time < last ? -1 : frame.time;
+      repairedAt = frame.time < last || cutNow >= cuts ? -1 : frame.time;
     }
     [last, cuts] = [frame.time, cutNow];
     const flights = frame.flights.filter(({ died, diedAt }) => !died || diedAt > repairedAt);
@@ -54,7 +58,7 @@ export function createFrameSource(
       openingStep === null && (!playing || (!isSampled && !slice.flows && !slice.contributions));
     if (!isSampled) sample.clear();
     const sampled = isSampled
-      ? sample.advance(playedMs, { ...frame, flights }, scenario, slice)
+      ? sample.advance(playedMs, { ...frame, flights }, scenario, slice, !playing)
       : [];
     // Votes serve no request. While the sample moves, it shows them.
     const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;

@@ -169,7 +169,10 @@ function signs(
     const isTooStale =
       (settings.dynamo?.darkAfter ?? settings.raft?.maxAge) !== undefined &&
       slice.looks?.[slot] === null;
-    const refuses = isTooStale ? 'all' : refusing?.[host.id];
+    const lacks = refusing?.[host.id];
+    const fails = showsRefusals(state) && !lacks ? slice.unanswered?.[host.id] : undefined;
+    const refusal = words.map[fails ?? 'refuses'];
+    const refuses = isTooStale || fails ? 'all' : lacks;
     const lamp = isOtherDown ? 'crashed' : lampOf(replica, refuses);
     const leader = replica
       ? replica.up && replica.role === 'leader'
@@ -201,9 +204,10 @@ function signs(
       name,
       shortName,
       ...flap,
+      ...(money !== null && { amount: money }),
       ...(money !== null && money < 0 && { isNegative: true }),
       lamp,
-      ...(hides && { refusal: words.map.refuses }),
+      ...(hides && { refusal }),
       leader,
       ...(isCandidate && { isCandidate }),
       ...(leads !== undefined && { leads }),
@@ -212,10 +216,14 @@ function signs(
       // The accessible name uses the visible place name, so that voice control matches it.
       label: words.map.sign({
         place: short ? shortName : name,
-        value: hides ? `${words.map.refuses}, ${said}` : said,
+        value: hides ? `${refusal}, ${said}` : said,
         leads,
         stale,
-        lamp: hides ? 'running' : lamp === 'refusing' && waitsForQuorum(state) ? 'waiting' : lamp,
+        lamp: hides
+          ? 'running'
+          : lamp === 'refusing' && (fails === 'timesOut' || waitsForQuorum(state))
+            ? 'waiting'
+            : lamp,
       }),
       dimmed: false,
     };

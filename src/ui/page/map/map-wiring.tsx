@@ -14,6 +14,7 @@ import { useDiffering } from '../../panels/timeline/use-differing.ts';
 import { createFrameSource } from './frame-source.ts';
 import { autoResetZoom } from './auto-reset-zoom.ts';
 import { useBlocks } from './use-blocks.ts';
+import { useIdle } from './use-idle.ts';
 import { mapModel, previewGroups } from './map-model.ts';
 import { LegendButton, SignsNote } from './map-notes.tsx';
 import { stableMapSummary } from './stable-summary.ts';
@@ -120,6 +121,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
     );
     return { ...usual, chips: byKind.serviceChips(speech, usual.chips) };
   }, [words, state, replicas, phone, room, atlas, speech, byKind]);
+  const idle = useIdle(model);
   const frameSource = useMemo(() => createFrameSource(app, words, speech), [app, words, speech]);
   const groupsOf = useCallback(
     (cut: readonly string[]) => previewGroups(state.scenario, cut),
@@ -131,6 +133,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
       <MapStage
         model={faultLayers ? withFaults(model, faultLayers, state.scenario.fibres) : model}
         atlas={atlas}
+        idle={idle}
         label={of === undefined ? label : `${of}: ${label}`}
         initialSize={WIDE_VIEWPORT}
         view={view}

@@ -15,6 +15,12 @@ const hopOf = ({ id }: FlightFrame): number => 1200 + ((id * 619) % 800);
 /** After a hop, the lane is kept this long for a write. Heartbeats would otherwise crowd the writes out. */
 const REST_MS = 700;
 
+/** How long a message has been on its hop in a still picture. In one direction, lost messages have reached their end. */
+const headStart = (flight: FlightFrame): number =>
+  flight.died && flight.heading === 1
+    ? hopOf(flight) + 1
+    : (flight.died ? 0.7 : 0.45) * hopOf(flight);
+
 interface Sampled {
   readonly flight: FlightFrame;
   readonly since: number;
@@ -47,21 +53,34 @@ function lossOf(
 export class MessageSample {
   private readonly lanes = new Map<number, Sampled>();
   private now = 0;
+  private isNew = true;
 
   clear(): void {
     this.lanes.clear();
+    this.isNew = true;
   }
 
   /** Advances the sample by `ms` of playing time, and fills its empty lanes from `frame`. */
-  advance(ms: number, frame: Frame, scenario: Scenario, network: Network): DotModel[] {
+  advance(
+    ms: number,
+    frame: Frame,
+    scenario: Scenario,
+    network: Network,
+    isPaused: boolean,
+  ): DotModel[] {
     const { lanes } = this;
     const { fibres } = scenario;
     this.now += ms;
+    // A run that is opened or sought while paused shows its messages under way, not hidden under their senders.
+    const isStill = this.isNew && isPaused;
+    this.isNew = false;
     const crossesCut = ({ died, fibre }: FlightFrame): boolean =>
       !died && network.cuts[fibres[fibre]!.id] !== undefined;
-    for (const flight of ms > 0 ? frame.flights : []) {
+    for (const flight of ms > 0 || isStill ? frame.flights : []) {
       if (!fibres[flight.fibre] || flight.weight === 'hero' || crossesCut(flight)) continue;
       const lane = flight.heading * (flight.fibre + 1);
+      // Two messages under way would meet in the middle of a still picture's link.
+      if (isStill && !flight.died && lanes.get(-lane)?.lostAt === null) continue;
       const held = lanes.get(lane);
       // A message that was sampled in flight may turn out to be lost.
       const isHeld = held?.flight.id === flight.id;
@@ -70,7 +89,11 @@ export class MessageSample {
         (flight.messageClass === 'copy' && this.now - ms - held.since > hopOf(held.flight));
       const lostAt = isHeld || isFree ? lossOf(flight, scenario, network) : undefined;
       if (lostAt !== undefined)
-        lanes.set(lane, { flight, since: isHeld ? held.since : this.now, lostAt });
+        lanes.set(lane, {
+          flight,
+          since: isHeld ? held.since : this.now - (isStill ? headStart(flight) : 0),
+          lostAt,
+        });
     }
     const dots: DotModel[] = [];
     for (const [lane, { flight, since, lostAt }] of lanes) {

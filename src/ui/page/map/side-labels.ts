@@ -49,7 +49,7 @@ const widest = (...texts: readonly string[]): string =>
 
 /** The widest texts that a side's label has in any mode, so that one place serves them all. */
 function roomOf({ map }: Messages, wallet: boolean): Statement {
-  const value = rupees(10_000);
+  const value = rupees(9000);
   return {
     full: widest(
       ...Object.values(map.statements),
@@ -62,7 +62,9 @@ function roomOf({ map }: Messages, wallet: boolean): Statement {
       map.mustWait.brief,
       map.lostBrief({ n: 100 }),
     ),
-    ...(wallet && { detail: widest(...Object.values(map.holds).map((text) => text({ value }))) }),
+    ...(wallet && {
+      detail: widest(map.hides({ value }), map.paidHere({ from: 9000, paid: 900 })),
+    }),
   };
 }
 
@@ -70,16 +72,17 @@ function statementOf(
   { map }: Messages,
   { statement }: Group,
   wallets: readonly SignModel[],
+  from: number | undefined,
   waits: boolean,
 ): Statement | null {
   if (statement === 'none') return null;
   if (statement === 'cannot-decide' && waits) return map.mustWait;
   const said = { full: map.statements[statement], brief: map.statementsBrief[statement] };
   const [first] = wallets;
-  if (!first) return said;
-  const fresh = wallets.find(({ stale }) => !stale);
-  const known = statement === 'can-decide' ? 'latest' : 'unsure';
-  return { ...said, detail: map.holds[fresh ? known : 'stale'](fresh ?? first) };
+  if (first?.refusal) return first.stale ? { ...said, detail: map.hides(first) } : said;
+  if (from === undefined) return said;
+  const paid = from - Math.min(...wallets.flatMap(({ amount }) => amount ?? []));
+  return paid > 0 ? { ...said, detail: map.paidHere({ from, paid }) } : said;
 }
 
 function lossOf(
@@ -107,7 +110,7 @@ function lossOf(
  */
 export function sideLabels(
   words: Messages,
-  { scenario, slice }: Pick<State, 'scenario' | 'slice'>,
+  { scenario, slice, openingStep }: Pick<State, 'scenario' | 'slice' | 'openingStep'>,
   signs: readonly SignModel[],
   { isSilent, waits }: { readonly isSilent: boolean; readonly waits: boolean },
 ): ChipModel[] {
@@ -132,12 +135,17 @@ export function sideLabels(
     }));
   return slice.groups.map((group) => {
     const live = liveOn(signs, group, slice);
+    // The opening's story is about who answers, so its labels keep to that.
+    const wallets = wallet && openingStep === null ? live : [];
     // A side's statement counts its crashed replicas too, so a majority may be unable to answer after all.
     const isUnable =
       group.statement === 'can-decide' && !live.some(({ lamp }) => lamp === 'running');
     return {
       ...labelOf(group),
-      statement: isSilent || isUnable ? null : statementOf(words, group, wallet ? live : [], waits),
+      statement:
+        isSilent || isUnable
+          ? null
+          : statementOf(words, group, wallets, slice.paidFrom?.[group.name], waits),
     };
   });
 }

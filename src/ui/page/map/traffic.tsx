@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { OperationRecord, Scenario } from '../../../engine/index.ts';
 import { isAbout, focusOf, focusOptions } from '../../../store/run/focus.ts';
-import { isServed } from '../../../engine/internal.ts';
+import { isServed, trafficOf } from '../../../engine/internal.ts';
 import { RunningCount } from '../../../store/run/running-count.ts';
 import type { State } from '../../../store/state/state.ts';
 import { crowdSpots } from '../../../render/crowd.ts';
@@ -169,6 +169,8 @@ export function MapTraffic(props: TrafficProps) {
   const slice = useApp((state) => state.slice);
   const isMoney = focusOf(scenario).kept === 'rupees';
   const isSmall = layout.kind === 'phone';
+  // Under light traffic the replicas' labels already say who is answered.
+  const hasMarks = useApp(({ run }) => trafficOf(run) !== 'light') || layout.scale > 1;
   const queues = useQueues(signs);
   const blocks = useBlocks();
   // Draw no request queues on a small, crowded map. `dataTags` shows the long queues as text instead.
@@ -222,7 +224,9 @@ export function MapTraffic(props: TrafficProps) {
         });
         return (
           <g key={node} className="map-clients" data-node={node} {...AS_IMAGE} aria-label={label}>
-            <ClientMarks spots={spots.get(node) ?? []} outcomes={outcomes} radius={radius} />
+            {hasMarks && (
+              <ClientMarks spots={spots.get(node) ?? []} outcomes={outcomes} radius={radius} />
+            )}
           </g>
         );
       })}

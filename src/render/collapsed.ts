@@ -1,0 +1,47 @@
+import type { MapLayout } from './layout.ts';
+import type { MapModel } from './map-model.ts';
+
+/** The nodes and clients that the map leaves out until the user looks closer. */
+export interface Details {
+  readonly nodes: readonly string[];
+  readonly clients: readonly string[];
+}
+
+/** Finds the racks of cities where nothing is wrong, and the places where only `idle` clients live. */
+export function detailsOf(layout: MapLayout, model: MapModel, idle: Details): Details {
+  const isQuiet = (node: string): boolean => {
+    const links = layout.cables.filter(({ a, b }) => a === node || b === node);
+    const link = model.cables.find(({ fibre }) => fibre === links[0]?.fibre);
+    return (
+      links.length === 1 &&
+      link?.state === 'normal' &&
+      !link.strain &&
+      !model.people.some(({ at }) => at === node)
+    );
+  };
+  const racks = model.signs.flatMap(({ copies = [] }) =>
+    copies.every(({ host, lamp }) => isQuiet(host) && lamp !== 'crashed' && lamp !== 'paused')
+      ? copies.map(({ host }) => host)
+      : [],
+  );
+  return { nodes: [...racks, ...idle.nodes.filter(isQuiet)], clients: idle.clients };
+}
+
+/** Merges each of the `nodes` into the node at the other end of its link. Nothing else moves. */
+export function collapsedLayout(layout: MapLayout, { nodes, clients }: Details): MapLayout {
+  if (nodes.length + clients.length === 0) return layout;
+  const links = layout.cables.filter(({ a, b }) => nodes.includes(a) || nodes.includes(b));
+  const pairs = links.map(({ a, b }): [string, string] => (nodes.includes(a) ? [a, b] : [b, a]));
+  return {
+    ...layout,
+    collapsed: Object.fromEntries(pairs),
+    nodes: {
+      ...layout.nodes,
+      ...Object.fromEntries(pairs.map(([node, into]) => [node, layout.nodes[into]!])),
+    },
+    cables: layout.cables.filter((cable) => !links.includes(cable)),
+    joints: [...layout.joints, ...pairs.map(([a, b]) => ({ fibre: '' as const, a, b }))],
+    names: layout.names.filter(({ node }) => !nodes.includes(node)),
+    people: layout.people.filter(({ client }) => !clients.includes(client)),
+  };
+}

@@ -1,0 +1,29 @@
+import type { Micros, OperationRecord, Simulation } from '../../engine/index.ts';
+import { isServed } from '../../engine/internal.ts';
+import type { Focus } from '../shared/focus.ts';
+import type { RunSummary } from '../shared/slice-types.ts';
+
+/** A replica is marked if, of the requests sent to it this recently, the last `IN_A_ROW` to end all went unanswered. */
+const RECENT: Micros = 10_000_000;
+const IN_A_ROW = 3;
+
+/** Finds the replicas that answer nobody while messages are blocked or held. No partition predicts that, so it is measured. */
+export function unansweredIn(
+  { operations, faults, now }: Simulation,
+  { service, settings }: Focus,
+): Pick<RunSummary, 'unanswered'> {
+  if (faults.blocked.length + faults.held.length === 0) return {};
+  const ended = settings.hosts.map((): OperationRecord[] => []);
+  for (let i = operations.length - 1; i >= 0; i--) {
+    const one = operations.at(i)!;
+    if (one.invokedAt < now - RECENT) break;
+    if (one.service === service && one.outcome !== null) ended[one.replica]?.push(one);
+  }
+  const unanswered: Record<string, 'refuses' | 'timesOut'> = {};
+  for (const [replica, host] of settings.hosts.entries()) {
+    const last = ended[replica]!.slice(0, IN_A_ROW);
+    if (last.length === IN_A_ROW && !last.some(isServed))
+      unanswered[host] = last.every(({ outcome }) => outcome === 'failed') ? 'refuses' : 'timesOut';
+  }
+  return { unanswered };
+}
