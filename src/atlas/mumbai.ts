@@ -110,7 +110,7 @@ export const MUMBAI: MapAtlas = {
   signs: {
     'nariman-point': { wide: west(0, -1.5), phone: west(0.2) },
     worli: { wide: west(0, -0.9), phone: west(-0.2) },
-    andheri: { wide: west(-0.2, -0.4), phone: west(-0.9), room: west(-0.2, -0.4) },
+    andheri: { wide: west(-0.2, -0.4), phone: west(-1.1), room: west(-0.2, -0.4) },
     bkc: {
       wide: west(-0.9, -1.8),
       phone: west(-0.5, -0.5),

@@ -150,7 +150,8 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
   };
   const { isInside, isOffEdge } = hullTests(layout, chip.hosts);
   // On a phone, a short label inside its side is better than a full one outside it.
-  const inner = layout.kind === 'phone' ? forms.filter(({ nameLines }) => nameLines === 1) : [];
+  const inner =
+    layout.kind === 'phone' ? forms.filter(({ nameLines }) => nameLines === 1) : fullest;
   const tries = [
     ...fullest.map((form) => ({ form, ...roomy, avoid: taken, among: aligned(form) })),
     ...inner.map((form) => ({ form, avoid: taken, admits: isInside })),

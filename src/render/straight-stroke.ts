@@ -3,7 +3,7 @@ import { pointOnCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, lerpPoint, nearestOnSegment } from './geometry.ts';
 import type { Point } from './geometry.ts';
-import { strokeCuts } from './stroke.ts';
+import { crossings, strokeCuts } from './stroke.ts';
 import type { CableCutMark } from './stroke.ts';
 
 export interface StraightStroke {
@@ -73,8 +73,10 @@ export const straightStroke = (
   let bestClearance = -1;
   for (const line of candidateLines(wanted, overshoot)) {
     const marks = strokeCuts(line, cables, nodes, 'finger');
+    // A line that only ends near a link cuts it for a finger, but not for a mouse.
     const exact =
-      marks.length === wanted.length && marks.every(({ fibre }) => fibres.includes(fibre));
+      marks.length === wanted.length &&
+      wanted.every((cable) => crossings(line, cable).length % 2 === 1);
     const clear = exact ? clearance(line, marks, nodes) : -1;
     if (clear > bestClearance) {
       bestClearance = clear;

@@ -83,7 +83,9 @@ export function withFlags(
 ): SignBox[] {
   const boards = signs.flatMap((sign) => [sign.rect, buttonCentre(sign, around)]);
   return signs.map((sign) => {
-    const spot = size && tagSpot(sign.rect, size, around, boards);
+    // A badge that touches another label would be read as that one's.
+    const others = signs.filter((other) => other !== sign).map(({ rect }) => grown(rect, 2 * AIR));
+    const spot = size && tagSpot(sign.rect, size, around, [...boards, ...others]);
     return { ...sign, flag: spot?.isFree ? spot.rect : flagInBand(sign) };
   });
 }

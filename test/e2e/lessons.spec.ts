@@ -120,7 +120,7 @@ test('a lesson authored in the page can be played from its share link on a phone
   await button(page, 'Close').click();
   await button(page, 'More').waitFor();
   await page.keyboard.press('1');
-  await expect(page.getByText('must refuse').first()).toBeVisible();
+  await expect(page.getByRole('button', { name: /: Refuses/ }).first()).toBeVisible();
   await page
     .getByRole('region', { name: /^Ravi/ })
     .getByRole('button', { name: /pay.*₹300/i })

@@ -23,9 +23,9 @@ const MONEY =
 const OF_MONEY =
   /^page\.(?:opening|bets|doors|bar\.bothPay)\b|^proof\.why\.returned$|^feed\.says\.calls\.acts\./;
 
-/** The parts of the caption that only runs of plain wallets show; ui/run-caption.test.ts holds them to that. */
+/** The parts of the map and caption that only runs of plain wallets show; ui/run-caption.test.ts holds the caption to that. */
 const OF_WALLETS =
-  /^page\.(?:headline\.|caption\.(?:contended|otherWallets|paidFromStale|allConfirmed|lastWriteWins))/;
+  /^page\.(?:map\.paidHere|headline\.|caption\.(?:contended|otherWallets|paidFromStale|allConfirmed|lastWriteWins))/;
 
 const ACTOR = {
   who: 'Asha',

@@ -39,7 +39,7 @@ function overlaysOn(width: number, height: number): Rect[] {
         { x: right(165), y: 12, width: 153, height: 44 },
       ]
     : [
-        { x: right(44), y: 0, width: 44, height: 44 },
+        { x: right(44), y: bottom(86), width: 44, height: 44 },
         { x: right(128), y: bottom(41), width: 122, height: 35 },
       ];
 }
@@ -78,7 +78,7 @@ describe.each(VIEWPORTS)(
       for (const { host, rect, flag } of layout.signs) {
         for (const part of [rect, flag]) {
           const hidden = [...signs, ...nodes, ...pins, ...overlays].filter(
-            (other) => other !== part && overlaps(other, part),
+            (other) => other !== rect && overlaps(other, part),
           );
           expect([host, contains(whole, part), hidden]).toEqual([host, true, []]);
         }
@@ -89,8 +89,12 @@ describe.each(VIEWPORTS)(
       expect(covered).toEqual([]);
     });
 
-    test('every replica has room for a leader badge with text', () => {
-      const bare = layout.signs.filter(({ flag }) => flag.width <= flag.height);
+    test('every replica has room for a leader badge with text, or on a phone for a flag within its label', () => {
+      const bare = layout.signs.filter(({ flag, rect }) =>
+        overlaps(rect, flag)
+          ? layout.kind !== 'phone' || flag.width !== flag.height
+          : flag.width <= flag.height,
+      );
       expect(bare.map(({ host }) => host)).toEqual([]);
     });
 

@@ -100,7 +100,12 @@ async function expectSideLabel(
   if (statement === null) {
     await expect(chip).not.toContainText(words.map.statements['cannot-decide']);
     await expect(chip).not.toContainText(words.map.statements['answers-alone']);
-  } else await expect(chip).toContainText(words.map.statements[statement]);
+  } else {
+    const { statements, statementsBrief } = words.map;
+    const isPhone = visit.page.viewportSize()!.width < 560;
+    const texts = [statements[statement], ...(isPhone ? [statementsBrief[statement]] : [])];
+    await expect(chip).toContainText(new RegExp(texts.join('|')));
+  }
 }
 
 async function joinedBeats(context: OpeningContext): Promise<void> {

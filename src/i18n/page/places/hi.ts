@@ -171,7 +171,7 @@ export const hi: PlaceMessages = {
     },
     mustWait: { full: 'इंतज़ार करेगा', brief: 'इंतज़ार में' },
     refuses: 'मना किया',
-    timesOut: 'टाइमआउट',
+    timesOut: 'टाइम-आउट',
     hides: (p) => `पुराना ${p.value} नहीं बताता`,
     paidHere: (p) => `${rupees(p.from)} − ${rupees(p.paid)} यहाँ ख़र्च`,
     lost: (p) => `${p.n} ${p.wallets ? 'पेमेंट' : 'write'} ग़ायब`,

@@ -78,6 +78,8 @@ export class MessageSample {
       !died && network.cuts[fibres[fibre]!.id] !== undefined;
     for (const flight of ms > 0 || isStill ? frame.flights : []) {
       if (!fibres[flight.fibre] || flight.weight === 'hero' || crossesCut(flight)) continue;
+      // While paused, the other messages in flight are drawn where they are.
+      if (isStill && !flight.died && flight.weight !== 'background') continue;
       const lane = flight.heading * (flight.fibre + 1);
       // Two messages under way would meet in the middle of a still picture's link.
       if (isStill && !flight.died && lanes.get(-lane)?.lostAt === null) continue;
