@@ -89,7 +89,7 @@ export const MUMBAI: MapAtlas = {
       fibre: 'mahim-causeway',
       a: 'worli',
       b: 'bkc',
-      bow: { wide: -0.08, phone: -0.04, room: -0.16 },
+      bow: { wide: -0.08, phone: 0, room: -0.16 },
     },
     { fibre: 'dadar-sion-rail', a: 'nariman-point', b: 'bkc', bow: { wide: 0.07, phone: 0.06 } },
     {
@@ -109,11 +109,11 @@ export const MUMBAI: MapAtlas = {
   ],
   signs: {
     'nariman-point': { wide: west(0, -1.5), phone: west(0.2) },
-    worli: { wide: west(0, -0.9), phone: west(-0.2) },
-    andheri: { wide: west(-0.2, -0.4), phone: west(-1.1), room: west(-0.2, -0.4) },
+    worli: { wide: west(0, -0.9), phone: west(0) },
+    andheri: { wide: west(-0.2, -0.4), phone: west(-0.9), room: west(-0.2, -0.4) },
     bkc: {
       wide: west(-0.9, -1.8),
-      phone: west(-0.5, -0.5),
+      phone: west(-0.6, -0.5),
       room: { side: 'south', dx: 0.4, dy: 0.8 },
     },
     // On phones, Vashi's label goes above its node. A label beside the node would take a quarter of the map's width.

@@ -1,6 +1,6 @@
 /** Draws a `MapModel` and reports gestures by callback. Needs no store or window, so it can be prerendered. */
 import { useRef, useState } from 'react';
-import type { ComponentType, ReactNode } from 'react';
+import type { ComponentType, ReactNode, RefObject } from 'react';
 import { MUMBAI } from '../../atlas/mumbai.ts';
 import type { MapAtlas } from '../../atlas/mumbai.ts';
 import type { Details } from '../../render/collapsed.ts';
@@ -185,13 +185,9 @@ const both = (first: ReactNode, second: ReactNode): ReactNode => (
   </>
 );
 
-export function MapStage(props: MapStageProps) {
-  const { atlas = MUMBAI, reducedMotion = false, reserved = NO_RECTS } = props;
-  const targets = usePainterTargets();
-  const probe = useRef<HTMLSpanElement>(null);
-  const stage = useRef<HTMLDivElement>(null);
+function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | null>) {
+  const { atlas = MUMBAI, view = WHOLE, reserved, layers, lit } = props;
   const size = useViewportSize(stage, props.initialSize);
-  const { view = WHOLE, onView, wholeMap, onSign, layers, lit, Traffic } = props;
   const laidOut = useLayout(atlas, size, props.model, props.kind, props.room, reserved);
   const viewport = useMapViewport(
     useMovedClients(laidOut, props.model.people, layers?.roamed),
@@ -203,6 +199,16 @@ export function MapStage(props: MapStageProps) {
     props.model,
     lit ? undefined : props.idle,
   );
+  return { viewport, layout, showDetails };
+}
+
+export function MapStage(props: MapStageProps) {
+  const { reducedMotion = false, reserved = NO_RECTS } = props;
+  const targets = usePainterTargets();
+  const probe = useRef<HTMLSpanElement>(null);
+  const stage = useRef<HTMLDivElement>(null);
+  const { onView, wholeMap, onSign, layers, lit, Traffic } = props;
+  const { viewport, layout, showDetails } = useStageLayout(props, stage);
   const [focused, setFocused] = useState<string | null>(null);
   const [picked, setPicked] = useState<Picked>(null);
   const [tagLayer, tagLayerRef] = useState<SVGGElement | null>(null);

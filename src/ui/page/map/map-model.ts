@@ -135,6 +135,20 @@ const lampOf = (
   return refuses ? REFUSALS[refuses] : 'running';
 };
 
+/** Which requests a host's replica does not answer, the word for that, and whether its clients are left waiting. */
+function refusalAt(state: MapState, host: string, slot: number) {
+  const { dynamo, raft } = focusOf(state.scenario).settings;
+  const { looks, refusing, unanswered } = state.slice;
+  const isTooStale = (dynamo?.darkAfter ?? raft?.maxAge) !== undefined && looks?.[slot] === null;
+  const lacks = showsRefusals(state) ? refusing?.[host] : undefined;
+  const fails = showsRefusals(state) && !lacks ? unanswered?.[host] : undefined;
+  return {
+    refuses: isTooStale || fails ? 'all' : lacks,
+    word: fails ?? 'refuses',
+    waits: fails === 'timesOut' || waitsForQuorum(state),
+  } as const;
+}
+
 function signs(
   words: Messages,
   state: MapState,
@@ -143,7 +157,6 @@ function signs(
   far: SignedAtlas['far'] = {},
 ): SignModel[] {
   const { scenario, openingStep, slice } = state;
-  const refusing = showsRefusals(state) ? slice.refusing : undefined;
   // Omit the Raft term during the guided intro, which has not explained terms.
   const leadsIn = (term: number) =>
     openingStep === null ? words.map.leaderIn({ term }) : words.map.leader;
@@ -166,13 +179,8 @@ function signs(
     const name = placeName(words, called) + away;
     const shortName = shortPlaceName(words, called) + away;
     const isOtherDown = slot < 0 && slice.serviceSigns?.[host.id]?.value === null;
-    const isTooStale =
-      (settings.dynamo?.darkAfter ?? settings.raft?.maxAge) !== undefined &&
-      slice.looks?.[slot] === null;
-    const lacks = refusing?.[host.id];
-    const fails = showsRefusals(state) && !lacks ? slice.unanswered?.[host.id] : undefined;
-    const refusal = words.map[fails ?? 'refuses'];
-    const refuses = isTooStale || fails ? 'all' : lacks;
+    const { refuses, word, waits } = refusalAt(state, host.id, slot);
+    const refusal = words.map[word];
     const lamp = isOtherDown ? 'crashed' : lampOf(replica, refuses);
     const leader = replica
       ? replica.up && replica.role === 'leader'
@@ -219,11 +227,7 @@ function signs(
         value: hides ? `${refusal}, ${said}` : said,
         leads,
         stale,
-        lamp: hides
-          ? 'running'
-          : lamp === 'refusing' && (fails === 'timesOut' || waitsForQuorum(state))
-            ? 'waiting'
-            : lamp,
+        lamp: hides ? 'running' : lamp === 'refusing' && waits ? 'waiting' : lamp,
       }),
       dimmed: false,
     };
