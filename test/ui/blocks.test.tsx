@@ -106,7 +106,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
     name: /^Blocks\. Delhi: height \d+\. Mumbai, Bengaluru: height \d+$/,
   });
   expect(screen.getByText('6+ confirmations')).toBeInTheDocument();
-  await screen.findByRole('checkbox', { name: 'Raft, dashed' });
+  await screen.findByText('Same run under Raft', { selector: 'p' });
   act(() => actions.inspect('delhi-2'));
   house.until(({ inside }) => inside !== null);
   await screen.findByRole('table', { name: 'Newest blocks' });
@@ -167,11 +167,11 @@ it('a payment on a discarded blockchain fork is shown as undone, but not when th
   act(() => actions.play(false));
   house.settle();
   expect(kabir()).toHaveTextContent('Undone');
-  expect(board()).toHaveTextContent(/[1-9]\d* violations(?!\/s)/);
+  expect(board()).toHaveTextContent(/[1-9]\d* lost writes/);
 
   act(() => actions.tune([VOTES]));
   house.until(({ slice, replaying }) => slice.violations.length === 0 && replaying === null);
   house.settle();
   expect(kabir()).not.toHaveTextContent('Undone');
-  expect(board()).not.toHaveTextContent(/[1-9]\d* violations(?!\/s)/);
+  expect(board()).not.toHaveTextContent(/[1-9]\d* (anomal|lost write)/);
 });

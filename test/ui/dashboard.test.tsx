@@ -115,6 +115,7 @@ describe.each([
       expect(otherFigures('Availability')).toEqual(
         sidesIn(theirs).map((side) => `${name} ${percent(side)}`),
       );
+      expect(texts('Availability', '.live-end')).toEqual(sidesIn(ours).map(percent));
       expect(otherFigures('Consistency')).toEqual([`${name} ${theirs.anomalies}`]);
       expect(otherFigures('Latency')).toEqual([`${name} ${millis(theirs.latencyMs.p50)}`]);
 
@@ -150,14 +151,15 @@ test('after a repair the window stays, the charts say how things are now, and th
   const house = await pausedAt(11_000, { mode: 'cp', interventions });
   const { outcomes } = await simulated(house);
   expect(get.button(/^During the partition · 4\ss, ended$/)).toBeVisible();
-  expect(figures('Availability')).toEqual(sideFigures(outcomes.latestFault!));
+  expect(figures('Availability')).toEqual(
+    sideFigures(outcomes.latestFault!).map((own) => `${own} AP 100 %`),
+  );
   expect(get.button(/South/, row('Availability'))).toHaveAttribute('data-grade', 'bad');
   expect(texts('Availability', '.live-end')).toEqual(['now 100 %', 'now 100 %']);
-  expect(otherFigures('Availability')).toEqual(['AP was 100 %', 'AP was 100 %']);
   openOptions();
   fireEvent.click(screen.getByRole('checkbox', { name: 'Count the whole run' }));
   expect(figures('Availability')[0]).toBe(
-    `${percent(outcomes.availability)} ${outOf(outcomes.availability)}`,
+    `${percent(outcomes.availability)} ${outOf(outcomes.availability)} AP 100 %`,
   );
   const theirs = await simulated(house, '--mode', 'ap');
   expect(otherFigures('Consistency')).toEqual([`AP ${theirs.outcomes.anomalies}`]);
@@ -174,7 +176,7 @@ test('requests to a crashed replica are listed apart from availability', async (
   const { availability, down } = await inFault(house);
   expect(figures('Availability')).toEqual([
     `100 % ${outOf(availability)}`,
-    `${down} to a replica that was down`,
+    `Not counted: ${down} to a replica that was down`,
   ]);
 });
 
@@ -246,6 +248,38 @@ test('anomalies are the sum of their parts, and each number opens the requests t
   }
 });
 
+test('latency matches the CLI’s p50 and p99, and opens exactly the answers that it is measured from', async () => {
+  const house = await pausedAt(14_000, { mode: 'cp', interventions: [cut(ISLAND)] });
+  const { latencyMs, availability } = await inFault(house);
+  expect(availability.answered).toBeLessThan(availability.closed);
+  expect(figures('Latency')).toEqual([`${millis(latencyMs.p50)} p99 ${millis(latencyMs.p99)}`]);
+  fireEvent.click(get.button(/p99/, row('Latency')));
+  let asked = 0;
+  const listed = (): string[] => [...document.querySelectorAll('dialog td:last-child')].map(plain);
+  await house.eventually(() => {
+    const more = document.querySelector('dialog .table-place + button');
+    if (more && listed().length > asked) {
+      asked = listed().length;
+      fireEvent.click(more);
+    }
+    expect(listed()).toHaveLength(availability.answered);
+  });
+  expect(screen.getByRole('dialog')).toHaveTextContent(`${availability.answered} requests`);
+  const times = listed()
+    .map((text) => Number(/^Correct · ([\d.]+) ms/.exec(text)![1]))
+    .toSorted((a, b) => a - b);
+  const percentile = (share: number): string => millis(times[Math.ceil(share * times.length) - 1]!);
+  expect([0.5, 0.99].map(percentile)).toEqual([latencyMs.p50, latencyMs.p99].map(millis));
+});
+
+test('without a partition, every place with the worst grade is named', async () => {
+  const pairs = ['worli', 'nariman-point'].flatMap((from) =>
+    ['bkc', 'andheri', 'vashi'].map((to): [string, string] => [from, to]),
+  );
+  await pausedAt(8000, { mode: 'cp', interventions: [{ kind: 'block', at: ms(2500), pairs }] });
+  expect(row('Availability')).toHaveTextContent(/Nariman Point 0.*Worli 0/);
+});
+
 test('“See why” explains the violation that the user caused, even if background traffic caused an earlier one', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
   const house = await pausedAt(6000, { mode: 'ap', interventions });
@@ -272,8 +306,8 @@ test('clicking a chart seeks to that time without rescaling the time axis', asyn
   const chart = within(row('Latency')).getByRole('img');
   vi.spyOn(chart, 'getBoundingClientRect').mockReturnValue(new DOMRect(100, 0, 200, 50));
   for (const [clientX, at] of [
-    [150, 3000],
-    [250, 9000],
+    [150, 3750],
+    [250, 9250],
   ] as const) {
     fireEvent.click(chart, { clientX });
     waitForPlayhead(house);

@@ -30,3 +30,10 @@ test('when a toast has no free space to move to, it is placed where it hides the
   const [top, bottom] = [toast.top - up, toast.bottom - up];
   expect(top < 310 && bottom > 300).toBe(true);
 });
+
+test('a toast covers text rather than a control, and moves down if it must', () => {
+  const atTop = box(0, 0, 360, 40);
+  const [text, control] = [box(0, 50, 360, 590), box(320, 10, 24, 24)];
+  const [, up] = toastOffset(atTop, box(0, 0, 360, 640), [text], [control]);
+  expect(atTop.top - up).toBeGreaterThan(control.bottom);
+});

@@ -63,7 +63,7 @@ export function gradedVerdict(
 export function anomalyText(
   words: Messages,
   scenario: Scenario,
-  { outcome, client, record, missed, violation }: JudgedRequest,
+  { outcome, client, record, missed, violation, witnesses = [] }: JudgedRequest,
 ): string {
   const { verdict } = words;
   const nameOf = (index: number): string => personName(words, scenario.clients[index]?.id ?? '');
@@ -77,6 +77,10 @@ export function anomalyText(
     return verdict.stale({ b, shown, after, a: nameOf(missed.client), made });
   }
   if (!violation) return verdict.order({ b });
-  const evidence = evidenceContext(words, scenario, [...(missed ? [missed] : []), record]);
+  const evidence = evidenceContext(words, scenario, [
+    ...witnesses,
+    ...(missed ? [missed] : []),
+    record,
+  ]);
   return violationText(evidence, violation).headline;
 }

@@ -159,6 +159,11 @@ export class RequestJudge {
       ...(lost && { lost }),
       ...(replacedBy && { replacedBy }),
       ...(violation && { violation }),
+      ...(violation?.kind === 'backwards' && {
+        witnesses: [...new Set(violation.edges.flatMap(({ from, to }) => [from, to]))].flatMap(
+          (id) => this.source.history.operation(id) ?? [],
+        ),
+      }),
     };
   }
 }

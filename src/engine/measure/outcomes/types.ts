@@ -65,6 +65,8 @@ export interface JudgedRequest {
   readonly lost?: LostWrite;
   readonly replacedBy?: OperationRecord;
   readonly violation?: FoundViolation;
+  /** For a read that went backwards: the operations of its proof, among them the read that saw the newer value. */
+  readonly witnesses?: readonly OperationRecord[];
 }
 
 export interface OutcomeCounts extends Readonly<Record<RequestOutcome, number>> {

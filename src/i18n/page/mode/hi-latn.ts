@@ -74,7 +74,7 @@ export const hiLatn: ModeMessages = {
       read: 'read kitne replicas se pooche',
       write: 'write kitne replicas ka wait kare',
     },
-    overlap: 'R + W > N: quorums ka overlap pakka',
+    overlap: 'R + W > N: overlap pakka',
     paxos: 'Paxos: linearizable',
     paxosWrites: 'Paxos: lost update nahi hoga',
     paxosStaleReads: 'Writes Paxos se; stale read mumkin',

@@ -67,7 +67,7 @@ export const hi: ModeMessages = {
       read: 'read कितने replica से पूछे',
       write: 'write कितने replica का इंतज़ार करे',
     },
-    overlap: 'R + W > N: quorum का overlap पक्का',
+    overlap: 'R + W > N: overlap पक्का',
     paxos: 'Paxos: linearizable है',
     paxosWrites: 'Paxos: lost update नहीं होगा',
     paxosStaleReads: 'Write Paxos से; stale read संभव',

@@ -55,7 +55,7 @@ export const hi: OpeningMessages = {
     next: 'आगे',
     skip: 'स्किप',
     cutForMe: 'मेरे लिए काट दीजिए',
-    payAmount: (p) => `${rupees(p.amount)} का\u00a0पेमेंट`,
+    payAmount: (p) => `${rupees(p.amount)} पेमेंट`,
     repairCables: 'केबल रिपेयर कीजिए',
     close: 'बंद कीजिए',
     back: 'वापस',

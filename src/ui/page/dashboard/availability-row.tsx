@@ -1,6 +1,5 @@
 import type { CSSProperties } from 'react';
 import type { Availability, Scenario } from '../../../engine/index.ts';
-import { worstPlace } from '../../../engine/index.ts';
 import { focusOf, focusOptions } from '../../../store/run/focus.ts';
 import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import { placeName } from '../../../i18n/names.ts';
@@ -12,13 +11,14 @@ import {
   availabilityGrade,
   availabilityText,
   sharePercentText,
+  sumAvailability,
 } from '../../text/figures.ts';
+import type { Grade } from '../../text/figures.ts';
 import { outcomeGrade } from '../../text/outcomes.ts';
 import { sideName } from '../../text/sides.ts';
-import { Chart } from './chart.tsx';
+import { Chart, OtherFigure } from './chart.tsx';
 import { GradeMark } from './grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';
-import { otherFigure } from './view.ts';
 import type { Counted, ViewProps } from './view.ts';
 
 /** The name of the service whose requests the dashboard counts, or undefined if the page already makes that clear. */
@@ -32,6 +32,9 @@ function useCountedService(scenario: Scenario): string | undefined {
     ? systemMessage(shell, `service.${service}`)
     : undefined;
 }
+
+/** More places than this share one figure, which opens all requests. */
+const MOST_PLACES = 3;
 
 const percentOf = ({ answered, closed }: Availability): string =>
   sharePercentText(answered / closed);
@@ -69,7 +72,7 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
     recent.closed > 0 && (view.isPast || availabilityGrade(recent) !== availabilityGrade(share));
   const figureOf = ({ outcomes: { sides, availability } }: Counted) => {
     const theirs = side ? sides.find(({ id }) => id === side.id) : availability;
-    return theirs?.closed ? otherFigure(view, availabilityText(theirs)) : null;
+    return theirs?.closed ? availabilityText(theirs) : null;
   };
   return (
     <div className="live-lane" style={{ '--side': colour } as CSSProperties}>
@@ -97,6 +100,7 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
             {share.closed >= COUNTS_BELOW && (
               <span className="live-of">{says.availability.of(share)}</span>
             )}
+            {isNews && <OtherFigure view={view} figureOf={figureOf} />}
           </span>
         </Figure>
       )}
@@ -107,7 +111,7 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
         leastMax={1}
         steps
         pointsOf={(run) => availabilitySteps(run.metrics, side?.id)}
-        end={isNews ? `${says.axis.now} ${percentOf(recent)}` : null}
+        now={isNews ? percentOf(recent) : null}
         figureOf={figureOf}
       />
     </div>
@@ -119,13 +123,13 @@ function Qualifiers({ view }: ViewProps) {
   const words = useMessages();
   const { overdue, firstTry, down, sides, byPlace, availability } = view.outcomes;
   const { availability: says } = view.says;
-  const { place = 0 } = worstPlace(byPlace) ?? {};
-  const worst = byPlace[place];
-  const standsOut =
-    sides.length === 0 &&
-    worst &&
-    worst.closed > 0 &&
-    availabilityGrade(worst) !== availabilityGrade(availability);
+  const graded = (grade: Grade) =>
+    byPlace.flatMap((share, place) =>
+      availabilityGrade(share) === grade ? { ...share, place } : [],
+    );
+  const lowest = graded('bad').length > 0 ? 'bad' : 'partial';
+  const worst =
+    sides.length === 0 && lowest !== availabilityGrade(availability) ? graded(lowest) : [];
   return (
     <>
       {overdue > 0 && (
@@ -140,18 +144,19 @@ function Qualifiers({ view }: ViewProps) {
       )}
       {down > 0 && (
         <Figure view={view} opens={{ figure: 'down' }}>
-          {words.outcomes.count.down({ n: down })}
+          {says.notCounted}: {words.outcomes.count.down({ n: down })}
         </Figure>
       )}
-      {standsOut && (
-        <Figure
-          view={view}
-          className="live-worst"
-          grade={availabilityGrade(worst)}
-          opens={{ figure: 'availability', place }}
-        >
-          {placeName(words, view.scenario.sites[place]!.id)} {availabilityText(worst)}
+      {worst.length > MOST_PLACES ? (
+        <Figure view={view} grade={lowest} opens={{ figure: 'availability' }}>
+          {says.places({ n: worst.length })}: {availabilityText(sumAvailability(worst))}
         </Figure>
+      ) : (
+        worst.map(({ place, ...share }) => (
+          <Figure key={place} view={view} grade={lowest} opens={{ figure: 'availability', place }}>
+            {placeName(words, view.scenario.sites[place]!.id)} {availabilityText(share)}
+          </Figure>
+        ))
       )}
     </>
   );

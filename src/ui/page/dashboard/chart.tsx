@@ -6,7 +6,7 @@ import { area, curveLinear, curveStepAfter, line, scaleLinear } from 'd3';
 import type { CSSProperties, MouseEvent } from 'react';
 import { useShell } from '../../base/context.ts';
 import type { ChartPoint } from '../../text/chart-series.ts';
-import type { Counted, ViewProps } from './view.ts';
+import type { Counted, DashboardView, ViewProps } from './view.ts';
 
 /** A longer name of the other mode does not fit beside a chart. A dash stands for it. */
 const LONGEST_NAME = 3;
@@ -18,13 +18,35 @@ interface ChartProps extends ViewProps {
   readonly leastMax: number;
   readonly steps?: boolean;
   readonly pointsOf: (run: Counted) => readonly ChartPoint[];
-  /** The label at the end of the solid line. */
-  readonly end: string | null;
-  /** The other mode's figure for the window, which labels the dashed line. */
-  readonly figureOf: (run: Counted) => string | null;
+  /** How things are now, if the window's figure does not say. It then labels the solid line. */
+  readonly now?: string | null;
+  readonly figureOf: FigureOf;
 }
 
-export function Chart({ view, colour, pointsOf, ...props }: ChartProps) {
+/** A run's figure for the window, which labels its line. */
+type FigureOf = (run: Counted) => string | null;
+
+function otherLabel({ other }: DashboardView, figureOf: FigureOf, className: string) {
+  const figure = other && !other.isBehind ? figureOf(other) : null;
+  return other && other.name.length <= LONGEST_NAME
+    ? { className, text: figure && `${other.name} ${figure}` }
+    : { className: `${className} live-dashed`, text: figure };
+}
+
+/** The other mode's figure beside this run's. Next to a chart's "now" it would invite a comparison of different times. */
+export function OtherFigure({ view, figureOf }: ViewProps & { readonly figureOf: FigureOf }) {
+  const { className, text } = otherLabel(view, figureOf, 'live-versus');
+  return (
+    text && (
+      <>
+        {' '}
+        <span className={className}>{text}</span>
+      </>
+    )
+  );
+}
+
+export function Chart({ view, colour, pointsOf, figureOf, now, ...props }: ChartProps) {
   const { x, metrics, other } = view;
   const { store, actions } = useShell().app;
   const [own, dashed] = [pointsOf(view), other ? pointsOf(other) : []];
@@ -41,24 +63,34 @@ export function Chart({ view, colour, pointsOf, ...props }: ChartProps) {
     const { left, width } = currentTarget.getBoundingClientRect();
     actions.look(Math.min(store.getState().frontier, x.invert(((clientX - left) / width) * 100)));
   };
-  const figure = other && !other.isBehind ? props.figureOf(other) : null;
-  const name = other && other.name.length <= LONGEST_NAME ? other.name : '';
+  const { kind, since, until } = view.outcomes.window;
+  const theirs = otherLabel(view, figureOf, 'live-other');
   const ends = [
-    { className: 'live-end', text: props.end, points: own },
     {
-      className: name ? 'live-other' : 'live-other live-dashed',
-      text: figure && `${name} ${figure}`,
-      points: dashed,
+      className: 'live-end',
+      text: now ? `${view.says.axis.now} ${now}` : theirs.text && figureOf(view),
+      points: own,
     },
+    { ...theirs, points: dashed },
   ]
     .flatMap(({ points, ...end }) => (end.text ? { ...end, at: y(points.at(-1)?.value ?? 0) } : []))
     .toSorted((a, b) => a.at - b.at);
   return (
-    <div className="live-plot" style={{ color: colour }}>
+    <div className="live-plot" data-now={now ? '' : undefined} style={{ color: colour }}>
       {/* Click-to-seek needs no key handler: keyboard users seek with the bottom bar's slider. */}
       {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/prefer-tag-over-role */}
       <div className="live-chart" role="img" aria-label={props.label} onClick={seek}>
         <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true" focusable="false">
+          {kind !== 'run' && (
+            <g className="live-band">
+              <rect
+                x={x(since)}
+                width={Math.max(0, x(until ?? metrics.time) - x(since))}
+                height={100}
+              />
+              <path d={`M${x(since)},0V100`} />
+            </g>
+          )}
           <path className="live-now" d={`M${x(metrics.time)},100H0`} />
           <path
             className="live-area"
@@ -74,7 +106,13 @@ export function Chart({ view, colour, pointsOf, ...props }: ChartProps) {
           <span
             key={className}
             className={className}
-            style={{ '--at': at / 100, '--index': index, '--count': ends.length } as CSSProperties}
+            style={
+              {
+                '--at': at / 100,
+                '--index': now ? 0 : index,
+                '--count': now ? 1 : ends.length,
+              } as CSSProperties
+            }
           >
             {text}
           </span>

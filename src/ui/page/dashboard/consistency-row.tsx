@@ -54,6 +54,7 @@ export function ConsistencyRow({ view }: ViewProps) {
   const { anomalies, overwritten } = outcomes;
   const { merges, isRegister, service, settings } = focusOf(scenario);
   const { grade, text } = gradedVerdict(words, scenario, metrics, outcomes);
+  const example = anomalies === 1 && outcomes.example;
   const seeWhy = useSeeWhy(metrics);
   const isLesson = useApp((state) => state.lesson !== null);
   // Where no checker applies, a zero would suggest that the run had passed.
@@ -102,7 +103,6 @@ export function ConsistencyRow({ view }: ViewProps) {
           leastMax={LEAST_MAX}
           steps={!isCounted}
           pointsOf={pointsOf}
-          end={anomalies > 0 ? count(anomalies) : null}
           figureOf={figureOf}
         />
       )}
@@ -110,15 +110,17 @@ export function ConsistencyRow({ view }: ViewProps) {
         {anomalies === 0 && explanationOf(words, view, isLesson)}
         {anomalyParts(words, outcomes).map(({ figure, text: part }, index) => (
           <Fragment key={figure}>
-            {index === 0 ? '= ' : ' + '}
-            <Figure view={view} opens={{ figure }}>
-              {part}
-            </Figure>
+            {index > 0 && ' '}
+            <span className="live-part">
+              {index === 0 ? '= ' : '+ '}
+              <Figure view={view} opens={{ figure }}>
+                {part}
+              </Figure>
+              {example && ':'}
+            </span>
           </Fragment>
         ))}
-        {anomalies === 1 &&
-          outcomes.example &&
-          `: ${anomalyText(words, scenario, outcomes.example)}`}
+        {example && ` ${anomalyText(words, scenario, example)}`}
         {overwritten > 0 && (
           <>
             {' · '}

@@ -51,7 +51,7 @@ function TimeAxis({ view: { says, x, metrics, outcomes } }: ViewProps) {
   const isCut = faults[0] === 'partition' || faults[0] === 'cut';
   return (
     <div className="live-axis" aria-hidden="true">
-      {(isFault ? fault : now) >= ROOM_FOR_START && <small>{wholeSeconds(0)}</small>}
+      {(isFault ? fault : now) >= ROOM_FOR_START && <small>{wholeSeconds(x.invert(0))}</small>}
       {isFault && (
         <b style={{ flexBasis: `calc(${fault}% + 1.8em)` }}>
           {says.axis[isCut ? 'cut' : 'fault']}, {wholeSeconds(since)}

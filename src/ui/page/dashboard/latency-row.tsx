@@ -2,19 +2,21 @@ import type { Micros } from '../../../engine/index.ts';
 import { shortTime } from '../../../i18n/format.ts';
 import { latencyPoints, recentSeconds } from '../../text/chart-series.ts';
 import { hasStretchedDelays } from '../../text/map-choice.ts';
-import { Chart } from './chart.tsx';
+import { Chart, OtherFigure } from './chart.tsx';
 import { Figure, RowHeading } from './parts.tsx';
-import { otherFigure } from './view.ts';
-import type { ViewProps } from './view.ts';
+import type { Counted, ViewProps } from './view.ts';
 
 const LEAST_MAX: Micros = 10_000;
 /** Of fewer answers than this, the 99th percentile is just the slowest. */
 const LEAST_FOR_P99 = 100;
 
+const figureOf = ({ outcomes: { latency } }: Counted): string | null =>
+  latency.p50 === null ? null : shortTime(latency.p50);
+
 export function LatencyRow({ view }: ViewProps) {
-  const { latency: says, axis } = view.says;
+  const { latency: says } = view.says;
   const { count, p50, p99 } = view.outcomes.latency;
-  const now = recentSeconds(view.metrics).at(-1)?.p50 ?? null;
+  const now = view.isPast ? (recentSeconds(view.metrics).at(-1)?.p50 ?? null) : null;
   return (
     <section className="live-row" data-row="latency" aria-label={says.term}>
       <div className="live-figures">
@@ -24,6 +26,7 @@ export function LatencyRow({ view }: ViewProps) {
         ) : (
           <Figure view={view} className="live-main" opens={{ figure: 'latency' }}>
             {shortTime(p50)}
+            {now !== null && <OtherFigure view={view} figureOf={figureOf} />}
             {count >= LEAST_FOR_P99 && (
               <small>
                 {' '}
@@ -40,10 +43,8 @@ export function LatencyRow({ view }: ViewProps) {
         colour="var(--ink2)"
         leastMax={LEAST_MAX}
         pointsOf={({ metrics }) => latencyPoints(metrics)}
-        end={view.isPast && now !== null ? `${axis.now} ${shortTime(now)}` : null}
-        figureOf={({ outcomes: { latency } }) =>
-          latency.p50 === null ? null : otherFigure(view, shortTime(latency.p50))
-        }
+        now={now === null ? null : shortTime(now)}
+        figureOf={figureOf}
       />
     </section>
   );

@@ -62,6 +62,9 @@ export function useView(says: DashboardMessages): DashboardView {
     const { kind, since, until } = metrics.outcomes.window;
     const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
     const isBehind = lead < -LAG_ALLOWED || other?.metrics.outcomes.window.since !== since;
+    // Traffic begins after a second, which would be a gap at the left of every chart.
+    const start =
+      (metrics.series[0]?.at ?? 0) >= SECOND && (kind === 'run' || since >= SECOND) ? SECOND : 0;
     return {
       says,
       scenario,
@@ -69,11 +72,7 @@ export function useView(says: DashboardMessages): DashboardView {
       isOrdered,
       isPast: kind !== 'run' && (isWholeRun || until !== null),
       other: other && lead <= LAG_ALLOWED ? { name, ...counted(other.metrics), isBehind } : null,
-      x: scaleLinear([0, Math.max(LEAST_SPAN, frontier, metrics.time)], [0, 100]).clamp(true),
+      x: scaleLinear([start, Math.max(LEAST_SPAN, frontier, metrics.time)], [0, 100]).clamp(true),
     };
   }, [says, scenario, metrics, other, frontier, speed, isOrdered, isWholeRun, name]);
 }
-
-/** Puts the other mode's figure in the past once the window has ended, because its line has moved on. */
-export const otherFigure = ({ says, outcomes }: DashboardView, figure: string): string =>
-  outcomes.window.until === null ? figure : `${says.axis.was} ${figure}`;

@@ -53,8 +53,8 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
   const [focused, setFocused] = useState(false);
   const held = over || focused;
   const place = useRef<HTMLDivElement>(null);
-  // Re-render when cuts or faults change, so that the toast moves clear of their new map labels.
-  useApp(useShallow(({ slice }) => [slice.cuts, slice.faults]));
+  // Re-render when cuts, faults or the panel change, so that the toast moves clear of new labels and controls.
+  useApp(useShallow(({ slice, panel }) => [slice.cuts, slice.faults, panel]));
   useLayoutEffect(() => {
     if (place.current) positionToast(place.current);
   });
