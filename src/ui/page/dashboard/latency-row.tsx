@@ -26,12 +26,17 @@ export function LatencyRow({ view }: ViewProps) {
         ) : (
           <Figure view={view} className="live-main" opens={{ figure: 'latency' }}>
             {shortTime(p50)}
-            {now !== null && <OtherFigure view={view} figureOf={figureOf} />}
             {count >= LEAST_FOR_P99 && (
               <small>
                 {' '}
                 {says.p99} {shortTime(p99)}
               </small>
+            )}
+            {now !== null && (
+              <OtherFigure
+                view={view}
+                figureOf={(run) => figureOf(run) && `${says.p50} ${figureOf(run)}`}
+              />
             )}
           </Figure>
         )}
