@@ -121,7 +121,8 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
     name: 'Blocks. Delhi: 3 of 5 votes. Mumbai, Bengaluru: 4 of 5 votes',
   });
   expect(screen.queryByText(/confirmations$/)).toBeNull();
-  expect(screen.getAllByText('requests are waiting')).toHaveLength(2);
+  // No request has settled on either side, so the dashboard has no side to list.
+  expect(screen.getByText('requests are waiting')).toBeVisible();
   expect(screen.getAllByText('must wait')).toHaveLength(2);
   expect(screen.queryAllByLabelText(/must refuse/)).toEqual([]);
   const votes = await screen.findByRole('table', { name: 'Votes of this round' });

@@ -102,7 +102,9 @@ describe.each([
       const ours = await inFault(house);
       expect(get.button(/^During the partition · 4\ss$/)).toBeVisible();
       expect(sidesIn(ours)).toHaveLength(2);
-      expect(figures('Availability')).toEqual(sideFigures(ours));
+      expect(figures('Availability').map((text) => text.split(/ [AC]P /)[0])).toEqual(
+        sideFigures(ours),
+      );
       expect(figures('Consistency')[0]).toMatch(new RegExp(`^${ours.anomalies} anomal`));
       expect(texts('Consistency', '.live-main')).toEqual([
         house.words.outcomes.verdict[ours.verdict],
@@ -115,7 +117,7 @@ describe.each([
       expect(otherFigures('Availability')).toEqual(
         sidesIn(theirs).map((side) => `${name} ${percent(side)}`),
       );
-      expect(texts('Availability', '.live-end')).toEqual(sidesIn(ours).map(percent));
+      expect(texts('Consistency', '.live-end')).toEqual([`${ours.anomalies}`]);
       expect(otherFigures('Consistency')).toEqual([`${name} ${theirs.anomalies}`]);
       expect(otherFigures('Latency')).toEqual([`${name} ${millis(theirs.latencyMs.p50)}`]);
 
