@@ -31,3 +31,29 @@ test('a toast covers no text or button on the map @prove', async ({ page }) => {
     await expect.poll(covered).toEqual([]);
   }
 });
+
+for (const [width, height] of [
+  [360, 640],
+  [1280, 720],
+] as const)
+  test(`beside an open panel a toast covers no control, at ${width} px @prove`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await on.freePlay(page);
+    await on.openFromMenu({ page }, PANEL_LABELS.break.en.title);
+    const panel = on.panel({ page });
+    await panel.getByRole('button', { name: hands.parts.pair, exact: true }).click();
+    await panel.getByRole('button', { name: hands.pair.says({ place: 'Worli' }) }).click();
+    const covered = () =>
+      page.locator('.toast').evaluate((toast) => {
+        const box = toast.getBoundingClientRect();
+        return [...document.querySelectorAll(':is(a, button, input, select):not(.toast *)')]
+          .filter((one) => {
+            const { left, right, top, bottom } = one.getBoundingClientRect();
+            return right > box.left && left < box.right && bottom > box.top && top < box.bottom;
+          })
+          .map((one) => one.outerHTML);
+      });
+    await expect.poll(covered).toEqual([]);
+  });

@@ -27,6 +27,14 @@ export function useTicket({ last, shown }: PhoneState): Ticket | null {
   return last && ticketText(words, last, host, shown);
 }
 
+/** Drops a phone's opening balance where traffic spends from the wallet at once, since it would contradict the map. */
+export function useTold(phone: PhoneState): PhoneState {
+  const isShared = useApp(({ scenario: { crowd } }) => crowd?.key === phone.key && crowd.size > 0);
+  return isShared && phone.toldAt === 0
+    ? { ...phone, balance: null, toldAt: null, outOfDateBy: null }
+    : phone;
+}
+
 /** True if the phones are cards side by side. Other data than a wallet needs the width of a row. */
 export function useCards(): boolean {
   const { system, kept = 'rupees' } = useShell();

@@ -7,7 +7,7 @@ import { shownPhones } from '../../base/screen.ts';
 import { latestOf } from '../../text/use-flows.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
 import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
-import { ValueAge, ClientBadge, Balance, usePhone } from './phone-parts.tsx';
+import { ValueAge, ClientBadge, Balance, usePhone, useTold } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 
 /**
@@ -41,12 +41,7 @@ export function FlowRow({ phone, index, followed }: PhoneProps & { readonly foll
 }
 
 export function PhoneRow({ phone: known, index }: PhoneProps) {
-  // Traffic spends from the wallet at once, so its opening balance would only contradict the map.
-  const isShared = useApp(({ scenario: { crowd } }) => crowd?.key === known.key && crowd.size > 0);
-  const phone =
-    isShared && known.toldAt === 0
-      ? { ...known, balance: null, toldAt: null, outOfDateBy: null }
-      : known;
+  const phone = useTold(known);
   const words = useMessages();
   const { openPanel } = useActions();
   const { name, place, style, seconds, ticket, label } = usePhone(phone);
