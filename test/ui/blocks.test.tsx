@@ -130,7 +130,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
 
   act(() => actions.tune([{ ...VOTES, value: 'bank' }]));
   house.until(({ mode, otherMode }) => mode === 'cp' && (otherMode?.mode ?? 'cp') !== 'cp');
-  await screen.findByRole('checkbox', { name: 'Longest chain, dashed' });
+  await screen.findByText('Same run under Longest chain', { selector: 'p' });
 
   act(() => actions.tune([{ ...VOTES, value: 'chain' }]));
   playTo(73);
