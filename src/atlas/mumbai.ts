@@ -113,7 +113,7 @@ export const MUMBAI: MapAtlas = {
     andheri: { wide: west(-0.2, -0.4), phone: west(-0.9), room: west(-0.2, -0.4) },
     bkc: {
       wide: west(-0.9, -1.8),
-      phone: west(-0.6, -0.5),
+      phone: west(-0.5, -0.3),
       room: { side: 'south', dx: 0.4, dy: 0.8 },
     },
     // On phones, Vashi's label goes above its node. A label beside the node would take a quarter of the map's width.

@@ -3,7 +3,7 @@ import { clashesOf } from './clear-signs.ts';
 import type { Surroundings } from './clear-signs.ts';
 import { grown, squareAround } from './geometry.ts';
 import type { Rect } from './geometry.ts';
-import type { SignBox, ViewportSize } from './layout.ts';
+import type { MapLayout, SignBox, ViewportSize } from './layout.ts';
 
 const AIR = 3;
 /** How many of a badge's candidate positions touch the replica's label. They are listed first and preferred. */
@@ -78,7 +78,7 @@ export const flagInBand = ({ rect, bandHeight }: Omit<SignBox, 'flag'>): Rect =>
 /** Finds the place of each replica's "leader" badge of the given size. Without a size, all flags stand in the band. */
 export function withFlags(
   signs: readonly Omit<SignBox, 'flag'>[],
-  around: Surroundings,
+  around: Surroundings & Pick<MapLayout, 'kind'>,
   size: ViewportSize | null,
 ): SignBox[] {
   const boards = signs.flatMap((sign) => [sign.rect, buttonCentre(sign, around)]);
@@ -86,6 +86,9 @@ export function withFlags(
     // A badge that touches another label would be read as that one's.
     const others = signs.filter((other) => other !== sign).map(({ rect }) => grown(rect, 2 * AIR));
     const spot = size && tagSpot(sign.rect, size, around, [...boards, ...others]);
-    return { ...sign, flag: spot?.isFree ? spot.rect : flagInBand(sign) };
+    // On a phone a badge over a link would hide its cut.
+    const fits =
+      spot?.isFree && (around.kind === 'wide' || clashesOf(around)(spot.rect, []).crossed === 0);
+    return { ...sign, flag: fits ? spot.rect : flagInBand(sign) };
   });
 }
