@@ -98,7 +98,7 @@ export const MUMBAI: MapAtlas = {
       b: 'vashi',
       bow: { wide: 0.2, phone: 0.2, room: 0.36 },
     },
-    { fibre: 'western-line', a: 'bkc', b: 'andheri', bow: { wide: -0.16, phone: -0.16 } },
+    { fibre: 'western-line', a: 'bkc', b: 'andheri', bow: { wide: -0.16, phone: -0.08 } },
     {
       fibre: 'sion-panvel-bridge',
       a: 'bkc',
@@ -110,10 +110,10 @@ export const MUMBAI: MapAtlas = {
   signs: {
     'nariman-point': { wide: west(0, -1.5), phone: west(0.2) },
     worli: { wide: west(0, -0.9), phone: west(0) },
-    andheri: { wide: west(-0.2, -0.4), phone: west(-0.9), room: west(-0.2, -0.4) },
+    andheri: { wide: west(-0.2, -0.4), phone: west(-0.7), room: west(-0.2, -0.4) },
     bkc: {
       wide: west(-0.9, -1.8),
-      phone: west(-0.5, -0.3),
+      phone: west(-0.4, -0.25),
       room: { side: 'south', dx: 0.4, dy: 0.8 },
     },
     // On phones, Vashi's label goes above its node. A label beside the node would take a quarter of the map's width.

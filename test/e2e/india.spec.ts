@@ -37,7 +37,9 @@ test('@touch on the India map, dragging across network links partitions Delhi', 
   const pen = info.project.name === 'touch' ? await finger(page) : mouse(page);
   await draw(pen, await lineAcross(page, DELHI_OFF));
   await expect(on.caption({ page })).toContainText('Delhi is cut off. That side must refuse');
-  await expect(on.chip({ page }, 'delhi')).toContainText('3 of 9 replicas');
+  await expect(on.chip({ page }, 'delhi')).toContainText(
+    info.project.name === 'touch' ? '3/9' : '3 of 9 replicas',
+  );
 
   await on.unfoldBar({ page });
   await on.button({ page }, words.bar.undo).click();

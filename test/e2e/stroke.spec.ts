@@ -35,12 +35,11 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
       });
       await expectCut(visit, fibres);
       for (const { name, hosts } of groups) {
-        // Only on the smallest screen may the replica count be shortened to "n/5".
+        // A phone shortens the replica count to "n/5".
         const copies = words.map.ofCopies({ copies: hosts.length, of: 5 });
         const chip = on.chip(visit, name);
-        if (page.viewportSize()?.width === 360) {
-          await expect(chip).toHaveText(new RegExp(`(${copies}|${hosts.length}/5)`));
-        } else await expect(chip).toContainText(copies);
+        const isPhone = page.viewportSize()!.width < 560;
+        await expect(chip).toContainText(isPhone ? `${hosts.length}/5` : copies);
       }
       await repairAll(visit);
     });
