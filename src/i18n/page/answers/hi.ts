@@ -12,7 +12,7 @@ export const hi: AnswerMessages = {
     ago: (p) => `${seconds(p.age)} पहले का`,
     fromStartShort: 'शुरू से',
     agoShort: (p) => `${wholeSeconds(p.age)} पहले`,
-    payLabel: (p) => `${p.name}: ${rupees(p.amount)} का पेमेंट`,
+    payLabel: (p) => `${p.name}: ${rupees(p.amount)} पेमेंट`,
     check: 'बैलेंस',
     checkLabel: (p) => `${p.name}: बैलेंस देखिए`,
     amount: 'कितने का पेमेंट',
