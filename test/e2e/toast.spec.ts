@@ -51,7 +51,13 @@ for (const [width, height] of [
         return [...document.querySelectorAll(':is(a, button, input, select):not(.toast *)')]
           .filter((one) => {
             const { left, right, top, bottom } = one.getBoundingClientRect();
-            return right > box.left && left < box.right && bottom > box.top && top < box.bottom;
+            return (
+              one.checkVisibility() &&
+              right > box.left &&
+              left < box.right &&
+              bottom > box.top &&
+              top < box.bottom
+            );
           })
           .map((one) => one.outerHTML);
       });

@@ -4,7 +4,8 @@ const STEP = 8;
 const MARGIN = 4;
 /** Covering a control is this many times worse than covering as much text. */
 const CONTROL_WEIGHT = 1000;
-const CONTROLS = ':is(a[href], button, input, select, summary, .map-snip):not(.toast *, [inert] *)';
+const CONTROLS =
+  ':is(a[href], button, input, select, summary, .map-snip):not(.toast *, [inert] *, details:not([open]) > * *)';
 
 interface Box {
   readonly left: number;
