@@ -11,6 +11,8 @@ function windowJson({ scenario }: Simulation, outcomes: ReportedOutcomes['wholeR
     byPlace,
     latency,
     anomalySeries: _,
+    foundAfterRepair: _found,
+    latencySeries: _latencySeries,
     example: _example,
     ...counts
   } = outcomes;

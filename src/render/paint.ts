@@ -60,6 +60,8 @@ const DEAD_RADIUS = 0.5;
 const STOPS_SHORT = 2.15;
 /** Sampled messages are left off links shorter than this many drawing units, which they would hide. */
 const LEAST_SAMPLED = 3;
+/** The same for a lost message, which shares its link with the fault's mark. */
+const LEAST_SAMPLED_LOST = 7;
 const FAINT = 0.6;
 
 /** Cable curves and client access paths by id, so that painting a frame needs no search. */
@@ -187,7 +189,8 @@ const drawnAt = (
   unit: number,
 ): (Place & { unit: number }) | null => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
-  if (cable && dot.weight === 'sampled' && cable.length < LEAST_SAMPLED * unit) return null;
+  const least = dot.lostAt === undefined ? LEAST_SAMPLED : LEAST_SAMPLED_LOST;
+  if (cable && dot.weight === 'sampled' && cable.length < least * unit) return null;
   const lostAt = dot.died ? dot.at.where : dot.lostAt;
   const own = cable ? cutUnit(cable, unit) : unit;
   let { where } = dot.at;

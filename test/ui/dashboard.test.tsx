@@ -6,7 +6,11 @@ import { simulate } from '../../src/cli/simulate.ts';
 import { builtIn, createSimulation } from '../../src/engine/index.ts';
 import type { Availability, Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { Alternatives } from '../../src/store/compare/alternatives.ts';
-import { divergenceSteps } from '../../src/ui/text/chart-series.ts';
+import {
+  availabilitySteps,
+  divergenceSteps,
+  latencyPoints,
+} from '../../src/ui/text/chart-series.ts';
 import { availabilityText } from '../../src/ui/text/figures.ts';
 import { exactSeconds } from '../../src/i18n/format.ts';
 import { measureMetrics } from '../../src/worker/run/figures.ts';
@@ -117,7 +121,9 @@ describe.each([
       expect(otherFigures('Availability')).toEqual(
         sidesIn(theirs).map((side) => `${name} ${percent(side)}`),
       );
-      expect(texts('Consistency', '.live-end')).toEqual([`${ours.anomalies}`]);
+      expect(texts('Consistency', '.live-end')).toEqual(
+        ours.anomalies > 0 ? [`${ours.anomalies}`] : [],
+      );
       expect(otherFigures('Consistency')).toEqual([`${name} ${theirs.anomalies}`]);
       expect(otherFigures('Latency')).toEqual([`${name} ${millis(theirs.latencyMs.p50)}`]);
 
@@ -168,6 +174,34 @@ test('after a repair the window stays, the charts say how things are now, and th
   fireEvent.keyDown(document.body, { key: 'Escape' });
   expect(get.button('Whole run')).toHaveFocus();
   expect(get.button('Whole run')).toHaveAttribute('aria-expanded', 'false');
+});
+
+const LIGHT = [{ path: 'traffic', value: 'light' }];
+
+test('the chart of anomalies says how many of them were found after the repair', async () => {
+  const interventions: Intervention[] = [
+    cut(ISLAND),
+    { kind: 'heal', at: ms(6200), fibres: ISLAND },
+  ];
+  const house = await pausedAt(8000, { mode: 'ap', settings: LIGHT, interventions });
+  const { anomalies } = await inFault(house);
+  const atRepair = createSimulation(house.state().run);
+  atRepair.runUntil(ms(6200));
+  const later = anomalies - measureMetrics(atRepair).outcomes.anomalies;
+  expect(texts('Consistency', '.live-end')).toEqual([
+    `${anomalies} including ${later} found after the repair`,
+  ]);
+});
+
+test('a request that a crash interrupts is not drawn as an outage, and the latency line ends at its figure', () => {
+  const interventions: Intervention[] = [{ kind: 'crash', at: ms(6200), host: 'bkc' }];
+  const simulation = createSimulation(runOf({ mode: 'cp', settings: LIGHT, interventions }));
+  simulation.runUntil(ms(12_000));
+  const metrics = measureMetrics(simulation);
+  const lowest = Math.min(...availabilitySteps(metrics, undefined).map(({ value }) => value));
+  expect(lowest).toBeGreaterThan(0.9);
+  expect(lowest).toBeLessThan(1);
+  expect(latencyPoints(metrics, metrics.outcomes).at(-1)!.value).toBe(metrics.outcomes.latency.p50);
 });
 
 test('requests to a crashed replica are listed apart from availability', async () => {

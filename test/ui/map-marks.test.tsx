@@ -321,6 +321,24 @@ describe('under light traffic', () => {
     expect(source()!.dots).toEqual(dots);
   });
 
+  test('no sampled message sets out from a site whose replica is down', () => {
+    const speed = { auto: false, factor: 1, because: 'chosen' } as const;
+    const interventions: Intervention[] = [{ kind: 'crash', at: 2e6, host: 'bkc' }];
+    const { app, simulation, state } = appAt('ap', { settings, interventions }, 3e6, {
+      speed,
+      playing: true,
+    });
+    const source = createFrameSource({ ...app, frame: () => takePicture(simulation) }, en);
+    const origins = new Set<string>();
+    while (simulation.now < 4e6) {
+      simulation.runUntil(simulation.now + 10_000);
+      for (const { at, heading } of source()!.dots)
+        for (const { id, a, b } of state.scenario.fibres)
+          if ('fibre' in at && at.fibre === id) origins.add(heading === 1 ? a : b);
+    }
+    expect(origins).toEqual(new Set(['andheri', 'nariman-point', 'vashi', 'worli']));
+  });
+
   test('after a repair the replicas converge, and the losing side’s label counts the dashboard’s lost writes', () => {
     const run = { settings, interventions: [CUT, HEAL] };
     const at = appAt('ap', run, 14e6);

@@ -15,7 +15,7 @@ export const en = {
     waiting: 'requests are waiting',
     noRequests: 'no requests yet',
     only: (p: { service: string }) => `Only ${p.service}`,
-    chart: 'Chart: share of requests answered each second',
+    chart: 'Chart: share of requests answered over time',
   },
   consistency: {
     term: 'Consistency',
@@ -27,6 +27,7 @@ export const en = {
       p.answers === 1
         ? 'The one answer is consistent.'
         : `One order explains all ${count(p.answers)} answers.`,
+    including: (p: { n: number }) => `including ${count(p.n)} found after the repair`,
     outside: 'The run has anomalies outside this window.',
     localReads: 'Local reads may be stale',
     idle: 'Switch traffic on, or use a phone.',
@@ -46,7 +47,7 @@ export const en = {
     p99: 'p99',
     noAnswers: 'no answers',
     stretched: 'Mumbai’s delays are stretched',
-    chart: 'Chart: median latency each second',
+    chart: 'Chart: median latency over time',
   },
   axis: { cut: 'cut', fault: 'fault', now: 'now' },
   showRequests: 'Show these requests',

@@ -16,7 +16,7 @@ export const hiLatn: DashboardMessages = {
     waiting: 'requests wait mein hain',
     noRequests: 'abhi koi request nahi',
     only: (p) => `Sirf ${p.service}`,
-    chart: 'Chart: har second kitni requests ka jawab mila',
+    chart: 'Chart: kab kitni requests ka jawab mila',
   },
   consistency: {
     term: 'Consistency',
@@ -28,6 +28,7 @@ export const hiLatn: DashboardMessages = {
       p.answers === 1
         ? 'Ek hi jawab aaya hai, aur woh sahi hai.'
         : `Saare ${count(p.answers)} jawab ek order mein sahi baithte hain.`,
+    including: (p) => `inmein ${count(p.n)} ka pata repair ke baad chala`,
     outside: 'Is window ke bahar run mein anomalies hain.',
     localReads: 'Local read: stale mumkin',
     idle: 'Traffic chalu kijiye, ya phone se kuch kijiye.',
@@ -48,7 +49,7 @@ export const hiLatn: DashboardMessages = {
     p99: 'p99',
     noAnswers: 'koi jawab nahi',
     stretched: 'Mumbai ke delay badhaye hain',
-    chart: 'Chart: har second ki median latency',
+    chart: 'Chart: time ke saath median latency',
   },
   axis: { cut: 'cut', fault: 'fault', now: 'abhi' },
   showRequests: 'Yeh requests dikhaiye',

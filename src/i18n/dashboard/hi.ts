@@ -16,7 +16,7 @@ export const hi: DashboardMessages = {
     waiting: 'रिक्वेस्ट इंतज़ार में हैं',
     noRequests: 'अभी कोई रिक्वेस्ट नहीं',
     only: (p) => `सिर्फ़ ${p.service}`,
-    chart: 'चार्ट: हर सेकंड कितनी रिक्वेस्ट का जवाब मिला',
+    chart: 'चार्ट: कब कितनी रिक्वेस्ट का जवाब मिला',
   },
   consistency: {
     term: 'Consistency',
@@ -28,6 +28,7 @@ export const hi: DashboardMessages = {
       p.answers === 1
         ? 'एक ही जवाब आया है, और वह सही है।'
         : `सारे ${count(p.answers)} जवाब एक क्रम में सही बैठते हैं।`,
+    including: (p) => `इनमें ${count(p.n)} का पता रिपेयर के बाद चला`,
     outside: 'इस अवधि के बाहर रन में anomalies हैं।',
     localReads: 'Local read: stale संभव',
     idle: 'ट्रैफ़िक चालू कीजिए, या फ़ोन से कुछ कीजिए।',
@@ -47,7 +48,7 @@ export const hi: DashboardMessages = {
     p99: 'p99',
     noAnswers: 'कोई जवाब नहीं',
     stretched: 'मुंबई के delay बढ़ाए गए हैं',
-    chart: 'चार्ट: हर सेकंड की median latency',
+    chart: 'चार्ट: समय के साथ median latency',
   },
   axis: { cut: 'कट', fault: 'ख़राबी', now: 'अभी' },
   showRequests: 'ये रिक्वेस्ट दिखाइए',

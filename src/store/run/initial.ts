@@ -52,6 +52,8 @@ const NO_OUTCOMES: RunSummary['outcomes'] = {
   byPlace: [],
   latency: NO_TIMES,
   anomalySeries: [0],
+  foundAfterRepair: 0,
+  latencySeries: [],
   example: null,
 };
 

@@ -164,6 +164,7 @@ const VOLATILE_FIELDS = [
   'traffic',
   'samples',
   'anomalySeries',
+  'latencySeries',
   'marks',
   'compared',
   'outOfDateBy',

@@ -19,8 +19,12 @@ export class WindowTally {
   private readonly cursor: RequestCursor;
   private readonly counts = { ...NO_COUNTS };
   private readonly latencies = new ExactQuantiles();
+  /** By the second of their answer, the latencies that are not yet in `latencies`. */
+  private readonly newLatencies = new Map<number, Micros[]>();
+  private readonly medians = new Map<number, Micros>();
   /** By second of the run, the anomalies that became known in it. */
   private readonly found: number[] = [];
+  private foundAfter = 0;
   private lossesRead = 0;
   private retried = 0;
   private answeredAtOnce = 0;
@@ -68,6 +72,8 @@ export class WindowTally {
         { length: Math.floor(now / SECOND) + 1 },
         (_, second) => (known += this.found[second] ?? 0),
       ),
+      foundAfterRepair: this.foundAfter,
+      latencySeries: Array.from(this.medians, ([second, p50]) => ({ second, p50 })),
       example: example && judge.describe(example.record),
     };
   }
@@ -77,6 +83,11 @@ export class WindowTally {
     this.cursor.advance(source, (request) => this.countSettled(window, request));
     while (this.lossesRead < source.lostWrites.length)
       this.countLost(window, source.lostWrites[this.lossesRead++]!);
+    for (const [second, added] of [...this.newLatencies].sort(([a], [b]) => a - b)) {
+      for (const latency of added) this.latencies.add(latency);
+      if (window.kind === 'fault') this.medians.set(second, this.latencies.quantile(0.5)!);
+    }
+    this.newLatencies.clear();
     return this;
   }
 
@@ -91,7 +102,7 @@ export class WindowTally {
       if (window.kind === 'named' && dueAt >= window.since) this.isRejected = true;
       if (!isDue && !isLaterAnswer(judge, window, request)) return;
       this.isRejected = true;
-      this.countAnomaly(request.finishedAt, isDue);
+      this.countAnomaly(window, request.finishedAt, isDue);
       this.offerExample(request, false);
     } else if (!isDue) return;
     counts[outcome]++;
@@ -105,7 +116,10 @@ export class WindowTally {
     );
     if (judge.isRetried(request)) this.retried++;
     else if (isAnswered) this.answeredAtOnce++;
-    if (isAnswered) this.latencies.add(settledAt(request) - dueAt);
+    if (!isAnswered) return;
+    const second = Math.floor(settledAt(request) / SECOND);
+    if (!this.newLatencies.has(second)) this.newLatencies.set(second, []);
+    this.newLatencies.get(second)!.push(settledAt(request) - dueAt);
   }
 
   private countLost(window: OutcomeWindow, { version, at }: LostWrite): void {
@@ -119,14 +133,15 @@ export class WindowTally {
     if (before) counts[before]--;
     else if (!isLaterLoss(judge, window, write)) return;
     counts.lostWrite++;
-    if (!before || !isAnomaly(before)) this.countAnomaly(at, isDue);
+    if (!before || !isAnomaly(before)) this.countAnomaly(window, at, isDue);
     this.offerExample(write, true);
   }
 
-  private countAnomaly(foundAt: Micros, isDue: boolean): void {
+  private countAnomaly({ kind, until }: OutcomeWindow, foundAt: Micros, isDue: boolean): void {
     const second = Math.floor(foundAt / SECOND);
     this.found[second] = (this.found[second] ?? 0) + 1;
     this.counts.anomalies++;
+    if (kind === 'fault' && foundAt > (until ?? Infinity)) this.foundAfter++;
     if (!isDue) this.counts.later++;
   }
 

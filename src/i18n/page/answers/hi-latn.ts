@@ -8,7 +8,7 @@ export const hiLatn: AnswerMessages = {
   phone: {
     whose: 'Kiska phone',
     of: (p) => `${p.name} ka phone, ${p.place}`,
-    notAsked: 'abhi poocha nahi',
+    notAsked: 'poocha nahi',
     fromStart: 'shuru se',
     now: 'abhi-abhi',
     ago: (p) => `${seconds(p.age)} pehle ka`,

@@ -181,10 +181,10 @@ export const en = {
     lostBrief: (p: { n: number }) => `${p.n} lost`,
     noneLost: 'nothing lost',
     statementsBrief: {
-      'can-decide': 'answers',
+      'can-decide': 'is serving',
       'cannot-decide': 'refuses',
       'only-checks': 'reads',
-      'answers-alone': 'answers',
+      'answers-alone': 'is serving',
     },
     sign: (p: {
       place: string;

@@ -3,7 +3,7 @@
  * measured. Labels stand beside it, so that they are not stretched too.
  */
 import { area, curveLinear, curveStepAfter, line, scaleLinear } from 'd3';
-import type { CSSProperties, MouseEvent } from 'react';
+import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import { useShell } from '../../base/context.ts';
 import type { ChartPoint } from '../../text/chart-series.ts';
 import type { Counted, DashboardView, ViewProps } from './view.ts';
@@ -20,10 +20,12 @@ interface ChartProps extends ViewProps {
   readonly pointsOf: (run: Counted) => readonly ChartPoint[];
   /** How things are now, if the window's figure does not say. It then labels the solid line. */
   readonly now?: string | null;
+  /** Labels the solid line otherwise. */
+  readonly end?: ReactNode;
   readonly figureOf: FigureOf;
 }
 
-/** A run's figure for the window, which labels its line. */
+/** A run's figure for the window, which labels the other mode's line. */
 type FigureOf = (run: Counted) => string | null;
 
 function otherLabel({ other }: DashboardView, figureOf: FigureOf, className: string) {
@@ -68,7 +70,7 @@ export function Chart({ view, colour, pointsOf, figureOf, now, ...props }: Chart
   const ends = [
     {
       className: 'live-end',
-      text: now ? `${view.says.axis.now} ${now}` : theirs.text && figureOf(view),
+      text: now ? `${view.says.axis.now} ${now}` : props.end,
       points: own,
     },
     { ...theirs, points: dashed },

@@ -47,11 +47,21 @@ function explanationOf(words: Messages, view: DashboardView, isLesson: boolean):
   return isTrafficOff && !isLesson && outcomes.waiting === 0 ? says.idle : '';
 }
 
+function Total({ view: { says, outcomes } }: ViewProps) {
+  const n = outcomes.foundAfterRepair;
+  return (
+    <>
+      {count(outcomes.anomalies)}
+      {n > 0 && <small> {says.consistency.including({ n })}</small>}
+    </>
+  );
+}
+
 export function ConsistencyRow({ view }: ViewProps) {
   const words = useMessages();
   const { scenario, metrics, outcomes, isOrdered } = view;
   const { consistency: says } = view.says;
-  const { anomalies, overwritten } = outcomes;
+  const { anomalies, foundAfterRepair, overwritten } = outcomes;
   const { merges, isRegister, service, settings } = focusOf(scenario);
   const { grade, text } = gradedVerdict(words, scenario, metrics, outcomes);
   const example = anomalies === 1 && outcomes.example;
@@ -85,12 +95,6 @@ export function ConsistencyRow({ view }: ViewProps) {
               {words.outcomes.count.anomalies({ n: anomalies })}
             </Figure>
           )}
-          {metrics.wholeRun.availability.answered > 0 && (
-            <button type="button" className="live-why" onClick={seeWhy}>
-              {words.verdict.seeWhy}
-              <ToolIcon kind="onward" />
-            </button>
-          )}
         </div>
       </div>
       {(isCounted || merges) && (
@@ -100,7 +104,9 @@ export function ConsistencyRow({ view }: ViewProps) {
             isCounted ? says.chart : `${says.mergingChart} (${behindLabel(view.says, scenario)})`
           }
           colour={COLOURS[isCounted ? grade : 'none']}
-          leastMax={LEAST_MAX}
+          // The note on later anomalies needs the room below the line's end.
+          leastMax={foundAfterRepair > 0 ? 1 : LEAST_MAX}
+          end={anomalies > 0 && <Total view={view} />}
           steps={!isCounted}
           pointsOf={pointsOf}
           figureOf={figureOf}
@@ -130,6 +136,12 @@ export function ConsistencyRow({ view }: ViewProps) {
           </>
         )}
       </p>
+      {metrics.wholeRun.availability.answered > 0 && (
+        <button type="button" className="live-why" onClick={seeWhy}>
+          {words.verdict.seeWhy}
+          <ToolIcon kind="onward" />
+        </button>
+      )}
     </section>
   );
 }

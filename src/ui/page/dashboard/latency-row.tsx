@@ -47,7 +47,7 @@ export function LatencyRow({ view }: ViewProps) {
         label={says.chart}
         colour="var(--ink2)"
         leastMax={LEAST_MAX}
-        pointsOf={({ metrics }) => latencyPoints(metrics)}
+        pointsOf={({ metrics, outcomes }) => latencyPoints(metrics, outcomes)}
         now={now === null ? null : shortTime(now)}
         figureOf={figureOf}
       />

@@ -27,6 +27,9 @@ interface Sampled {
   readonly lostAt: number | null;
 }
 
+const hostsBySlot = ({ services }: Scenario): string[] =>
+  Object.values(services).flatMap(({ hosts }) => hosts);
+
 type Network = Pick<RunSummary, 'cuts' | 'faults'>;
 
 /**
@@ -41,13 +44,28 @@ function lossOf(
   const { id, a, b } = scenario.fibres[flight.fibre]!;
   const usual = flight.died ? flight.where : null;
   if (blocked.length === 0 || cuts[id] !== undefined) return usual;
-  const hosts = Object.values(scenario.services).flatMap((service) => service.hosts);
+  const hosts = hostsBySlot(scenario);
   if (!blocked.some(isPair(hosts[flight.from] ?? '', hosts[flight.to] ?? ''))) return usual;
   const isMarked =
     blocked.some(flight.heading === 1 ? isPair(a, b) : isPair(b, a)) ||
     scenario.cuts.some(({ oneWay, fibres }) => oneWay && fibres.includes(id));
   if (!isMarked) return undefined;
   return flight.heading === 1 ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET;
+}
+
+/** A site forwards messages even while its replicas are down, but a hop from there would look as if they had sent it. */
+function leavesDownSite(
+  { fibre, heading }: FlightFrame,
+  { replicas }: Frame,
+  scenario: Scenario,
+): boolean {
+  if (replicas.every(({ up }) => up)) return false;
+  const from = scenario.fibres[fibre]![heading === 1 ? 'a' : 'b'];
+  const hosts = hostsBySlot(scenario);
+  const there = replicas.filter((_, slot) =>
+    scenario.hosts.some(({ id, site }) => site === from && id === hosts[slot]),
+  );
+  return there.length > 0 && there.every(({ up }) => !up);
 }
 
 export class MessageSample {
@@ -90,7 +108,7 @@ export class MessageSample {
         !held ||
         (flight.messageClass === 'copy' && this.now - ms - held.since > hopOf(held.flight));
       const lostAt = isHeld || isFree ? lossOf(flight, scenario, network) : undefined;
-      if (lostAt !== undefined)
+      if (lostAt !== undefined && (isHeld || !leavesDownSite(flight, frame, scenario)))
         lanes.set(lane, {
           flight,
           since: isHeld ? held.since : this.now - (isStill ? headStart(flight) : 0),
