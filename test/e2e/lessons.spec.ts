@@ -149,7 +149,7 @@ test('a lesson authored in the page can be played from its share link on a phone
     .getByRole('group', { name: 'रवि का पेमेंट?' })
     .getByRole('button', { name: 'पेमेंट हुआ' })
     .click();
-  await button(phone, 'रवि: ₹300 पेमेंट').click();
+  await button(phone, 'रवि: ₹300 का पेमेंट').click();
   await expect(text(phone, 'आपने सही कहा')).toBeVisible();
   await context.close();
 });

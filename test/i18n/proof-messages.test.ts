@@ -42,6 +42,7 @@ const ANY = {
   below: 180,
   sees: 100,
   shown: 500,
+  value: '₹500',
   told: 100,
   at: MICROS,
   lag: MICROS,

@@ -203,7 +203,7 @@ describe('whether a side of a partition has a majority depends only on its votin
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
     const { state, says } = pageOf(scenario, ['mumbai-delhi', 'delhi-kolkata']);
     expect(says).toMatch(
-      /^Network partition: (Mumbai, kolkata, Chennai and Bengaluru) are cut off\. \1 have no majority/,
+      /^Network partition: Mumbai, kolkata, Chennai and Bengaluru are cut off\. That side must refuse/,
     );
     expect(liveText(en, state)).toMatch(/^Mumbai, kolkata, Chennai and Bengaluru cut off\./);
     const { chips } = mapModel(en, state, [], false);

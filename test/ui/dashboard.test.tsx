@@ -302,7 +302,7 @@ test('latency matches the CLI’s p50 and p99, and opens exactly the answers tha
   });
   expect(screen.getByRole('dialog')).toHaveTextContent(`${availability.answered} requests`);
   const times = listed()
-    .map((text) => Number(/^Correct · ([\d.]+) ms/.exec(text)![1]))
+    .map((text) => Number(/^No anomaly found · ([\d.]+) ms/.exec(text)![1]))
     .toSorted((a, b) => a - b);
   const percentile = (share: number): string => millis(times[Math.ceil(share * times.length) - 1]!);
   expect([0.5, 0.99].map(percentile)).toEqual([latencyMs.p50, latencyMs.p99].map(millis));
@@ -314,6 +314,23 @@ test('without a partition, every place with the worst grade is named', async () 
   );
   await pausedAt(8000, { mode: 'cp', interventions: [{ kind: 'block', at: ms(2500), pairs }] });
   expect(row('Availability')).toHaveTextContent(/Nariman Point 0.*Worli 0/);
+});
+
+test('after the repair, “See why” begins with the user’s own lost payment', async () => {
+  const heal = { kind: 'heal', at: ms(8000), fibres: ISLAND } as const;
+  const interventions = [cut(ISLAND), pay(ms(6930), 'asha', 400), pay(ms(7270), 'ravi', 300), heal];
+  const house = await pausedAt(11_000, {
+    mode: 'ap',
+    settings: [{ path: 'traffic', value: 'light' }],
+    interventions,
+  });
+  expect(house.state().slice.outcomes.example).toMatchObject({
+    outcome: 'lostWrite',
+    record: { byHand: true },
+  });
+  click('See why');
+  const why = await find.dialog('See why');
+  expect(within(why).getAllByRole('paragraph')[0]).toHaveTextContent(/Asha|Ravi/);
 });
 
 test('“See why” explains the violation that the user caused, even if background traffic caused an earlier one', async () => {

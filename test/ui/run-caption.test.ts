@@ -56,8 +56,8 @@ const ONE_WAY = blockage(
 const bothPay = (at: number) => [pay(ms(at), 'asha', 400), pay(ms(at), 'ravi', 300)];
 
 test.each([
-  ['cp', 'One wallet, 5 replicas.'],
-  ['tunable', 'One wallet, 5 replicas.'],
+  ['cp', '15 customers, one wallet, 5 replicas.'],
+  ['tunable', '15 customers, one wallet, 5 replicas.'],
   ['ap', 'Replication lag causes stale reads.'],
 ] as const)('with nothing cut, the headline under %s is “%s”', (mode, expected) => {
   const { headline, outcomes } = play(mode, [])(8000);
@@ -146,7 +146,9 @@ test('timeouts at SERIAL are put down to contention, and plain reads end it', ()
   expect(play('tunable', [], { read: 'SERIAL', write: 'SERIAL' })(6000).line).toBe(
     en.caption.contendedReads,
   );
-  expect(play('tunable', [], { write: 'SERIAL' })(6000).headline).toBe('One wallet, 5 replicas.');
+  expect(play('tunable', [], { write: 'SERIAL' })(6000).headline).toBe(
+    '15 customers, one wallet, 5 replicas.',
+  );
 });
 
 test('crashes count against a side’s quorum', () => {

@@ -232,8 +232,7 @@ const written = (it: ValueNounsEn) => ({
   requests,
   list: 'Violations, each with its proof',
   lost: 'Lost writes: confirmed, then lost',
-  lostFirst: (p: { n: number; of: number }) =>
-    `Lost writes: the first ${count(p.n)} of ${count(p.of)}`,
+  lostSome: (p: { n: number; of: number }) => `Lost writes: ${count(p.n)} of ${count(p.of)}`,
   why: {
     'no-leader': (p: { place: string; have: number; of: number }) =>
       `${p.place} reaches ${p.have} of ${p.of} replicas, which is no majority. It refuses rather than guess.`,

@@ -181,7 +181,7 @@ const written = (it: ValueNounsHi): ProofMessages => {
     requests,
     list: 'Violations, har ek ke saboot ke saath',
     lost: 'Lost writes: confirm hue, phir kho gaye',
-    lostFirst: (p) => `Lost writes: ${count(p.of)} mein se pehle ${count(p.n)}`,
+    lostSome: (p) => `Lost writes: ${count(p.of)} mein se ${count(p.n)}`,
     why: {
       'no-leader': (p) =>
         `${p.place} ${p.of} mein se ${plural(p.have, 'replica')} tak pahunchta hai, yaani majority nahi hai. Andaaza lagane ke bajaye usne mana kar diya.`,

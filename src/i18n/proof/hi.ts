@@ -172,7 +172,7 @@ const written = (it: ValueNounsHi): ProofMessages => {
     requests,
     list: 'Violations, हर एक के सबूत के साथ',
     lost: 'Lost writes: कन्फ़र्म हुए, फिर खो गए',
-    lostFirst: (p) => `Lost writes: ${count(p.of)} में से पहले ${count(p.n)}`,
+    lostSome: (p) => `Lost writes: ${count(p.of)} में से ${count(p.n)}`,
     why: {
       'no-leader': (p) =>
         `${p.place} ${p.of} में से ${p.have} replica तक पहुँचता है, यानी majority नहीं है। अंदाज़ा लगाने के बजाय उसने मना कर दिया।`,

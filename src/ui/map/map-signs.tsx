@@ -80,16 +80,17 @@ function Flap({ box, value, room, middle, faded }: ValueProps & { readonly faded
 }
 
 function Word({ box, value: text, room, middle }: ValueProps) {
-  const size = Math.min(
-    Math.max(box.nameSize, 0.74 * box.valueSize),
-    (0.95 * room) / textWidth(text, 1),
-  );
+  const fitting = (0.95 * room) / textWidth(text, 1);
+  // A long word is condensed rather than set smaller than the name, so that it stays legible on a projector.
+  const size = Math.max(box.nameSize, Math.min(0.74 * box.valueSize, fitting));
   return (
     <text
       className="map-flap-word"
       x={box.rect.x + box.inset}
       y={middle + 0.36 * size}
       fontSize={size}
+      textLength={size > fitting ? 0.95 * room : undefined}
+      lengthAdjust="spacingAndGlyphs"
       aria-hidden="true"
     >
       {text}

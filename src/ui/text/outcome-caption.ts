@@ -142,7 +142,10 @@ export function healthyCaption(words: Messages, state: CaptionedRun): Headlined 
 
   const wallets = Object.keys(settings.initial).length;
   const line = restingLine(words, state);
-  if (wallets === 1) return [headline.oneWallet({ n: slice.keepers.length }), line];
+  const [n, clients] = [slice.keepers.length, scenario.crowd?.size ?? 0];
+  // Naming the other customers explains why the balance falls although neither phone has paid.
+  if (wallets === 1)
+    return [clients > 1 ? headline.sharedWallet({ clients, n }) : headline.oneWallet({ n }), line];
   return [
     scenario.crowd?.key === key ? headline.busiest({ n: wallets }) : headline.oneOf({ n: wallets }),
     line,

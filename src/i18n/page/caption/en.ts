@@ -12,6 +12,8 @@ export const en = {
   /** At most 40 characters, to fit one line. */
   headline: {
     oneWallet: (p: { n: number }) => `One wallet, ${plural(p.n, 'replica')}.`,
+    sharedWallet: (p: { clients: number; n: number }) =>
+      `${p.clients} customers, one wallet, ${plural(p.n, 'replica')}.`,
     busiest: (p: { n: number }) => `The busiest of ${p.n} wallets.`,
     oneOf: (p: { n: number }) => `The map shows one of ${p.n} wallets.`,
     lag: 'Replication lag causes stale reads.',

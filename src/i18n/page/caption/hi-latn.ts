@@ -5,6 +5,7 @@ import type { CaptionMessages } from './en.ts';
 export const hiLatn: CaptionMessages = {
   headline: {
     oneWallet: (p) => `Ek wallet, ${plural(p.n, 'replica')}.`,
+    sharedWallet: (p) => `${p.clients} customers, ek wallet, ${plural(p.n, 'replica')}.`,
     busiest: (p) => `${p.n} mein se sabse busy wallet.`,
     oneOf: (p) => `Map par ${p.n} mein se ek wallet hai.`,
     lag: 'Replication lag se stale reads.',

@@ -5,6 +5,7 @@ import type { CaptionMessages } from './en.ts';
 export const hi: CaptionMessages = {
   headline: {
     oneWallet: (p) => `एक वॉलेट, ${p.n} replica।`,
+    sharedWallet: (p) => `${p.clients} ग्राहक, एक वॉलेट, ${p.n} replica।`,
     busiest: (p) => `${p.n} में से सबसे व्यस्त वॉलेट।`,
     oneOf: (p) => `नक़्शे पर ${p.n} में से एक वॉलेट है।`,
     lag: 'Replication lag से stale read।',

@@ -3,7 +3,7 @@ type Write = { who: string; at: string };
 
 export const requests = {
   names: {
-    correct: 'Correct',
+    correct: 'No anomaly found',
     staleRead: 'Stale read',
     lostWrite: 'Lost write',
     otherAnomaly: 'Fits no single order',

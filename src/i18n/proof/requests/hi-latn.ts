@@ -2,7 +2,7 @@ import type { requests as en } from './en.ts';
 
 export const requests: typeof en = {
   names: {
-    correct: 'Sahi',
+    correct: 'Koi anomaly nahi mili',
     staleRead: 'Stale read',
     lostWrite: 'Lost write',
     otherAnomaly: 'Kisi order mein fit nahi',

@@ -2,7 +2,7 @@ import type { requests as en } from './en.ts';
 
 export const requests: typeof en = {
   names: {
-    correct: 'सही',
+    correct: 'कोई anomaly नहीं मिली',
     staleRead: 'Stale read',
     lostWrite: 'Lost write',
     otherAnomaly: 'किसी क्रम में फ़िट नहीं',

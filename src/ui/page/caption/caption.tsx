@@ -36,6 +36,7 @@ export function Caption() {
       data-headline={
         (!opening && (text.small !== null || text.main.length <= HEADLINE)) || undefined
       }
+      data-prompt={text.small === words.free.cutOne || undefined}
       data-told={opening && override !== null}
       aria-live="polite"
       aria-atomic="true"

@@ -88,6 +88,10 @@ function Why({ says: strings }: { readonly says: ProofMessages }) {
     const { slice, showWholeRun } = app.store.getState();
     return leadingViolation(slice, outcomesIn(slice, showWholeRun))?.at;
   });
+  // The caption may quote a lost write that no violation involves. The panel then begins with the lost writes.
+  const quoted = useApp(
+    ({ slice, showWholeRun }) => outcomesIn(slice, showWholeRun).example?.lost?.version,
+  );
   const lead = useRef<HTMLParagraphElement>(null);
   const shown = violations.find(({ at }) => at === chosen) ?? violations[0];
   if (!shown) {
@@ -105,12 +109,14 @@ function Why({ says: strings }: { readonly says: ProofMessages }) {
     setChosen(at);
     lead.current?.scrollIntoView({ block: 'nearest' });
   };
+  const isLossFirst = quoted !== undefined && !shown.operations.includes(quoted);
   return (
     <Panel title={words.verdict.seeWhy}>
+      {isLossFirst && <LostWrites told={data} />}
       <Proof told={data} violation={shown} lead={lead} />
       <PanelRow panel="ladder" />
       <MessagesRow about={shown} />
-      <LostWrites told={data} />
+      {!isLossFirst && <LostWrites told={data} />}
       {violations.length > 1 && <ViolationList told={data} shown={shown} choose={choose} />}
     </Panel>
   );
@@ -207,13 +213,15 @@ function LostWrites({
     return writer ? [{ write, writer }] : [];
   });
   if (lost.length === 0) return null;
-  const listed = lost.slice(0, MOST_LISTED);
+  const listed = lost
+    .toSorted((a, b) => Number(Boolean(b.writer.byHand)) - Number(Boolean(a.writer.byHand)))
+    .slice(0, MOST_LISTED);
   return (
     <>
       <h3>
         {listed.length === lost.length
           ? strings.lost
-          : strings.lostFirst({ n: listed.length, of: lost.length })}
+          : strings.lostSome({ n: listed.length, of: lost.length })}
       </h3>
       {listed.map(({ write, writer }) => (
         <p key={write.version}>
