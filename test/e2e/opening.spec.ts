@@ -188,7 +188,7 @@ for (const viewport of [
         await expect(on.earlyLanguage(visit, name)).toBeVisible();
       await expect(on.earlyLanguage(visit, 'English')).toBeChecked();
       await expect(on.earlySkip(visit)).toBeVisible();
-      await expect(page.locator('.map-coast').filter({ visible: true })).not.toHaveCount(0);
+      await expect(page.locator('.map-land').filter({ visible: true })).not.toHaveCount(0);
     });
   });
 }

@@ -83,14 +83,14 @@ test('outside the guided intro, a presentation remote steps forward and back thr
   await expect(play).toBeVisible();
   await page.keyboard.press('1');
   await expect(on.chip({ page }, 'south')).toBeVisible();
-  // Play on, then step back to the cut. The "viewing the past" banner must not cover the southern side's label.
+  // Play on, then step back to the cut.
   const time = page.locator('.time-line');
   const cutAt = (await time.getAttribute('aria-valuenow'))!;
   await play.click();
   await expect(time).not.toHaveAttribute('aria-valuenow', cutAt);
   await page.keyboard.press('PageUp');
   await expect(caption).toHaveText('Cut: South Mumbai.');
-  await expect(on.button({ page }, 'Back to now')).toBeVisible();
+  await expect(on.button({ page }, 'Return to now')).toBeVisible();
   await page.keyboard.press('r');
   await expect(on.chip({ page }, 'south')).toHaveCount(0);
   await page.locator('.toast').getByRole('button', { name: words.bar.undo }).click();

@@ -28,7 +28,7 @@ export const hiLatn: DashboardMessages = {
       p.answers === 1
         ? 'Ek hi jawab aaya hai, aur woh sahi hai.'
         : `Saare ${count(p.answers)} jawab ek order mein sahi baithte hain.`,
-    including: (p) => `inmein ${count(p.n)} ka pata repair ke baad chala`,
+    including: (p) => `inmein ${count(p.n)} request repair ke baad ki`,
     outside: 'Is window ke bahar run mein anomalies hain.',
     localReads: 'Local read: stale mumkin',
     idle: 'Traffic chalu kijiye, ya phone se kuch kijiye.',

@@ -1,5 +1,5 @@
 /** A popup that lists the replicas sharing a map label. It becomes interactive once the label is selected. */
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { Point } from '../../render/geometry.ts';
 import type { SignModel } from '../../render/map-model.ts';
 import type { MapLayout, SignBox } from '../../render/layout.ts';
@@ -99,13 +99,15 @@ export function CityCard({
   useEffect(() => {
     all.current?.querySelector('button')?.focus({ preventScroll: true });
   }, []);
+  // The listeners must outlive a render: one that is added again during a press never hears that press.
+  const dismiss = useEffectEvent(onDone);
   useEffect(() => {
     const outside = (event: PointerEvent): void => {
-      if (!(event.target instanceof Node && all.current?.contains(event.target))) onDone();
+      if (!(event.target instanceof Node && all.current?.contains(event.target))) dismiss();
     };
     // Escape must close the popup even when the focus is outside it, as can happen after a touch.
     const escape = (event: KeyboardEvent): void => {
-      if (event.key === 'Escape' && !all.current?.contains(document.activeElement)) onDone();
+      if (event.key === 'Escape' && !all.current?.contains(document.activeElement)) dismiss();
     };
     document.addEventListener('pointerdown', outside, true);
     document.addEventListener('keydown', escape, true);
@@ -113,7 +115,7 @@ export function CityCard({
       document.removeEventListener('pointerdown', outside, true);
       document.removeEventListener('keydown', escape, true);
     };
-  });
+  }, []);
   const corner = cornerOf(layout, box, copies.length * ROW.picked + 2 * PADDING);
   const back = (): void => {
     const own = document.activeElement

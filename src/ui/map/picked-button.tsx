@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import type { KeyboardEvent, RefObject } from 'react';
 import { beside } from '../../render/beside.ts';
 import { pointOnCable } from '../../render/cable-curve.ts';
@@ -84,15 +84,17 @@ function useMenuPosition(layout: MapLayout, at: Point | Rect) {
 }
 
 function useDismiss(menu: RefObject<HTMLElement | null>, onDone: () => void): void {
+  // The listeners must outlive a render: one that is added again during a press never hears that press.
+  const dismiss = useEffectEvent(onDone);
   useEffect(() => {
     const outside = (event: PointerEvent): void => {
-      if (event.target instanceof Node && !menu.current?.contains(event.target)) onDone();
+      if (event.target instanceof Node && !menu.current?.contains(event.target)) dismiss();
     };
     // Listen on the whole document, because after a tap the focus may be on the tapped element, outside the menu.
     const escape = (event: globalThis.KeyboardEvent): void => {
       if (event.key !== 'Escape' || menu.current?.contains(document.activeElement)) return;
       event.stopPropagation();
-      onDone();
+      dismiss();
     };
     document.addEventListener('pointerdown', outside, true);
     document.addEventListener('keydown', escape, true);
@@ -100,7 +102,7 @@ function useDismiss(menu: RefObject<HTMLElement | null>, onDone: () => void): vo
       document.removeEventListener('pointerdown', outside, true);
       document.removeEventListener('keydown', escape, true);
     };
-  });
+  }, [menu]);
 }
 
 /** Action menu for a map element. It ignores the emulated mouse events that follow the tap that opened it. */
