@@ -17,6 +17,7 @@ const WITHIN = 5;
 const NEAR = 0.1;
 
 const SIZES = [
+  { width: 1920, height: 1080 },
   { width: 1280, height: 720 },
   { width: 360, height: 640 },
 ] as const;

@@ -64,7 +64,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
       const { words } = visit;
       const text = PROOFS[language];
       await expect(consistency(visit)).toHaveAttribute('data-grade', 'bad');
-      const violation = await finding(visit).innerText();
+      const violation = (await finding(visit).textContent())!;
       await press(whyButton(visit));
       const panel = on.panel(visit);
       const [who, reader] = [personName(words, 'asha'), personName(words, 'ravi')];

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Change } from '../../src/engine/index.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-import { click, get } from './user.ts';
+import { click } from './user.ts';
 
 async function openFocusedOn(service: string, key: string): Promise<RenderedApp> {
   const house = await renderApp({ free: true });

@@ -86,11 +86,9 @@ function Word({ box, value: text, room, middle }: ValueProps) {
   return (
     <text
       className="map-flap-word"
-      x={box.rect.x + box.inset}
+      transform={`translate(${box.rect.x + box.inset}) scale(${Math.min(1, fitting / size)} 1)`}
       y={middle + 0.36 * size}
       fontSize={size}
-      textLength={size > fitting ? 0.95 * room : undefined}
-      lengthAdjust="spacingAndGlyphs"
       aria-hidden="true"
     >
       {text}

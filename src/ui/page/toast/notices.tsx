@@ -56,7 +56,8 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
   // Re-render when cuts, faults or the panel change, so that the toast moves clear of new labels and controls.
   useApp(useShallow(({ slice, panel }) => [slice.cuts, slice.faults, panel]));
   useLayoutEffect(() => {
-    if (place.current) positionToast(place.current);
+    // A toast that moved from under the pointer would lose the press on its button.
+    if (place.current && !over) positionToast(place.current);
   });
   useEffect(() => {
     if (held || !canAutoDismiss(notice)) return undefined;

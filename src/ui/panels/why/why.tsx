@@ -214,7 +214,7 @@ function LostWrites({
   });
   if (lost.length === 0) return null;
   const listed = lost
-    .toSorted((a, b) => Number(Boolean(b.writer.byHand)) - Number(Boolean(a.writer.byHand)))
+    .toSorted((a, b) => Number(b.writer.byHand) - Number(a.writer.byHand))
     .slice(0, MOST_LISTED);
   return (
     <>
