@@ -3,7 +3,7 @@ import { fragmentOf, openFreePlay, openRun, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
 import { row } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
-import { openFromMenu, openMenu } from './steps/page.ts';
+import { openFromMenu, openMenu, unfoldBar } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 const LANGUAGES = process.env['PROVE']
@@ -53,7 +53,13 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<vo
   ['the keyboard shortcuts', (page) => openFromMenu({ page }, 'Keys')],
   ['the timeline', (page) => page.keyboard.press('t')],
   ['the Share panel', (page) => page.getByRole('button', { name: 'Share' }).click()],
-  ['the playback speed panel', (page) => page.getByRole('button', { name: /^Speed/ }).click()],
+  [
+    'the playback speed panel',
+    async (page) => {
+      await unfoldBar({ page });
+      await page.getByRole('button', { name: /^Speed/ }).click();
+    },
+  ],
   ['the “See why” panel', (page) => page.getByRole('button', { name: 'See why' }).click()],
   [
     'the requests behind the anomalies',

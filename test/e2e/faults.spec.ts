@@ -5,6 +5,7 @@ import { en as words } from '../../src/i18n/en.ts';
 import { expectHash, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { draw, finger, loopAround, mouse, rendered } from './steps/strokes.ts';
+import { unfoldBar } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { dialog, sign } from './steps/elements.ts';
 
@@ -56,6 +57,7 @@ test('the fault panel applies each fault, and tells the user when repeating a fa
   const worli = { place: 'Worli' };
   await press(pause, hands.done.pause(worli), hands.nothing.pause(worli));
   await expect(sign(page, 'worli')).toHaveAccessibleName(/paused/);
+  await unfoldBar({ page });
   await bar(page, words.bar.undo).click();
   await expectToast(page, words.notices.undone({ what: hands.undone.pause(worli) }));
   await expect(sign(page, 'worli')).not.toHaveAccessibleName(/paused/);
@@ -185,6 +187,7 @@ test('tapping a replica or link on the map opens its fault menu @touch @prove', 
   await expectToast(page, 'A storm over');
   await expect(cable(page, 'harbour')).toHaveAttribute('data-strain', 'slow stormy');
   await expect(page.locator('.storm-disc')).toHaveCount(0);
+  await unfoldBar({ page });
   await bar(page, words.bar.undo).click();
   await expect(cable(page, 'harbour')).toHaveAttribute('data-strain', 'slow');
 });

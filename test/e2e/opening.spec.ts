@@ -36,7 +36,12 @@ const byTouch = (visit: Visit): OpeningActions => {
       await draw(await finger(page), line);
     },
     pay: () => tap(words.buttons.payAmount({ amount: 400 })),
-    rule: () => tap(words.rules.ap.name),
+    // The bar ignores the second tap of a double tap, and this one comes right after Next.
+    rule: () =>
+      expect(async () => {
+        await tap(words.rules.ap.name);
+        await expect(on.modeRadio(visit, 'ap')).toBeChecked({ timeout: 3000 });
+      }).toPass(),
     repair: () => tap(words.buttons.repairCables),
     end: () => tap(words.buttons.next),
     next: null,
