@@ -40,7 +40,7 @@ const byTouch = (visit: Visit): OpeningActions => {
     rule: () =>
       expect(async () => {
         await tap(words.rules.ap.name);
-        await expect(on.modeRadio(visit, 'ap')).toBeChecked({ timeout: 3000 });
+        await expect(on.caption(visit)).not.toContainText(words.opening.rule, { timeout: 3000 });
       }).toPass(),
     repair: () => tap(words.buttons.repairCables),
     end: () => tap(words.buttons.next),
