@@ -6,7 +6,7 @@ import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { personInitial, personName } from '../../../i18n/names.ts';
 import { OutcomeMark, ToolIcon } from '../../base/icons/icons.tsx';
 import { LiveMap } from '../map/map-wiring.tsx';
-import { useTicket, useTold } from '../phones/phone-parts.tsx';
+import { useTicket, useDisplayedPhone } from '../phones/phone-parts.tsx';
 import { useMoment } from '../../proof/use-moment.ts';
 import { Replaying } from '../../base/replaying.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../base/context.ts';
@@ -123,7 +123,7 @@ function PhoneLine({ phone, square }: { readonly phone: Phone; readonly square: 
   const words = useMessages();
   const run = useRunName().name;
   const ticket = useTicket(phone);
-  const { client, balance, shown } = useTold(phone);
+  const { client, balance, shown } = useDisplayedPhone(phone);
   const name = personName(words, client);
   const isFlow = useApp(hasFlows);
   const flow = useLazy(isFlow ? loadFlowPhone : null);

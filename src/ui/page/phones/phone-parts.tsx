@@ -28,7 +28,7 @@ export function useTicket({ last, shown }: PhoneState): Ticket | null {
 }
 
 /** Drops a phone's opening balance where traffic spends from the wallet at once, since it would contradict the map. */
-export function useTold(phone: PhoneState): PhoneState {
+export function useDisplayedPhone(phone: PhoneState): PhoneState {
   const isShared = useApp(({ scenario: { crowd } }) => crowd?.key === phone.key && crowd.size > 0);
   return isShared && phone.toldAt === 0
     ? { ...phone, balance: null, toldAt: null, outOfDateBy: null }

@@ -7,7 +7,7 @@ import { shownPhones } from '../../base/screen.ts';
 import { latestOf } from '../../text/use-flows.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
 import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
-import { ValueAge, ClientBadge, Balance, usePhone, useTold } from './phone-parts.tsx';
+import { ValueAge, ClientBadge, Balance, usePhone, useDisplayedPhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 
 /**
@@ -41,7 +41,7 @@ export function FlowRow({ phone, index, followed }: PhoneProps & { readonly foll
 }
 
 export function PhoneRow({ phone: known, index }: PhoneProps) {
-  const phone = useTold(known);
+  const phone = useDisplayedPhone(known);
   const words = useMessages();
   const { openPanel } = useActions();
   const { name, place, style, seconds, ticket, label } = usePhone(phone);
