@@ -42,6 +42,9 @@ test.each([
   ['store/run/a.ts', '../app/b.ts'],
   ['store/run/a.ts', 'react'],
   ['ui/map/a.ts', '../../worker/run/b.ts'],
+  ['features/learn/a.ts', '../teach/b.ts'],
+  ['features/learn/a.ts', '../../app/b.ts'],
+  ['kit/a.ts', '../features/learn/b.ts'],
   ['worker/client/a.ts', '../run/b.ts'],
   ['ui/protocols/raft/a.ts', '../dynamo/b.ts'],
 ])('the layering check reports a forbidden import: %s imports %s', (file, path) => {

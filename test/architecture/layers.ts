@@ -34,6 +34,8 @@ const UI = [
   'd3',
   'uqr',
 ];
+const SHARED_UI = ['text', 'protocols', 'map', 'proof', 'panels', 'page'];
+const FEATURE = [...UI, 'kit/', 'ui/base/', ...SHARED_UI.map((folder) => `ui/${folder}/`)];
 const CLI = [...ENGINE, 'history-io/', 'scenario-io/', 'share/', 'i18n/', 'report/', 'node:'];
 
 export const LAYERS: Readonly<Record<string, readonly string[]>> = {
@@ -119,9 +121,16 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     ['state', 'run', 'opening', 'compare', 'persistence', 'jobs', 'lesson', 'editor', 'app'],
     [...ENGINE, 'scenario-io/', 'share/', 'worker/', 'zustand/vanilla'],
   ),
-  ...ordered('ui', ['base', 'text', 'protocols', 'map', 'proof', 'panels', 'page', 'shell'], UI),
+  'ui/base/': UI,
+  'kit/': [...UI, 'ui/base/'],
+  ...ordered('ui', SHARED_UI, [...UI, 'ui/base/', 'kit/']),
+  'ui/page/panels.tsx': [...FEATURE, 'app/views.ts'],
+  // Features never import each other. What two of them need moves down.
+  'features/*/': FEATURE,
+  'app/': [...FEATURE, 'features/'],
+  'ui/shell/': [...FEATURE, 'features/', 'app/'],
   'ui/protocols/*/': [...UI, 'ui/base/', 'ui/text/', 'ui/protocols/*.ts', 'ui/protocols/*.tsx'],
-  '*.tsx': [...UI, 'ui/', 'worker/'],
+  '*.tsx': [...UI, 'app/', 'features/', 'ui/', 'worker/'],
 
   'build/': ['node:', 'vite', '@vitejs/plugin-react'],
   'cli/': [...CLI, '@valibot/to-json-schema', 'd3-dsv'],

@@ -2,7 +2,7 @@ import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { PANELS, descriptorOf } from '../../src/store/state/panels.ts';
 import { PANEL_KEYS } from '../../src/ui/base/commands.ts';
-import { loadPanelComponent } from '../../src/ui/panels/all.ts';
+import { loadPanelComponent } from '../../src/app/views.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { renderApp } from './render-app.tsx';
 

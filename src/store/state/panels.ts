@@ -15,58 +15,74 @@ export interface PanelDescriptor {
   readonly key?: string;
 }
 
-/** All panels, in menu order. `ui/panels/all.ts` gives each its component. */
+/** All panels, in menu order. `app/views.ts` gives each its component. */
 export const PANELS = {
+  // Pages, and the header's sheets
   systems: { place: 'destination' },
   learn: { place: 'destination' },
   decide: { place: 'destination' },
-  break: { place: 'change', freePlayOnly: true, modeless: true },
-  why: { place: 'look', ofOneRun: true },
-  feed: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },
-  'space-time': { freePlayOnly: true, ofOneRun: true, modeless: true, viewOf: 'feed' },
-  inspector: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },
-  measures: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },
-  ladder: { place: 'look', ofOneRun: true },
-  crowd: { place: 'change', freePlayOnly: true, modeless: true },
-  tunable: { place: 'change', ofOneRun: true },
-  elections: { place: 'change', freePlayOnly: true, ofOneRun: true },
-  mistakes: { place: 'change', freePlayOnly: true, ofOneRun: true, modeless: true },
   editor: { place: 'change', key: 'o' },
   open: { place: 'change' },
   operate: { place: 'test', ofOneRun: true, modeless: true },
-  incident: { ofOneRun: true, modeless: true, viewOf: 'operate' },
   laboratory: { place: 'test' },
   histories: { place: 'test' },
-  model: { place: 'test', ofOneRun: true },
   keys: { place: 'page', key: '?' },
   about: { place: 'page', ofOneRun: true },
-  time: { freePlayOnly: true, key: 't', modeless: true },
   more: {},
   share: {},
-  speed: {},
-  operations: { ofOneRun: true },
-  series: { ofOneRun: true, modeless: true },
-  card: {},
-  intro: {},
-  recap: {},
   interview: {},
   glossary: {},
   hall: {},
   maker: { freePlayOnly: true },
-  parts: {},
-  cells: {},
-  decisions: { ofOneRun: true, modeless: true },
-  grid: {},
-  switch: { place: 'change', freePlayOnly: true },
   cap: { place: 'look', ofOneRun: true, modeless: true },
-  system: { ofOneRun: true, modeless: true },
-  sliders: { ofOneRun: true, modeless: true },
+
+  // Inspect
+  why: { place: 'look', ofOneRun: true },
+  ladder: { place: 'look', ofOneRun: true },
+  operations: { ofOneRun: true },
+  inspector: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },
+  feed: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },
+  'space-time': { freePlayOnly: true, ofOneRun: true, modeless: true, viewOf: 'feed' },
+  measures: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },
+  series: { ofOneRun: true, modeless: true },
+  incident: { ofOneRun: true, modeless: true, viewOf: 'operate' },
   cases: { ofOneRun: true, modeless: true },
   bill: { ofOneRun: true, modeless: true, viewOf: 'cases' },
   payments: { ofOneRun: true, modeless: true },
+
+  // Changing the run
+  break: { place: 'change', freePlayOnly: true, modeless: true },
+  tunable: { place: 'change', ofOneRun: true },
+  elections: { place: 'change', freePlayOnly: true, ofOneRun: true },
+  crowd: { place: 'change', freePlayOnly: true, modeless: true },
+  switch: { place: 'change', freePlayOnly: true },
+  mistakes: { place: 'change', freePlayOnly: true, ofOneRun: true, modeless: true },
+  model: { place: 'test', ofOneRun: true },
+  sliders: { ofOneRun: true, modeless: true },
+  time: { freePlayOnly: true, key: 't', modeless: true },
+  speed: {},
+
+  // Parts of a system or lesson
+  system: { ofOneRun: true, modeless: true },
+  decisions: { ofOneRun: true, modeless: true },
+  grid: {},
+  card: {},
+  intro: {},
+  recap: {},
+  parts: {},
+  cells: {},
 } as const satisfies Record<string, PanelDescriptor>;
 
 export type PanelId = keyof typeof PANELS;
+
+/** Released ids whose view was merged into another. */
+const SUCCESSORS: Readonly<Record<string, PanelId>> = {};
+
+/** The view that a stored id opens today, or null if there never was one. */
+export function successorOf(id: string): PanelId | null {
+  if (Object.hasOwn(PANELS, id)) return id as PanelId;
+  return Object.hasOwn(SUCCESSORS, id) ? SUCCESSORS[id]! : null;
+}
 
 export const descriptorOf = (panel: PanelId): PanelDescriptor => PANELS[panel];
 

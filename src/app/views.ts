@@ -1,0 +1,125 @@
+/** Maps each panel to its component. A few are bundled with this file; the rest load on demand. */
+import type { ComponentType } from 'react';
+import type { PanelId } from '../store/state/state.ts';
+import { loadPanels, loadProof, loadShare } from '../i18n/catalogues.ts';
+import { AboutPanel } from '../ui/panels/about/about.tsx';
+import { KeysPanel } from '../ui/panels/keys/keys.tsx';
+import { MorePanel } from '../ui/panels/more/more.tsx';
+import { OpenPanel } from '../ui/panels/more/open.tsx';
+import { OperationsPanel } from '../ui/panels/operations/operations-panel.tsx';
+import { SharePanel } from '../ui/panels/share/share.tsx';
+import { SpeedPanel } from '../ui/panels/speed/speed.tsx';
+import { WhyPanel } from '../ui/panels/why/why.tsx';
+import { internalsPanel } from '../ui/panels/internals-panel.tsx';
+import { withPanelWords } from '../ui/panels/panel-words.tsx';
+
+/** A panel's component, or a function that fetches it when the panel opens. */
+type PanelSource = ComponentType | { readonly fetch: () => Promise<ComponentType> };
+
+const cases = {
+  fetch: async () => (await import('../ui/panels/cases/cases-panel.tsx')).CasesPanel,
+};
+const operate = {
+  fetch: async () => (await import('../ui/panels/operate/operate-panel.tsx')).OperatePanel,
+};
+const events = internalsPanel(
+  async () => (await import('../ui/panels/feed/events-panel.tsx')).EventsPanel,
+);
+
+const PANELS: Readonly<Record<PanelId, PanelSource>> = {
+  // Pages, and the header's sheets
+  about: withPanelWords(AboutPanel),
+  cap: { fetch: async () => (await import('../ui/panels/cap/cap-panel.tsx')).CapPanel },
+  histories: {
+    fetch: async () => (await import('../ui/panels/consistency/all.ts')).HistoriesPanel,
+  },
+  decide: { fetch: async () => (await import('../ui/panels/decide/decide-panel.tsx')).DecidePanel },
+  editor: { fetch: async () => (await import('../ui/panels/editor/editor-panel.tsx')).EditorPanel },
+  glossary: {
+    fetch: async () => (await import('../ui/panels/glossary/glossary-panel.tsx')).GlossaryPanel,
+  },
+  keys: withPanelWords(KeysPanel),
+  laboratory: {
+    fetch: async () =>
+      (await import('../ui/panels/laboratory/laboratory-panel.tsx')).LaboratoryPanel,
+  },
+  learn: { fetch: async () => (await import('../ui/panels/learn/all.ts')).LearnPanel },
+  interview: { fetch: async () => (await import('../ui/panels/learn/all.ts')).InterviewPanel },
+  hall: {
+    fetch: async () => (await import('../ui/panels/learn/classroom-panel.tsx')).ClassroomPanel,
+  },
+  maker: { fetch: async () => (await import('../ui/panels/learn/maker-panel.tsx')).MakerPanel },
+  more: withPanelWords(MorePanel),
+  open: withPanelWords(OpenPanel),
+  operate,
+  share: withPanelWords(SharePanel),
+  systems: {
+    fetch: async () => (await import('../ui/panels/systems/systems-panel.tsx')).SystemsPanel,
+  },
+
+  // Inspect
+  why: withPanelWords(WhyPanel),
+  ladder: {
+    fetch: async () => (await import('../ui/panels/consistency/all.ts')).ConsistencyModelsPanel,
+  },
+  operations: OperationsPanel,
+  inspector: internalsPanel(
+    async () => (await import('../ui/panels/inspector/inspector-panel.tsx')).InspectorPanel,
+  ),
+  feed: events,
+  'space-time': events,
+  measures: {
+    fetch: async () => (await import('../ui/panels/meters/measures-panel.tsx')).MeasuresPanel,
+  },
+  series: { fetch: async () => (await import('../ui/panels/series/series-panel.tsx')).SeriesPanel },
+  incident: operate,
+  cases,
+  bill: cases,
+  payments: {
+    fetch: async () => (await import('../ui/panels/payments/payments-panel.tsx')).PaymentsPanel,
+  },
+
+  // Changing the run
+  break: { fetch: async () => (await import('../ui/panels/faults/panel.tsx')).FaultsPanel },
+  tunable: { fetch: async () => (await import('../ui/panels/tunable/tunable.tsx')).TunablePanel },
+  elections: {
+    fetch: async () => (await import('../ui/panels/tunable/elections.tsx')).ElectionsPanel,
+  },
+  crowd: { fetch: async () => (await import('../ui/panels/maps/crowd-panel.tsx')).CrowdPanel },
+  switch: { fetch: async () => (await import('../ui/panels/switch/switch-panel.tsx')).SwitchPanel },
+  mistakes: { fetch: async () => (await import('../ui/panels/bugs/bugs-panel.tsx')).BugsPanel },
+  model: internalsPanel(
+    async () => (await import('../ui/panels/model/model-card-panel.tsx')).ModelCardPanel,
+  ),
+  sliders: {
+    fetch: async () => (await import('../ui/panels/sliders/sliders-panel.tsx')).SlidersPanel,
+  },
+  time: { fetch: async () => (await import('../ui/panels/timeline/time-panel.tsx')).TimePanel },
+  speed: SpeedPanel,
+
+  // Parts of a system or lesson
+  system: {
+    fetch: async () => (await import('../ui/panels/systems/system-panel.tsx')).SystemPanel,
+  },
+  decisions: {
+    fetch: async () => (await import('../ui/panels/decisions/decisions-panel.tsx')).DecisionsPanel,
+  },
+  grid: { fetch: async () => (await import('../ui/panels/grid/grid-panel.tsx')).GridPanel },
+  card: { fetch: async () => (await import('../ui/panels/learn/all.ts')).CardPanel },
+  intro: { fetch: async () => (await import('../ui/panels/learn/all.ts')).IntroPanel },
+  recap: { fetch: async () => (await import('../ui/panels/learn/all.ts')).RecapPanel },
+  parts: { fetch: async () => (await import('../ui/panels/learn/all.ts')).PartsPanel },
+  cells: { fetch: async () => (await import('../ui/panels/learn/all.ts')).CellsPanel },
+};
+
+export const BUNDLED_PANELS = (Object.keys(PANELS) as PanelId[]).filter(
+  (id) => !('fetch' in PANELS[id]),
+);
+
+/** Message catalogues that the main page also uses, preloaded with the panels. */
+export const SHARED_CATALOGUES = [loadPanels, loadProof, loadShare] as const;
+
+export async function loadPanelComponent(id: PanelId): Promise<ComponentType> {
+  const shows = PANELS[id];
+  return 'fetch' in shows ? shows.fetch() : shows;
+}
