@@ -2,12 +2,16 @@
 import type { ComponentType } from 'react';
 import type { PanelId } from '../store/state/state.ts';
 import { loadPanels, loadProof, loadShare } from '../i18n/catalogues.ts';
-import { AboutPanel } from '../ui/panels/about/about.tsx';
-import { KeysPanel } from '../ui/panels/keys/keys.tsx';
-import { MorePanel } from '../ui/panels/more/more.tsx';
+import { AboutPanel } from '../features/settings/about.tsx';
+import { KeysPanel } from '../features/settings/keys.tsx';
+import { ManualPanel } from '../features/settings/manual.tsx';
+import { SettingsPanel } from '../features/settings/settings.tsx';
+import { ToolsPage } from '../features/tools/tools-page.tsx';
+import { asPage } from '../kit/page.tsx';
+import { isPage } from '../store/state/destinations.ts';
 import { OpenPanel } from '../ui/panels/more/open.tsx';
 import { OperationsPanel } from '../ui/panels/operations/operations-panel.tsx';
-import { SharePanel } from '../ui/panels/share/share.tsx';
+import { SharePanel } from '../features/share/share.tsx';
 import { SpeedPanel } from '../ui/panels/speed/speed.tsx';
 import { WhyPanel } from '../ui/panels/why/why.tsx';
 import { internalsPanel } from '../ui/panels/internals-panel.tsx';
@@ -28,34 +32,36 @@ const events = internalsPanel(
 
 const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   // Pages, and the header's sheets
-  about: withPanelWords(AboutPanel),
-  cap: { fetch: async () => (await import('../ui/panels/cap/cap-panel.tsx')).CapPanel },
+  learn: { fetch: async () => (await import('../features/learn/index.ts')).LessonsPage },
+  cap: { fetch: async () => (await import('../features/learn/index.ts')).CapPage },
+  glossary: {
+    fetch: async () => (await import('../features/learn/glossary-page.tsx')).GlossaryPage,
+  },
+  interview: { fetch: async () => (await import('../features/learn/index.ts')).InterviewPage },
+  systems: {
+    fetch: async () => (await import('../features/systems/systems-page.tsx')).SystemsPage,
+  },
+  teach: { fetch: async () => (await import('../features/teach/teach-page.tsx')).TeachPage },
+  tools: ToolsPage,
+  decide: { fetch: async () => (await import('../ui/panels/decide/decide-panel.tsx')).DecidePanel },
+  operate: {
+    fetch: async () =>
+      withPanelWords((await import('../features/tools/operate-page.tsx')).OperatePage),
+  },
+  editor: { fetch: async () => (await import('../ui/panels/editor/editor-panel.tsx')).EditorPanel },
   histories: {
     fetch: async () => (await import('../ui/panels/consistency/all.ts')).HistoriesPanel,
   },
-  decide: { fetch: async () => (await import('../ui/panels/decide/decide-panel.tsx')).DecidePanel },
-  editor: { fetch: async () => (await import('../ui/panels/editor/editor-panel.tsx')).EditorPanel },
-  glossary: {
-    fetch: async () => (await import('../ui/panels/glossary/glossary-panel.tsx')).GlossaryPanel,
-  },
-  keys: withPanelWords(KeysPanel),
   laboratory: {
     fetch: async () =>
       (await import('../ui/panels/laboratory/laboratory-panel.tsx')).LaboratoryPanel,
   },
-  learn: { fetch: async () => (await import('../ui/panels/learn/all.ts')).LearnPanel },
-  interview: { fetch: async () => (await import('../ui/panels/learn/all.ts')).InterviewPanel },
-  hall: {
-    fetch: async () => (await import('../ui/panels/learn/classroom-panel.tsx')).ClassroomPanel,
-  },
-  maker: { fetch: async () => (await import('../ui/panels/learn/maker-panel.tsx')).MakerPanel },
-  more: withPanelWords(MorePanel),
   open: withPanelWords(OpenPanel),
-  operate,
   share: withPanelWords(SharePanel),
-  systems: {
-    fetch: async () => (await import('../ui/panels/systems/systems-panel.tsx')).SystemsPanel,
-  },
+  settings: withPanelWords(SettingsPanel),
+  keys: withPanelWords(KeysPanel),
+  manual: withPanelWords(ManualPanel),
+  about: withPanelWords(AboutPanel),
 
   // Inspect
   why: withPanelWords(WhyPanel),
@@ -105,7 +111,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
     fetch: async () => (await import('../ui/panels/decisions/decisions-panel.tsx')).DecisionsPanel,
   },
   grid: { fetch: async () => (await import('../ui/panels/grid/grid-panel.tsx')).GridPanel },
-  card: { fetch: async () => (await import('../ui/panels/learn/all.ts')).CardPanel },
+  maker: { fetch: async () => (await import('../ui/panels/learn/maker-panel.tsx')).MakerPanel },
   intro: { fetch: async () => (await import('../ui/panels/learn/all.ts')).IntroPanel },
   recap: { fetch: async () => (await import('../ui/panels/learn/all.ts')).RecapPanel },
   parts: { fetch: async () => (await import('../ui/panels/learn/all.ts')).PartsPanel },
@@ -121,5 +127,6 @@ export const SHARED_CATALOGUES = [loadPanels, loadProof, loadShare] as const;
 
 export async function loadPanelComponent(id: PanelId): Promise<ComponentType> {
   const shows = PANELS[id];
-  return 'fetch' in shows ? shows.fetch() : shows;
+  const view = 'fetch' in shows ? await shows.fetch() : shows;
+  return isPage(id) ? asPage(view) : view;
 }

@@ -28,12 +28,6 @@ export const loadBugMessages = catalogueLoader({
   hi: () => import('./bugs/hi.ts'),
 });
 
-export const loadCap = catalogueLoader({
-  en: () => import('./cap/en.ts'),
-  'hi-Latn': () => import('./cap/hi-latn.ts'),
-  hi: () => import('./cap/hi.ts'),
-});
-
 export const loadCity = catalogueLoader({
   en: () => import('./city/en.ts'),
   'hi-Latn': () => import('./city/hi-latn.ts'),

@@ -58,7 +58,7 @@ function offencesIn(file: string, code: string): string[] {
 }
 
 test('no UI, store or worker file has code specific to one case study', () => {
-  const files = SOURCE_FILES.filter(([file]) => /^(ui|store|worker)\//.test(file));
+  const files = SOURCE_FILES.filter(([file]) => /^(app|features|kit|ui|store|worker)\//.test(file));
   expect(files.length).toBeGreaterThan(100);
   expect(
     files.flatMap(([file, code]) => offencesIn(file, code).map((one) => `${file} ${one}`)),

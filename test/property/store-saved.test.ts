@@ -22,7 +22,6 @@ test('saved preferences round-trip through storage', () => {
     theme: fc.constantFrom('system', 'light', 'dark'),
     sound: fc.boolean(),
     singleKeys: fc.boolean(),
-    used: fc.constantFrom('', 'feed', 'feed measures'),
     showOtherMode: fc.boolean(),
     openingSeen: fc.boolean(),
     speed: fc.constantFrom(null, 1 / 25, 1 / 4, 1, 10, 100),

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseSync } from 'vite';
 import { describe, expect, it } from 'vitest';
 
-const UI = join(import.meta.dirname, '../../src/ui');
+const SOURCE = join(import.meta.dirname, '../../src');
 const TEXT_ATTRIBUTES = new Set(['aria-label', 'title', 'alt', 'placeholder', 'label']);
 
 interface Node {
@@ -36,7 +36,7 @@ function hardcodedText(code: string): string[] {
   return found;
 }
 
-const files = readdirSync(UI, { recursive: true, encoding: 'utf8' }).filter((file) =>
+const files = readdirSync(SOURCE, { recursive: true, encoding: 'utf8' }).filter((file) =>
   file.endsWith('.tsx'),
 );
 
@@ -51,6 +51,6 @@ describe('the check for hard-coded UI text', () => {
   });
 
   it.each(files)('finds no hard-coded text in %s', (file) => {
-    expect(hardcodedText(readFileSync(join(UI, file), 'utf8'))).toEqual([]);
+    expect(hardcodedText(readFileSync(join(SOURCE, file), 'utf8'))).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { en } from '../../src/i18n/card/en.ts';
-import { INTERVIEW_DEMOS, INTERVIEW_SYSTEMS } from '../../src/ui/panels/learn/interview-panel.tsx';
+import { INTERVIEW_DEMOS, INTERVIEW_SYSTEMS } from '../../src/features/learn/interview-page.tsx';
 
 const builtIn = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
 const named = [

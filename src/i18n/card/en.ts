@@ -1,7 +1,8 @@
 export const en = {
   card: {
-    title: 'C, A, P on one card',
-    means: 'The three terms, CP and AP, PACELC',
+    title: 'CAP explained',
+    properties: 'Three terms',
+    theorem: 'The theorem',
     letters: {
       C: [
         'Consistency',
@@ -135,12 +136,18 @@ export const en = {
     },
   },
   hall: {
-    title: 'For my class',
-    means: 'A talk of 10, 20 or 45 minutes, with a handout',
+    present: 'Present',
+    presentHint: 'Full screen, light and large. A clicker leads through it.',
+    subject: 'What to present',
+    current: 'What you have open',
+    opening: 'The introduction',
+    openingHint: 'One wallet, one partition',
+    talk: 'A talk with bets',
+    notes: 'Handout and notes',
+    own: 'Your own lesson',
     intro: 'CAP: three terms first',
     replicas: 'A database runs on several machines. Each keeps a replica: a copy of the data.',
     begin: 'Can a database guarantee all three?',
-    length: 'How long?',
     minutes: (p: { n: number }) => `${p.n} min`,
     how: 'Each bet appears with numbered options. Ask for a show of hands, and press the winning number if you like. The clicker alone shows the result and leads on.',
     before:

@@ -2,8 +2,9 @@ import type { CardMessages } from './en.ts';
 
 export const hiLatn: CardMessages = {
   card: {
-    title: 'C, A, P ek card par',
-    means: 'Teen terms, CP aur AP, PACELC',
+    title: 'CAP samjhiye',
+    properties: 'Teen terms',
+    theorem: 'Theorem',
     letters: {
       C: [
         'Consistency',
@@ -143,13 +144,19 @@ export const hiLatn: CardMessages = {
     },
   },
   hall: {
-    title: 'Meri class ke liye',
-    means: '10, 20 ya 45 minute ka lecture, handout ke saath',
+    present: 'Dikhaiye',
+    presentHint: 'Full screen, halka rang, bade akshar. Clicker se chalaiye.',
+    subject: 'Kya dikhana hai',
+    current: 'Jo abhi khula hai',
+    opening: 'Intro',
+    openingHint: 'Ek wallet, ek partition',
+    talk: 'Sawaalon wala lecture',
+    notes: 'Handout aur notes',
+    own: 'Aapka apna lesson',
     intro: 'CAP: pehle teen terms',
     replicas:
       'Database kai machines par chalta hai. Har machine par ek replica hai: data ki ek copy.',
     begin: 'Kya database teenon ki guarantee de sakta hai?',
-    length: 'Kitni der?',
     minutes: (p) => `${p.n} min`,
     how: 'Har sawaal screen par numbered options ke saath aata hai. Haath uthwaiye, aur chahein toh jeetne wale option ka number dabaiye. Nateeja dikhane aur aage badhne ke liye clicker kaafi hai.',
     before:

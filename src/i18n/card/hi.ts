@@ -2,8 +2,9 @@ import type { CardMessages } from './en.ts';
 
 export const hi: CardMessages = {
   card: {
-    title: 'C, A, P एक कार्ड पर',
-    means: 'तीन शब्द, CP और AP, PACELC',
+    title: 'CAP समझिए',
+    properties: 'तीन शब्द',
+    theorem: 'थ्योरम',
     letters: {
       C: [
         'Consistency',
@@ -128,12 +129,18 @@ export const hi: CardMessages = {
     },
   },
   hall: {
-    title: 'मेरी क्लास के लिए',
-    means: '10, 20 या 45 मिनट का लेक्चर, हैंडआउट के साथ',
+    present: 'दिखाइए',
+    presentHint: 'फ़ुल स्क्रीन, हल्का रंग, बड़े अक्षर। क्लिकर से चलाइए।',
+    subject: 'क्या दिखाना है',
+    current: 'जो अभी खुला है',
+    opening: 'इंट्रो',
+    openingHint: 'एक वॉलेट, एक partition',
+    talk: 'सवालों वाला लेक्चर',
+    notes: 'हैंडआउट और नोट्स',
+    own: 'आपका अपना पाठ',
     intro: 'CAP: पहले तीन शब्द',
     replicas: 'डेटाबेस कई मशीनों पर चलता है। हर मशीन पर एक replica है: डेटा की एक कॉपी।',
     begin: 'क्या डेटाबेस तीनों की गारंटी दे सकता है?',
-    length: 'कितनी देर?',
     minutes: (p) => `${p.n} मिनट`,
     how: 'हर सवाल स्क्रीन पर नंबर वाले विकल्पों के साथ आता है। हाथ उठवाइए, और चाहें तो जीतने वाले विकल्प का नंबर दबाइए। नतीजा दिखाने और आगे बढ़ने के लिए क्लिकर काफ़ी है।',
     before:

@@ -43,7 +43,7 @@ const forValueKind = (name: ValueKind) => {
 
 export const en = {
   ofKept: forValueKind,
-  title: 'Own system',
+  title: 'Build a topology',
   lead: 'What runs now stays until you press Run it. Nothing here leaves this device.',
   begin: {
     label: 'Begin with',

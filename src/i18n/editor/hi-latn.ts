@@ -41,7 +41,7 @@ const ofKept: EditorMessages['ofKept'] = (name) => {
 
 export const hiLatn: EditorMessages = {
   ofKept,
-  title: 'Apna system',
+  title: 'Topology banaiye',
   lead: 'Jo chal raha hai, woh “Chalaiye” dabane tak chalta rahega. Yahan ki koi cheez is device se bahar nahi jaati.',
   begin: {
     label: 'Shuruaat',

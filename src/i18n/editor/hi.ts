@@ -40,7 +40,7 @@ const ofKept: EditorMessages['ofKept'] = (name) => {
 
 export const hi: EditorMessages = {
   ofKept,
-  title: 'अपना सिस्टम',
+  title: 'Topology बनाइए',
   lead: 'जो चल रहा है, वह “चलाइए” दबाने तक चलता रहेगा। यहाँ की कोई चीज़ इस डिवाइस से बाहर नहीं जाती।',
   begin: {
     label: 'शुरुआत',

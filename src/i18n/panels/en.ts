@@ -4,13 +4,32 @@ import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
 const written = (it: ValueNounsEn) => ({
-  menu: {
-    replay: 'Replay the introduction',
-    used: 'Used last',
-    look: 'Look closer',
-    change: 'Change it',
-    test: 'Test it',
-    page: 'This page',
+  manual: [
+    {
+      task: 'Cut the network',
+      how: 'Drag across the cables, or tap one. Tap a replica to crash it. Undo takes back any action.',
+    },
+    {
+      task: 'Compare the modes',
+      how: 'CP, AP and Tunable replay the same actions. The button beside them sets quorums and timeouts.',
+    },
+    {
+      task: 'Find out why',
+      how: 'Press a number to see its requests. The magnifier in the bottom bar opens proofs, replicas and messages.',
+    },
+    {
+      task: 'Go back in time',
+      how: 'Drag the line at the bottom. Acting in the past starts a branch, and the old one stays.',
+    },
+    {
+      task: 'Keep and share',
+      how: 'Share gives a link to what is on screen, pictures and files. What you build stays on this device, under Tools, My work.',
+    },
+  ],
+  tested: {
+    label: 'System under test:',
+    show: 'Back to its run',
+    other: 'Choose another',
   },
   choices: {
     theme: 'Colours',
@@ -64,9 +83,6 @@ const written = (it: ValueNounsEn) => ({
     file: 'Open a scenario or a run as a file',
     fileMeans: 'A JSON file, as the command “simulate” reads it. It never leaves this device.',
     stays: 'What runs now stays until the new one has been read without errors.',
-  },
-  room: {
-    means: 'Full screen, light and large. A clicker leads through it.',
   },
   keys: {
     title: 'Keys',

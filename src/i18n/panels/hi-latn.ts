@@ -5,13 +5,32 @@ import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): PanelMessages => ({
-  menu: {
-    replay: 'Intro phir dekhiye',
-    used: 'Haal mein khole',
-    look: 'Aur paas se dekhiye',
-    change: 'Kuch badaliye',
-    test: 'Test kijiye',
-    page: 'Yeh page',
+  manual: [
+    {
+      task: 'Network kaatiye',
+      how: 'Cables ke aar-paar drag kijiye, ya kisi cable par tap kijiye. Replica ko crash karne ke liye us par tap kijiye. Har action Undo ho sakta hai.',
+    },
+    {
+      task: 'Modes compare kijiye',
+      how: 'CP, AP aur Tunable wahi actions dobara chalate hain. Quorum aur timeout unke paas wale button se badaliye.',
+    },
+    {
+      task: 'Wajah jaaniye',
+      how: 'Kisi number ko dabaiye, uski requests dikhengi. Saboot, replicas aur messages neeche ke lens wale button mein hain.',
+    },
+    {
+      task: 'Time mein peeche jaiye',
+      how: 'Neeche ki line drag kijiye. Peeche jaakar kuch karenge toh nayi branch banegi, aur purani bhi rahegi.',
+    },
+    {
+      task: 'Save aur share kijiye',
+      how: 'Jo screen par hai, uska link, picture aur file Share mein milte hain. Aap jo banate hain, woh isi device par Tools ke “Mera kaam” mein rehta hai.',
+    },
+  ],
+  tested: {
+    label: 'Is system ka test hoga:',
+    show: 'Iske run par lautiye',
+    other: 'Doosra chuniye',
   },
   choices: {
     theme: 'Theme',
@@ -64,9 +83,6 @@ const written = (it: ValueNounsHi): PanelMessages => ({
     file: 'Scenario ya run ki file kholiye',
     fileMeans: 'JSON file, jaise “simulate” command padhti hai. Yeh is device se bahar nahi jaati.',
     stays: 'Jab tak nayi file theek na ho, purana chalta rahega.',
-  },
-  room: {
-    means: 'Full screen, halka rang, bade akshar. Clicker se chalaiye.',
   },
   keys: {
     title: 'Keys',

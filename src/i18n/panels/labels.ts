@@ -28,25 +28,6 @@ export const PANEL_LABELS = {
       means: 'प्रोटोकॉल को ऐसे बग के साथ चलाइए जो असली सिस्टम में मिला है',
     },
   },
-  cap: {
-    en: { title: 'What C, A and P mean', means: 'Each with what this run shows of it' },
-    'hi-Latn': { title: 'C, A aur P ka matlab', means: 'Har ek, is run ki misaal ke saath' },
-    hi: { title: 'C, A और P का मतलब', means: 'हर एक, इस रन की मिसाल के साथ' },
-  },
-  histories: {
-    en: {
-      title: 'Check a history',
-      means: 'A file of what a system’s clients were told, or this run as one',
-    },
-    'hi-Latn': {
-      title: 'History jaanchiye',
-      means: 'Kisi system ke jawabon ki file, ya yahi run',
-    },
-    hi: {
-      title: 'हिस्ट्री जाँचिए',
-      means: 'किसी सिस्टम के जवाबों की फ़ाइल, या यही रन',
-    },
-  },
   ladder: {
     en: {
       title: 'Consistency models',
@@ -61,16 +42,20 @@ export const PANEL_LABELS = {
   decisions: { en: { title: 'Decisions' }, 'hi-Latn': { title: 'Faisle' }, hi: { title: 'फ़ैसले' } },
   editor: {
     en: {
-      title: 'Own system',
+      title: 'Build a topology',
       key: 'your own system',
       means: 'Your places, cables, machines, phones and faults',
     },
     'hi-Latn': {
-      title: 'Apna system',
+      title: 'Topology banaiye',
       key: 'apna system',
       means: 'Aapki jagahein, cables, machines, phones aur gadbadiyan',
     },
-    hi: { title: 'अपना सिस्टम', key: 'अपना सिस्टम', means: 'आपकी जगहें, केबल, मशीनें, फ़ोन और गड़बड़ियाँ' },
+    hi: {
+      title: 'Topology बनाइए',
+      key: 'Topology बनाइए',
+      means: 'आपकी जगहें, केबल, मशीनें, फ़ोन और गड़बड़ियाँ',
+    },
   },
   break: {
     en: { title: 'Break more', means: 'Crash, pause, block one way, slow down, a storm' },
@@ -91,16 +76,6 @@ export const PANEL_LABELS = {
       means: 'हर वोट, write, जवाब और गड़बड़ी; space-time diagram में भी',
     },
   },
-  decide: {
-    en: { title: 'Decide', means: 'Choose a consistency level for your own data centres' },
-    'hi-Latn': { title: 'Faisla', means: 'Apne data centres ke liye consistency level' },
-    hi: { title: 'फ़ैसला', means: 'अपने डेटा सेंटर के लिए consistency level' },
-  },
-  glossary: {
-    en: { title: 'Glossary', means: 'What each term means, and a run that shows it' },
-    'hi-Latn': { title: 'Glossary', means: 'Technical shabdon ka matlab, run ke saath' },
-    hi: { title: 'शब्दावली', means: 'तकनीकी शब्दों का मतलब, रन के साथ' },
-  },
   grid: {
     en: { title: 'Compare all' },
     'hi-Latn': { title: 'Sabki tulna' },
@@ -117,39 +92,15 @@ export const PANEL_LABELS = {
     },
     hi: { title: 'Replica inspector', means: 'किसी replica का log, वर्ज़न और hints, जैसे अभी हैं' },
   },
+  manual: {
+    en: { title: 'Manual' },
+    'hi-Latn': { title: 'Manual' },
+    hi: { title: 'मैनुअल' },
+  },
   keys: {
     en: { title: 'Keys', key: 'these keys' },
     'hi-Latn': { title: 'Keys', key: 'yahi keys' },
     hi: { title: 'कीबोर्ड', key: 'यही लिस्ट' },
-  },
-  laboratory: {
-    en: { title: 'Laboratory', means: 'Published numbers, measured again here while you watch' },
-    'hi-Latn': {
-      title: 'Laboratory',
-      means: 'Research papers ke numbers, yahin aapke saamne phir se naape gaye',
-    },
-    hi: { title: 'लैब', means: 'रिसर्च पेपर के नंबर, यहीं आपके सामने फिर से नापे गए' },
-  },
-  learn: {
-    en: { title: 'Learn', means: 'Short lessons: see it, bet on it, do it yourself' },
-    'hi-Latn': {
-      title: 'Seekhiye',
-      means: 'Chhote lessons: dekhiye, andaaza lagaiye, khud kijiye',
-    },
-    hi: { title: 'सीखिए', means: 'छोटे पाठ: देखिए, अंदाज़ा लगाइए, ख़ुद कीजिए' },
-  },
-  maker: {
-    en: { title: 'Ask something with it', means: 'A bet or a task on this run, as a link' },
-    'hi-Latn': {
-      title: 'Iske saath sawaal poochiye',
-      means: 'Is run par sawaal ya task, link ke roop mein',
-    },
-    hi: { title: 'इसके साथ सवाल पूछिए', means: 'इस रन पर सवाल या काम, लिंक के रूप में' },
-  },
-  operate: {
-    en: { title: 'Operate', means: 'Alerts, an incident report, a test battery, Break my system' },
-    'hi-Latn': { title: 'Operate', means: 'Alerts, incident report, tests, aur apna system todna' },
-    hi: { title: 'संचालन', means: 'अलर्ट, घटना की रिपोर्ट, टेस्ट, और अपना सिस्टम तोड़ना' },
   },
   crowd: {
     en: {
@@ -210,14 +161,6 @@ export const PANEL_LABELS = {
     en: { title: 'Switch mode mid-run', means: 'From this moment on, without a replay' },
     'hi-Latn': { title: 'Beech run mein mode badaliye', means: 'Isi pal se, bina replay ke' },
     hi: { title: 'चलते रन में mode बदलिए', means: 'इसी पल से, दोबारा चलाए बिना' },
-  },
-  systems: {
-    en: { title: 'Systems', means: 'Payments, station boards and likes, each in its own mode' },
-    'hi-Latn': {
-      title: 'Systems',
-      means: 'Payments, station boards aur likes, har ek ka apna mode',
-    },
-    hi: { title: 'सिस्टम', means: 'पेमेंट, स्टेशन के बोर्ड और लाइक, हर एक का अपना mode' },
   },
   time: {
     en: {

@@ -5,6 +5,15 @@ import type { ValueNounsEn } from '../datatypes/en.ts';
 
 const written = (it: ValueNounsEn) => ({
   title: 'Share this moment',
+  page: {
+    title: 'Share this page',
+    plain: 'The link opens this page. Your files and results are not in it.',
+    decision: 'The link holds your answers. Whoever opens it has them measured again.',
+    topology: 'The link runs the topology that you are building.',
+    tested: 'The link holds the system under test, without your targets and results.',
+    invalid: 'This topology has errors, so it has no link yet.',
+    save: 'Save as a file',
+  },
   name: 'Title, if you like',
   starts: 'It opens',
   start: {
@@ -79,7 +88,8 @@ const written = (it: ValueNounsEn) => ({
     file: 'Save the run as a file',
     history: 'The history: every request and its answer',
     historyMeans: 'To be checked here, or by other tools.',
-    openHistory: 'To the histories',
+    jsonl: 'Save as JSON lines',
+    edn: 'Save as EDN',
     failed: 'The browser could not make this file.',
   },
 

@@ -6,6 +6,15 @@ import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): ShareMessages => ({
   title: 'Yeh moment share kijiye',
+  page: {
+    title: 'Yeh page share kijiye',
+    plain: 'Link se yeh page khulega. Aapki files aur results usmein nahi hain.',
+    decision: 'Link mein aapke jawab hain. Kholne par sab dobara naapa jayega.',
+    topology: 'Link se wahi topology chalegi jo aap bana rahe hain.',
+    tested: 'Link mein test hone wala system hai; aapke targets aur results nahi.',
+    invalid: 'Is topology mein errors hain, isliye abhi link nahi ban sakta.',
+    save: 'File save kijiye',
+  },
   name: 'Title (zaroori nahi)',
   starts: 'Khulne par',
   start: {
@@ -77,7 +86,8 @@ const written = (it: ValueNounsHi): ShareMessages => ({
     file: 'Run ki file save kijiye',
     history: 'History: har request aur uska jawab',
     historyMeans: 'Yahan jaanchne ke liye, ya doosre tools ke liye.',
-    openHistory: 'Histories par jaiye',
+    jsonl: 'JSON lines mein save kijiye',
+    edn: 'EDN mein save kijiye',
     failed: 'Browser yeh file nahi bana paya.',
   },
 

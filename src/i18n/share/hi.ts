@@ -6,6 +6,15 @@ import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): ShareMessages => ({
   title: 'यह पल शेयर कीजिए',
+  page: {
+    title: 'यह पेज शेयर कीजिए',
+    plain: 'लिंक से यह पेज खुलेगा। आपकी फ़ाइलें और नतीजे उसमें नहीं हैं।',
+    decision: 'लिंक में आपके जवाब हैं। खोलने पर सब दोबारा नापा जाएगा।',
+    topology: 'लिंक से वही topology चलेगी जो आप बना रहे हैं।',
+    tested: 'लिंक में टेस्ट होने वाला सिस्टम है; आपके टारगेट और नतीजे नहीं।',
+    invalid: 'इस topology में एरर हैं, इसलिए अभी लिंक नहीं बन सकता।',
+    save: 'फ़ाइल सेव कीजिए',
+  },
   name: 'टाइटल (ज़रूरी नहीं)',
   starts: 'खुलने पर',
   start: {
@@ -75,7 +84,8 @@ const written = (it: ValueNounsHi): ShareMessages => ({
     file: 'रन की फ़ाइल सेव कीजिए',
     history: 'हिस्ट्री: हर रिक्वेस्ट और उसका जवाब',
     historyMeans: 'यहाँ जाँचने के लिए, या दूसरे टूल के लिए।',
-    openHistory: 'हिस्ट्री पर जाइए',
+    jsonl: 'JSON lines में सेव कीजिए',
+    edn: 'EDN में सेव कीजिए',
     failed: 'ब्राउज़र यह फ़ाइल नहीं बना पाया।',
   },
 

@@ -11,6 +11,7 @@ import { Director } from '../opening/director.ts';
 import type { OpenResult } from '../persistence/documents.ts';
 import { firstState, freshStart } from './fresh.ts';
 import { withLockGuard } from './guarded.ts';
+import { followPage } from './follow-page.ts';
 import { wantsWholeRun } from './follow-window.ts';
 import { IdlePause } from './idle-pause.ts';
 import { freshCheckpoint } from '../run/initial.ts';
@@ -73,6 +74,7 @@ class Application implements App {
     this.reducedMotion = ports.reducedMotion;
     this.autosave = autosave;
     this.store = createStore<State>(() => firstState(autosave, ports));
+    followPage(this.store);
     const reports = {
       onRefusal: (refusal: InterventionRefusal): void => this.interventions.refused(refusal),
       onIntervened: (): void => this.interventions.applied(),
@@ -182,12 +184,13 @@ class Application implements App {
     // Skip this tick if the browser needs time to paint a newly selected run, or if the tab was hidden or stalled.
     if (this.replays.prefetch?.paints() || elapsedMs > GAP_MS) return;
     const limits = { ...this.director.limits(), ...this.comparisons?.limits() };
-    this.session.tick(elapsedMs, { ...limits, hold: limits.hold || this.drawing });
+    const hold = limits.hold || this.drawing || this.state.page !== null;
+    this.session.tick(elapsedMs, { ...limits, hold });
     this.comparisons?.tick(elapsedMs);
     if (!this.drawing) this.director.tick(elapsedMs);
     this.linkRestore.check();
     this.replays.tick(elapsedMs);
-    this.idle.tick(elapsedMs);
+    if (this.state.page === null) this.idle.tick(elapsedMs);
     if (this.state.openingStep === 'end') this.openingSeen = true;
     this.sinceSaveMs += elapsedMs;
     // When paused, delay saving until the run's trace hash is known, because the URL includes it.
@@ -383,7 +386,10 @@ class Application implements App {
           }
         }),
       showRun: (run, at) => this.replays.show('run', { run, parked: [] }, at, { keep: false }),
-      openRun: (run, at) => this.replays.show('run', { run, parked: [] }, at),
+      openRun: (run, at) => {
+        if (this.state.page !== null) this.patch({ panel: null });
+        this.replays.show('run', { run, parked: [] }, at);
+      },
       openFile: (text) => this.features.with(({ openText }) => this.run(openText(text))),
       openTextFile: async (file) => {
         const features = await this.features.fetch();

@@ -20,6 +20,5 @@ export const preferenceActions = ({
   setSound: (sound) => choose({ sound }),
   setSingleKeys: (singleKeys) => choose({ singleKeys }),
   setShowOtherMode: (showOtherMode) => choose({ showOtherMode }),
-  setUsed: (used) => choose({ used }),
   setReducedMotion: wishMotion,
 });

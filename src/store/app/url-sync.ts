@@ -1,5 +1,5 @@
 import type { App } from '../state/app.ts';
-import { PAGES, PLAYGROUNDS, isPage, pageIn } from '../state/destinations.ts';
+import { PAGES, PLAYGROUNDS, pageIn } from '../state/destinations.ts';
 import type { PagePanel } from '../state/destinations.ts';
 import type { AppPorts } from './ports.ts';
 import { syncHistoryEntry, replaceEntryUrl, pushRunEntry, visitPage } from './browser-history.ts';
@@ -42,17 +42,15 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
 }
 
 /**
- * Keeps the browser history in sync with the current run and the open full-page panel. `ready` defers a callback until
+ * Keeps the browser history in sync with the current run and the open page. `ready` defers a callback until
  * the app can open share links.
  */
 export function followHistory(app: App, ready: (then: () => void) => void): void {
   const { store, actions } = app;
   let restoring = false;
-  store.subscribe(({ panel, embedded }, before) => {
-    if (restoring || embedded || panel === before.panel) return;
-    // Only full-page panels change the URL; the others open as overlays.
-    if (panel !== null && !isPage(panel)) return;
-    if (panel !== pageIn(location.search)) visitPage(urlOf(panel));
+  store.subscribe(({ page, embedded }, before) => {
+    if (restoring || embedded || page === before.page) return;
+    if (page !== pageIn(location.search)) visitPage(urlOf(page));
   });
   const restore = (run: () => void, page: PagePanel | null): void => {
     restoring = true;

@@ -54,5 +54,5 @@ export const stopsOf = (talk: number): readonly Stop[] => talkRows(talk).flatMap
  * The panel to open after the last lesson. `talk` is the classroom presentation's length in minutes, or 0 if there is
  * none.
  */
-export const closingPanel = (lesson: Lesson, talk: number): 'recap' | 'card' =>
-  talk === 0 && lesson === BEGINNER_PATH.at(-1) ? 'recap' : 'card';
+export const closingPanel = (lesson: Lesson, talk: number): 'recap' | 'cap' =>
+  talk === 0 && lesson === BEGINNER_PATH.at(-1) ? 'recap' : 'cap';

@@ -26,7 +26,6 @@ export interface Saved {
   readonly theme: Theme;
   readonly sound: boolean;
   readonly singleKeys: boolean;
-  readonly used: string;
   readonly showOtherMode: boolean;
   readonly openingSeen: boolean;
   /** Chosen playback speed in simulated seconds per real second; null means Auto. */
@@ -49,7 +48,6 @@ export const NOTHING_SAVED: Saved = {
   theme: 'system',
   sound: false,
   singleKeys: true,
-  used: '',
   showOtherMode: true,
   openingSeen: false,
   speed: null,
@@ -77,7 +75,6 @@ export function readSaved(storage: Storage): Saved {
       theme: THEMES.includes(data['theme']) ? (data['theme'] as Theme) : 'system',
       sound: flag('sound'),
       singleKeys: flag('singleKeys'),
-      used: typeof data['used'] === 'string' ? data['used'] : '',
       showOtherMode: flag('showOtherMode'),
       openingSeen: flag('openingSeen'),
       speed: isSpeed(data['speed']) ? data['speed'] : null,
@@ -159,8 +156,8 @@ export function mergeSaved(stored: Saved, before: Saved, now: Saved): Saved {
 }
 
 export function savedFrom(state: State, openingSeen: boolean, fragment: string | null): Saved {
-  const { language, theme, sound, singleKeys, used, showOtherMode, playhead } = state;
+  const { language, theme, sound, singleKeys, showOtherMode, playhead } = state;
   const speed = state.speed.auto ? null : state.speed.factor;
-  const choices = { language, theme, sound, singleKeys, used, showOtherMode };
+  const choices = { language, theme, sound, singleKeys, showOtherMode };
   return { ...choices, openingSeen, speed, fragment, playhead };
 }

@@ -1,6 +1,7 @@
+import { descriptorOf } from './panels.ts';
 import type { PanelId, State } from './state.ts';
 
-/** Panels that act as pages, mapped to their query parameter. Each gets a browser history entry. */
+/** The full pages, mapped to their query parameter. Each gets a browser history entry. */
 export const PAGES = {
   systems: 'systems',
   learn: 'learn',
@@ -8,6 +9,12 @@ export const PAGES = {
   decide: 'decide',
   laboratory: 'lab',
   glossary: 'glossary',
+  cap: 'cap',
+  interview: 'interview',
+  teach: 'teach',
+  tools: 'tools',
+  editor: 'build',
+  histories: 'check',
 } as const;
 export type PagePanel = keyof typeof PAGES;
 
@@ -17,6 +24,15 @@ export type Playground = keyof typeof PLAYGROUNDS;
 
 export const isPage = (panel: PanelId | null): panel is PagePanel =>
   panel !== null && panel in PAGES;
+
+export const LEARN_PAGES = ['learn', 'cap', 'glossary', 'interview'] as const;
+export const TOOL_PAGES = ['decide', 'operate', 'editor', 'histories', 'laboratory'] as const;
+
+/** The page that is on screen once `panel` has opened, if `page` was before. Null stands for the run. */
+export function pageBehind(panel: PanelId | null, page: PagePanel | null): PagePanel | null {
+  if (panel === null || isPage(panel)) return panel;
+  return descriptorOf(panel).overPage ? page : null;
+}
 
 function namedIn<Id extends string>(search: string, all: Readonly<Record<Id, string>>): Id | null {
   const query = new URLSearchParams(search);

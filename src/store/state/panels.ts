@@ -1,9 +1,6 @@
 export interface PanelDescriptor {
-  /**
-   * The section of the More menu that lists this panel, if any. The 'destination' section is shown only when the page
-   * header is hidden.
-   */
-  readonly place?: 'destination' | 'page' | 'look' | 'change' | 'test';
+  /** Set if the panel opens above a page. Any other panel is about the run, and returns to it. */
+  readonly overPage?: true;
   /** Set if the button that opens the panel is hidden during the guided intro. */
   readonly freePlayOnly?: true;
   /** Set if, in the side-by-side view, the panel describes only the run from which it was opened. */
@@ -15,35 +12,36 @@ export interface PanelDescriptor {
   readonly key?: string;
 }
 
-/** All panels, in menu order. `app/views.ts` gives each its component. */
+/** Every page, sheet and tab. `app/views.ts` gives each its component. */
 export const PANELS = {
   // Pages, and the header's sheets
-  systems: { place: 'destination' },
-  learn: { place: 'destination' },
-  decide: { place: 'destination' },
-  editor: { place: 'change', key: 'o' },
-  open: { place: 'change' },
-  operate: { place: 'test', ofOneRun: true, modeless: true },
-  laboratory: { place: 'test' },
-  histories: { place: 'test' },
-  keys: { place: 'page', key: '?' },
-  about: { place: 'page', ofOneRun: true },
-  more: {},
-  share: {},
-  interview: {},
+  learn: {},
+  cap: {},
   glossary: {},
-  hall: {},
-  maker: { freePlayOnly: true },
-  cap: { place: 'look', ofOneRun: true, modeless: true },
+  interview: {},
+  systems: {},
+  teach: {},
+  tools: {},
+  decide: {},
+  operate: {},
+  editor: { key: 'o' },
+  histories: {},
+  laboratory: {},
+  open: {},
+  share: { overPage: true },
+  settings: { overPage: true },
+  keys: { overPage: true, key: '?' },
+  manual: { overPage: true },
+  about: { overPage: true, ofOneRun: true },
 
   // Inspect
-  why: { place: 'look', ofOneRun: true },
-  ladder: { place: 'look', ofOneRun: true },
+  why: { ofOneRun: true },
+  ladder: { ofOneRun: true },
   operations: { ofOneRun: true },
-  inspector: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },
-  feed: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },
+  inspector: { freePlayOnly: true, ofOneRun: true, modeless: true },
+  feed: { freePlayOnly: true, ofOneRun: true, modeless: true },
   'space-time': { freePlayOnly: true, ofOneRun: true, modeless: true, viewOf: 'feed' },
-  measures: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },
+  measures: { freePlayOnly: true, ofOneRun: true, modeless: true },
   series: { ofOneRun: true, modeless: true },
   incident: { ofOneRun: true, modeless: true, viewOf: 'operate' },
   cases: { ofOneRun: true, modeless: true },
@@ -51,13 +49,13 @@ export const PANELS = {
   payments: { ofOneRun: true, modeless: true },
 
   // Changing the run
-  break: { place: 'change', freePlayOnly: true, modeless: true },
-  tunable: { place: 'change', ofOneRun: true },
-  elections: { place: 'change', freePlayOnly: true, ofOneRun: true },
-  crowd: { place: 'change', freePlayOnly: true, modeless: true },
-  switch: { place: 'change', freePlayOnly: true },
-  mistakes: { place: 'change', freePlayOnly: true, ofOneRun: true, modeless: true },
-  model: { place: 'test', ofOneRun: true },
+  break: { freePlayOnly: true, modeless: true },
+  tunable: { ofOneRun: true },
+  elections: { freePlayOnly: true, ofOneRun: true },
+  crowd: { freePlayOnly: true, modeless: true },
+  switch: { freePlayOnly: true },
+  mistakes: { freePlayOnly: true, ofOneRun: true, modeless: true },
+  model: { ofOneRun: true },
   sliders: { ofOneRun: true, modeless: true },
   time: { freePlayOnly: true, key: 't', modeless: true },
   speed: {},
@@ -66,7 +64,7 @@ export const PANELS = {
   system: { ofOneRun: true, modeless: true },
   decisions: { ofOneRun: true, modeless: true },
   grid: {},
-  card: {},
+  maker: { freePlayOnly: true },
   intro: {},
   recap: {},
   parts: {},
@@ -76,7 +74,11 @@ export const PANELS = {
 export type PanelId = keyof typeof PANELS;
 
 /** Released ids whose view was merged into another. */
-const SUCCESSORS: Readonly<Record<string, PanelId>> = {};
+const SUCCESSORS: Readonly<Record<string, PanelId>> = {
+  card: 'cap',
+  hall: 'teach',
+  more: 'settings',
+};
 
 /** The view that a stored id opens today, or null if there never was one. */
 export function successorOf(id: string): PanelId | null {

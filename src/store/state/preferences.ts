@@ -8,8 +8,6 @@ export interface Preferences {
   readonly reducedMotion: boolean;
   readonly sound: boolean;
   readonly singleKeys: boolean;
-  /** Space-separated ids of the panels most recently opened from the More menu, newest first. */
-  readonly used: string;
   /** If true, the dashboard's charts also show the same run under another consistency mode. */
   readonly showOtherMode: boolean;
   /** True in presenter view, where the guided intro advances only on the presenter's key press. */
@@ -24,6 +22,5 @@ export interface PreferenceActions {
   readonly setSound: (on: boolean) => void;
   readonly setSingleKeys: (on: boolean) => void;
   readonly setShowOtherMode: (on: boolean) => void;
-  readonly setUsed: (panels: string) => void;
   readonly setReducedMotion: (on: boolean) => void;
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useCloseOutside } from './use-close-outside.ts';
 import './dropdown.css';
 
-/** A button that reveals further controls. Pressing a button among them closes it; changing a field does not. */
+/** A button that reveals further controls. Pressing a button or link among them closes it; changing a field does not. */
 export function Dropdown(props: {
   readonly className: string;
   readonly label: ReactNode;
@@ -29,7 +29,7 @@ export function Dropdown(props: {
           className="dropdown-list"
           role="presentation"
           onClick={({ target }) => {
-            if (!(target instanceof Element && target.closest('button'))) return;
+            if (!(target instanceof Element && target.closest('a, button'))) return;
             button.current?.focus();
             setOpen(false);
           }}

@@ -100,7 +100,7 @@ function relink(): void {
   const screens = new Map<Element | null, HTMLElement[]>();
   for (const one of document.querySelectorAll<HTMLElement>('[data-term]')) {
     const { term } = one.dataset;
-    const within = one.closest('dialog, details');
+    const within = one.closest('dialog, details, .page');
     const earlier = screens.get(within) ?? [];
     const isRepeat = earlier.some((it) => it.dataset['term'] === term && isShown(it));
     screens.set(within, [...earlier, one]);

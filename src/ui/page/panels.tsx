@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ComponentType } from 'react';
+import { isPage } from '../../store/state/destinations.ts';
 import { panelOf } from '../../store/state/panels.ts';
 import { focusOf } from '../../store/run/focus.ts';
 import type { PanelId, State } from '../../store/state/state.ts';
@@ -20,7 +21,7 @@ import { verdictBoard } from './verdict/verdict-place.tsx';
 const loads = new Map<PanelId, Load<ComponentType>>();
 
 /** Returns a panel's cached loader. Most panels are in one chunk, because users tend to open several. */
-function loadOf(id: PanelId): Load<ComponentType> {
+export function loadOf(id: PanelId): Load<ComponentType> {
   const load =
     loads.get(id) ?? (async () => (await import('../../app/views.ts')).loadPanelComponent(id));
   loads.set(id, load);
@@ -51,7 +52,9 @@ function useFocusBack(closed: boolean): void {
   useEffect(
     () =>
       app.store.subscribe((now, before) => {
-        if (before.panel === null && now.panel !== null) opener.current = document.activeElement;
+        if (now.page !== before.page) opener.current = null;
+        else if (before.panel === before.page && now.panel !== before.panel)
+          opener.current = document.activeElement;
       }),
     [app],
   );
@@ -72,17 +75,6 @@ function usePanelStack(panel: PanelId | null): PanelStack {
   return stack;
 }
 
-/** Preloads the case study page while the gallery is open, as the user is likely to open one next. */
-function usePreloadSystemPage(panel: PanelId | null): void {
-  const { words, language } = useShell();
-  useEffect(() => {
-    if (panel !== 'systems') return;
-    void import('./system/fetch-system.ts')
-      .then(({ fetchSystem }) => fetchSystem({ words, language }))
-      .catch(() => undefined);
-  }, [panel, words, language]);
-}
-
 /**
  * Returns the panel to show. The `why` panel explains violations only for registers and CRDTs. For other data types,
  * the `cases` panel opens in its place.
@@ -94,11 +86,10 @@ function shownPanel({ panel, scenario }: State): PanelId | null {
 }
 
 export function PanelHost() {
-  const panel = useApp(shownPanel);
-  usePreloadSystemPage(panel);
+  const panel = useApp((state) => (isPage(state.panel) ? null : shownPanel(state)));
   const stack = usePanelStack(panel);
   // Restore the focus once the panel is closed and the map is no longer showing a past violation (`moment`).
-  useFocusBack(useApp((state) => state.panel === null && state.moment === null));
+  useFocusBack(useApp((state) => state.panel === state.page && state.moment === null));
   if (panel === null) return null;
   return (
     <PanelStackContext value={stack}>

@@ -4,7 +4,6 @@ import { descriptorOf } from '../../store/state/panels.ts';
 import type { PanelId } from '../../store/state/state.ts';
 import { useApp, useShell } from '../base/context.ts';
 import { RowButton } from '../base/buttons.tsx';
-import { isRemembered, remember } from './recent-panels.ts';
 
 function openInspector({ store, actions }: App): void {
   const { inspected, slice, scenario } = store.getState();
@@ -19,7 +18,6 @@ export function PanelRow(props: { readonly panel: PanelId; readonly open?: () =>
   if (descriptorOf(panel).freePlayOnly && opening) return null;
   const { title, means } = panelLabel(panel, language);
   const open = () => {
-    if (isRemembered(panel)) remember(app, panel);
     if (props.open) props.open();
     else if (panel === 'inspector') openInspector(app);
     else app.actions.openPanel(panel);

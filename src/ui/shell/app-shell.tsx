@@ -1,12 +1,14 @@
 import { createElement, useCallback, useEffect, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import { Bar } from '../page/bar/bar.tsx';
 import { Caption } from '../page/caption/caption.tsx';
 import { DashboardPlace } from '../page/dashboard/dashboard-place.tsx';
 import { loadComparisonView } from '../page/compare/load-comparison.ts';
 import { Live } from '../page/live/live.tsx';
-import { Header } from '../page/navigation/header.tsx';
+import { Header } from '../../app/header/header.tsx';
+import { PageHost } from '../../app/page-host.tsx';
 import { ModeRow } from '../page/mode/mode.tsx';
 import { MapSwitch } from '../page/navigation/map-switch.tsx';
 import { PanelHost } from '../page/panels.tsx';
@@ -38,12 +40,14 @@ import './landscape.css';
 export function AppShell(props: { readonly shell: ShellContext; readonly map: ReactNode }) {
   const { map } = props;
   const shell = useNames(useFocusedShell(useWithSystem(props.shell)));
+  const showsRun = useStore(shell.app.store, ({ page }) => page === null);
   return (
     <Shell value={shell}>
-      <BugBannerSlot />
+      {showsRun && <BugBannerSlot />}
       <Header />
-      <SharedLinkSlot />
-      <MainArea map={map} />
+      {showsRun && <SharedLinkSlot />}
+      <MainArea map={map} hidden={!showsRun} />
+      <PageHost />
       <PanelHost />
       <TermPlace />
       <Live />
@@ -178,7 +182,7 @@ function revealedParts({ openingStep, facts }: State): {
   };
 }
 
-function MainArea({ map }: { readonly map: ReactNode }) {
+function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: boolean }) {
   const words = useMessages();
   const { still, wordless, system } = useShell();
   const beat = useApp((state) => state.openingStep);
@@ -207,6 +211,7 @@ function MainArea({ map }: { readonly map: ReactNode }) {
   return (
     <main
       className="stage"
+      hidden={hidden}
       data-opening={beat === null ? undefined : ''}
       data-beat={beat ?? 'free'}
       data-live={isLive ? '' : undefined}
@@ -237,7 +242,7 @@ function MainArea({ map }: { readonly map: ReactNode }) {
           </section>
         </>
       )}
-      <Toast />
+      {!hidden && <Toast />}
       {lesson ? <lesson.LessonBar /> : <Bar />}
       {/* The prerendered maps come last in the HTML, so that on a slow connection the text appears first. */}
       {still === true && place}

@@ -14,7 +14,7 @@ export const en = {
     beside: 'Side by side',
     share: 'Share',
     again: 'Start again',
-    more: 'More',
+    settings: 'Settings',
   },
   traffic: {
     label: 'Traffic',

@@ -15,7 +15,7 @@ export const hiLatn: ControlMessages = {
     beside: 'Saath-saath',
     share: 'Share',
     again: 'Phir se shuru',
-    more: 'More',
+    settings: 'Settings',
   },
   traffic: {
     label: 'Traffic',

@@ -15,7 +15,7 @@ export const hi: ControlMessages = {
     beside: 'साथ-साथ',
     share: 'शेयर',
     again: 'फिर से शुरू',
-    more: 'मेन्यू',
+    settings: 'सेटिंग',
   },
   traffic: {
     label: 'ट्रैफ़िक',

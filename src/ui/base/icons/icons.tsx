@@ -178,6 +178,7 @@ export type ToolKind =
   | 'together'
   | 'end'
   | 'share'
+  | 'settings'
   | 'more'
   | 'close'
   | 'down'
@@ -214,6 +215,12 @@ const TOOLS: Readonly<Record<ToolKind, ReactNode>> = {
   end: <path d="M16 3v14M3.5 4.5v11L12 10z" {...line} strokeWidth="2" />,
   beside: <path d="M2 4h6v12H2zM12 4h6v12h-6z" {...line} strokeWidth="2" />,
   share: <path d="M10 12V2.8M6.4 6L10 2.5 13.6 6M4 10v7h12v-7" {...line} strokeWidth="2" />,
+  settings: (
+    <g {...line} strokeWidth="1.7">
+      <path d="M8.3 1.8h3.4l.5 2.4 1.7 1 2.4-.8L18 7.4 16.1 9v2l1.9 1.6-1.7 3-2.4-.8-1.7 1-.5 2.4H8.3l-.5-2.4-1.7-1-2.4.8-1.7-3L3.9 11V9L2 7.4l1.7-3 2.4.8 1.7-1z" />
+      <circle cx="10" cy="10" r="2.5" />
+    </g>
+  ),
   more: (
     <g fill="currentColor">
       <circle cx="4" cy="10" r="1.8" />

@@ -1,6 +1,5 @@
 /** The stack of panels that led to the open one, used by its Back button. */
 import { createContext } from 'react';
-import { isPage } from '../../../store/state/destinations.ts';
 import { panelOf } from '../../../store/state/panels.ts';
 import type { PanelId } from '../../../store/state/state.ts';
 
@@ -15,7 +14,7 @@ export const EMPTY_PANEL_STACK: PanelStack = { before: [], left: null };
 
 /**
  * Updates the stack of previously open panels when the user leaves `open` for `next`. If `next` is on the stack, pops
- * back to it; otherwise pushes `open`. Opening a full-page panel empties the stack.
+ * back to it; otherwise pushes `open`.
  */
 export function nextPanelStack(
   stack: PanelStack,
@@ -26,7 +25,7 @@ export function nextPanelStack(
   if (panelOf(open) === panelOf(next)) return stack;
   const known = stack.before.findIndex((panel) => panelOf(panel) === panelOf(next));
   if (known !== -1) return { before: stack.before.slice(0, known), left: open };
-  return isPage(next) ? EMPTY_PANEL_STACK : { before: [...stack.before, open], left: null };
+  return { before: [...stack.before, open], left: null };
 }
 
 export const PanelStackContext = createContext<PanelStack>(EMPTY_PANEL_STACK);

@@ -1,6 +1,5 @@
-/** The one open panel: a dialog over the right column, or a bottom sheet on phones. */
-import { use, useEffect, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import { createContext, createElement, use, useEffect, useRef, useState } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import { isModeless, isOfOneRun, panelOf } from '../../../store/state/panels.ts';
 import { loadCompareMessages } from '../../../i18n/catalogues.ts';
 import { ToolIcon } from '../icons/icons.tsx';
@@ -15,11 +14,21 @@ import { useBack } from './use-back.ts';
 import { useCover } from './use-cover.ts';
 import './panel.css';
 
-export function Panel(props: {
+export interface PanelProps {
   readonly title: string;
   readonly children: ReactNode;
   readonly back?: boolean;
-}) {
+}
+
+/** Replaces the sheet as the frame of the panels below it. */
+export const PanelFrame = createContext<ComponentType<PanelProps> | null>(null);
+
+export function Panel(props: PanelProps) {
+  return createElement(use(PanelFrame) ?? Sheet, props);
+}
+
+/** A dialog over the right column, or a bottom sheet on phones. */
+function Sheet(props: PanelProps) {
   const words = useMessages();
   const actions = useActions();
   const dialog = useRef<HTMLDialogElement>(null);
@@ -44,7 +53,8 @@ export function Panel(props: {
   }, [modal, left]);
   useCover(covers);
   useBack();
-  const close = () => actions.openPanel(null);
+  const page = useApp((state) => state.page);
+  const close = () => actions.openPanel(page);
   const shown = (
     // A click on a modal dialog's backdrop lands on the dialog itself.
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions

@@ -1,16 +1,17 @@
 /** Makes a panel modal: the page under it becomes inert, and Escape closes it. The header stays usable. */
 import { useEffect } from 'react';
-import { useActions } from '../context.ts';
+import { useActions, useApp } from '../context.ts';
 
 export function useCover(covers: boolean): void {
   const { openPanel } = useActions();
+  const page = useApp((state) => state.page);
   useEffect(() => {
     if (!covers) return undefined;
-    const below = [...document.querySelectorAll('.stage, .striped, .lent')];
+    const below = [...document.querySelectorAll('.stage, .page, .striped, .lent')];
     const onKeyDown = ({ key, defaultPrevented, target }: KeyboardEvent): void => {
       // Escape closes a nested dialog first.
       const isNested = target instanceof Element && target.closest('dialog dialog') !== null;
-      if (key === 'Escape' && !defaultPrevented && !isNested) openPanel(null);
+      if (key === 'Escape' && !defaultPrevented && !isNested) openPanel(page);
     };
     for (const part of below) part.setAttribute('inert', '');
     document.addEventListener('keydown', onKeyDown);
@@ -18,5 +19,5 @@ export function useCover(covers: boolean): void {
       for (const part of below) part.removeAttribute('inert');
       document.removeEventListener('keydown', onKeyDown);
     };
-  }, [covers, openPanel]);
+  }, [covers, openPanel, page]);
 }

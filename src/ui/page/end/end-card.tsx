@@ -1,8 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { DrawnText } from '../../base/icons/drawn.tsx';
-import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
+import { useActions, useApp, useScreen, useMessages } from '../../base/context.ts';
 import { linkTerms } from '../../base/terms.tsx';
-import { enterPresenterView } from '../../panels/presenter/presenter.ts';
 import './end-card.css';
 
 export function EndCard() {
@@ -13,7 +12,6 @@ export function EndCard() {
 function Card() {
   const words = useMessages();
   const actions = useActions();
-  const shell = useShell();
   const room = useScreen((state) => state.room);
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus({ preventScroll: true }), []);
@@ -65,7 +63,7 @@ function Card() {
                 <button
                   type="button"
                   className="button quiet"
-                  onClick={() => enterPresenterView(shell)}
+                  onClick={() => actions.openPanel('teach')}
                 >
                   {words.doors.room}
                 </button>

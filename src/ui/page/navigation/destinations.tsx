@@ -1,55 +1,100 @@
-import { PAGES, PLAYGROUNDS, playgroundOf } from '../../../store/state/destinations.ts';
-import { isModeless } from '../../../store/state/panels.ts';
-import type { State } from '../../../store/state/state.ts';
+import { useId } from 'react';
+import { PAGES, PLAYGROUNDS, TOOL_PAGES } from '../../../store/state/destinations.ts';
+import type { PagePanel } from '../../../store/state/destinations.ts';
+import type { Messages } from '../../../i18n/en.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
-import { useBreakpoint } from '../../base/use-breakpoint.ts';
+import { Dropdown } from '../../base/dropdown.tsx';
+import { ToolIcon } from '../../base/icons/icons.tsx';
 import { NavigationLink } from './link.tsx';
 import { useDestination } from './use-destination.ts';
 
-/** True if the map's Mumbai/India scenario toggle is reachable. On a small screen, any open panel covers it. */
-const hasMapSwitch = (state: State, isWide: boolean): boolean =>
-  playgroundOf(state) !== null &&
-  state.lock === 'none' &&
-  state.comparedRuns.length === 0 &&
-  (state.panel === null || (isModeless(state.panel) && isWide));
+const LINKED = ['playground', 'learn', 'systems', 'teach'] as const;
 
-export function Destinations() {
-  const { navigation: text } = useMessages();
+type Target = PagePanel | 'playground';
+
+function useLinkTo(target: Target) {
   const { openPanel, openPlayground } = useActions();
-  const here = useDestination();
-  const isWide = useBreakpoint('wide');
-  const onMap = useApp((state) => hasMapSwitch(state, isWide));
+  const destination = useDestination();
+  const isOpen = useApp(({ page }) => page === target);
+  const current = (isOpen || destination === target) && ('page' as const);
+  return target === 'playground'
+    ? { current, to: PLAYGROUNDS.mumbai, go: () => openPlayground() }
+    : { current, to: PAGES[target], go: () => openPanel(target) };
+}
+
+function PlainLink({ to }: { readonly to: Target }) {
+  const { navigation } = useMessages();
   return (
-    <nav className="destinations" aria-label={text.label}>
-      <NavigationLink
-        to={PLAYGROUNDS.mumbai}
-        current={here === 'playground' && 'page'}
-        go={() => openPlayground()}
-      >
-        <span className="sr-only">{text.playground}</span>
-        <span className="only-wide" aria-hidden="true">
-          {text.playground}
-        </span>
-        <span className="only-phone" aria-hidden="true">
-          {text.playgroundShort}
-        </span>
-      </NavigationLink>
-      {(['systems', 'learn', 'decide', 'operate'] as const).map((page) => (
-        <NavigationLink
-          key={page}
-          to={PAGES[page]}
-          current={here === page && 'page'}
-          go={() => openPanel(page)}
-        >
-          {text[page]}
-        </NavigationLink>
+    <NavigationLink {...useLinkTo(to)} className="only-wide">
+      {navigation[to]}
+    </NavigationLink>
+  );
+}
+
+/** A link to a page, with a line about what one can do there. */
+export function DescribedLink(props: {
+  readonly to: keyof Messages['navigation']['hints'];
+  readonly className?: string;
+}) {
+  const { to, className } = props;
+  const { navigation } = useMessages();
+  const hint = useId();
+  return (
+    <NavigationLink
+      {...useLinkTo(to)}
+      className={className}
+      aria-label={navigation[to]}
+      aria-describedby={hint}
+    >
+      <b>{navigation[to]}</b> <small id={hint}>{navigation.hints[to]}</small>
+    </NavigationLink>
+  );
+}
+
+/** The five destinations behind one button, for where a row of links does not fit. */
+export function DestinationMenu({ className = '' }: { readonly className?: string }) {
+  const { navigation } = useMessages();
+  const destination = useDestination();
+  return (
+    <Dropdown
+      className={`link-menu destination-menu ${className}`}
+      label={
+        <>
+          <span className="sr-only">{navigation.menu}:</span> {navigation[destination]}
+          <ToolIcon kind="down" />
+        </>
+      }
+    >
+      {[...LINKED, 'tools' as const].map((to) => (
+        <DescribedLink key={to} to={to} />
       ))}
-      {/* This link is not always shown, so it comes last to keep the others from shifting. */}
-      {!onMap && (
-        <NavigationLink to={PLAYGROUNDS.india} current={false} go={() => openPlayground('india')}>
-          {text.india}
-        </NavigationLink>
-      )}
+    </Dropdown>
+  );
+}
+
+/** Both layouts are rendered, because the first frame is prerendered without knowing the screen's size. */
+export function Destinations() {
+  const { navigation } = useMessages();
+  const isTool = useDestination() === 'tools';
+  return (
+    <nav className="destinations" aria-label={navigation.label}>
+      {LINKED.map((to) => (
+        <PlainLink key={to} to={to} />
+      ))}
+      <Dropdown
+        className={`link-menu only-wide ${isTool ? 'current' : ''}`}
+        label={
+          <>
+            {navigation.tools}
+            <ToolIcon kind="down" />
+          </>
+        }
+      >
+        {TOOL_PAGES.map((to) => (
+          <DescribedLink key={to} to={to} />
+        ))}
+      </Dropdown>
+      <DestinationMenu className="only-phone" />
     </nav>
   );
 }

@@ -4,12 +4,18 @@ import type { ReactNode } from 'react';
 export function NavigationLink(props: {
   readonly to: string;
   readonly current: 'page' | 'true' | false;
+  readonly className?: string | undefined;
+  readonly 'aria-label'?: string;
+  readonly 'aria-describedby'?: string;
   readonly go: () => void;
   readonly children: ReactNode;
 }) {
   return (
     <a
       href={`?${props.to}`}
+      className={props.className}
+      aria-label={props['aria-label']}
+      aria-describedby={props['aria-describedby']}
       aria-current={props.current || undefined}
       onClick={(event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;

@@ -1,6 +1,7 @@
 import { PLAYGROUNDS, playgroundOf } from '../../../store/state/destinations.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { NavigationLink } from './link.tsx';
+import './navigation.css';
 
 export function MapSwitch() {
   const { navigation: text } = useMessages();

@@ -1,12 +1,13 @@
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 
-const TOOLS = ['share', 'more'] as const;
+const TOOLS = ['share', 'settings'] as const;
 
 export function PageTools() {
   const { bar } = useMessages();
   const { openPanel } = useActions();
   const open = useApp((state) => state.panel);
+  const page = useApp((state) => state.page);
   return TOOLS.map((panel) => (
     <button
       key={panel}
@@ -14,10 +15,10 @@ export function PageTools() {
       className="tool page-tool"
       aria-haspopup="dialog"
       aria-expanded={open === panel}
-      onClick={() => openPanel(open === panel ? null : panel)}
+      onClick={() => openPanel(open === panel ? page : panel)}
     >
       <ToolIcon kind={panel} />
-      <span className="tool-label">{bar[panel]}</span>
+      <span className={panel === 'share' ? 'tool-label' : 'sr-only'}>{bar[panel]}</span>
     </button>
   ));
 }

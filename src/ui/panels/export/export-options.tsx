@@ -1,12 +1,13 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
+import { runFile } from '../../../store/jobs/run-file.ts';
 import { runFileText } from '../../../store/persistence/documents.ts';
 import { exactSeconds } from '../../../i18n/format.ts';
 import { loadEnabledBugsText } from '../../text/bug-text.ts';
 import { loadMeters } from '../../../i18n/catalogues.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { saveFile } from '../../base/save-file.ts';
-import { useActions, useApp, useShell } from '../../base/context.ts';
+import { useApp, useShell } from '../../base/context.ts';
 import { csvOf, mergeTables } from '../../../report/csv.ts';
 import type { Table } from '../../../report/csv.ts';
 import { QuietButton } from '../../base/buttons.tsx';
@@ -40,7 +41,6 @@ function useSaving() {
 export function ExportOptions({ says: text, open }: ExportOptionsProps) {
   const { keep } = text;
   const { app, words, language } = useShell();
-  const actions = useActions();
   const at = useApp((state) => state.slice.time);
   const { save, failed } = useSaving();
   const states = () => [app, ...app.comparedApps()].map(({ store }) => store.getState());
@@ -102,7 +102,11 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
         <QuietButton onClick={save('json', run)}>{keep.file}</QuietButton>
       </ExportGroup>
       <ExportGroup title={keep.history} means={keep.historyMeans}>
-        <QuietButton onClick={() => actions.openPanel('histories')}>{keep.openHistory}</QuietButton>
+        {(['jsonl', 'edn'] as const).map((format) => (
+          <QuietButton key={format} onClick={save(format, () => runFile(app, format))}>
+            {keep[format]}
+          </QuietButton>
+        ))}
       </ExportGroup>
     </details>
   );

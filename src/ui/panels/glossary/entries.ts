@@ -79,7 +79,7 @@ export const ENTRIES: Readonly<Record<Term, Entry>> = {
   cap: ['CAP theorem', BY.gilbert, { lesson: 'beat', step: 0 }],
   consistency: ['Consistency, linearizable', BY.herlihy, { run: BUSY }],
   availability: ['Availability', BY.gilbert, { run: BUSY }],
-  partitionTolerance: ['Partition tolerance', BY.gilbert, { run: BUSY, panel: 'cap' }],
+  partitionTolerance: ['Partition tolerance', BY.gilbert, { run: BUSY }],
   partition: ['Network partition', BY.bailis, { run: mumbaiRun('cp', [cut(1.5)]) }],
   cp: ['CP', BY.critique, { run: mumbaiRun('cp', BOTH_PAY) }],
   ap: ['AP', BY.critique, { run: mumbaiRun('ap', BOTH_PAY) }],

@@ -6,7 +6,7 @@ import { useActions } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { readingName, readingText, lessonTextOf, wantedText } from '../../text/lesson-text.ts';
 import { useLessonTextContext, usePlayer, useProgress } from './kit.ts';
-import { LearnPanel } from './learn-panel.tsx';
+import { LearnPanel } from '../../../features/learn/lessons-page.tsx';
 import { Tick } from './tick.tsx';
 
 export function CellsPanel() {

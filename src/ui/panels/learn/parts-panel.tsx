@@ -1,12 +1,10 @@
-import { Fragment } from 'react';
+import { Fragment, useEffect } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { stepText, titleOf } from '../../text/lesson-text.ts';
 import { RowButton } from '../../base/buttons.tsx';
-import { ActionRow } from '../more/menu-rows.tsx';
 import { useLessonTextContext, usePlayer, useProgress } from './kit.ts';
-import { LearnPanel } from './learn-panel.tsx';
 import { LessonLink } from './lesson-link.tsx';
 
 export function PartsPanel() {
@@ -16,8 +14,10 @@ export function PartsPanel() {
   const scenario = useApp((state) => state.scenario);
   const { lesson, scenes, step: here, talk, marks, solution } = useProgress();
   // The browser's Forward button can open this panel after the lesson was closed.
-  if (!lesson) return <LearnPanel />;
-  if (!context) return null;
+  useEffect(() => {
+    if (!lesson) actions.openPanel(null);
+  }, [lesson, actions]);
+  if (!lesson || !context) return null;
   const { lesson: text, menu } = context.says;
   const title = titleOf(context, lesson);
   const link = <LessonLink title={title} fragment={fragmentOf({ lesson, step: here }, solution)} />;
@@ -57,15 +57,20 @@ export function PartsPanel() {
           {link}
         </>
       )}
-      <ActionRow name={context.says.handout.print} onPress={() => actions.openPanel('hall')} />
-      <ActionRow name={menu.all} onPress={() => actions.openPanel('learn')} />
-      <ActionRow
-        name={text.leave}
-        onPress={() => {
+      <RowButton onClick={() => actions.openPanel('teach')}>
+        <b>{context.says.handout.print}</b>
+      </RowButton>
+      <RowButton onClick={() => actions.openPanel('learn')}>
+        <b>{menu.all}</b>
+      </RowButton>
+      <RowButton
+        onClick={() => {
           actions.openPanel(null);
           player.leave();
         }}
-      />
+      >
+        <b>{text.leave}</b>
+      </RowButton>
     </Panel>
   );
 }

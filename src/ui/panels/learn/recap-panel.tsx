@@ -3,7 +3,7 @@ import { useActions } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { titleOf } from '../../text/lesson-text.ts';
 import { Button, QuietButton } from '../../base/buttons.tsx';
-import { TermList } from './card.tsx';
+import { TermList } from './definitions.tsx';
 import { useLessonTextContext, usePlayer } from './kit.ts';
 
 const NEXT = NUMBERED[BEGINNER_PATH.length]!;

@@ -40,7 +40,7 @@ function scrollOpenDialog(
   direction: 1 | -1,
 ): boolean {
   const entry = document.querySelector('.term-dialog');
-  const open = entry ?? document.querySelector('dialog[open]:not(.end-card)');
+  const open = entry ?? document.querySelector('dialog[open]:not(.end-card), .page:not([inert])');
   if (!open || (!entry && store.getState().panel === null)) return false;
   const text = [open, ...open.querySelectorAll('.panel-inside')].find(
     ({ scrollHeight, clientHeight }) => scrollHeight > clientHeight + 1,
@@ -76,7 +76,7 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
     if (key.startsWith('Arrow')) return on(HAS_ARROWS) && !on('[data-pointed]');
     if (key.startsWith('Page')) return false;
     if (key === 'Escape') return screen.getState().drawing || panel !== null || on('.term-dialog');
-    return !singleKeys || on('dialog:not(.end-card)');
+    return !singleKeys || on('dialog:not(.end-card), .page');
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;

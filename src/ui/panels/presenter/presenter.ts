@@ -37,7 +37,8 @@ export function enterPresenterOnPageDown(shell: PresenterShell): () => void {
     const { key, target } = event;
     if (key !== 'PageDown' || event.defaultPrevented) return;
     if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
-    if (shell.screen.getState().room || shell.app.store.getState().embedded) return;
+    const { embedded, page } = shell.app.store.getState();
+    if (shell.screen.getState().room || embedded || page !== null) return;
     const typed = 'input, textarea, select, dialog:not(.end-card)';
     if (target instanceof Element && target.closest(typed)) return;
     if (!isScrollable(target)) enterPresenterView(shell);

@@ -19,12 +19,12 @@ interface Shared {
   readonly title: string;
 }
 
-export function ShareLink(props: Shared) {
+export function ShareLink(props: Shared & { readonly query?: string }) {
   const { says: text, title } = props;
   const words = useMessages();
   const [coded, setCoded] = useState(false);
   const address = usePageAddress();
-  const url = `${address.url}#${props.fragment}`;
+  const url = `${address.url}${props.query ?? ''}${props.fragment && `#${props.fragment}`}`;
   return (
     <>
       <CopyField

@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
-import { runShortcut } from '../../base/commands.ts';
+import { PANEL_KEYS, runShortcut } from '../../base/commands.ts';
 import type { Screen } from '../../base/screen.ts';
 import { watchPointerFocus } from './pointer-focus.ts';
 
@@ -73,7 +73,7 @@ function handleKey(
   target: Element | null,
   own: (kinds: string) => boolean,
 ): boolean {
-  const { openingStep, panel } = app.store.getState();
+  const { openingStep, panel, page } = app.store.getState();
   if (event.key === 'Enter') {
     // Enter advances the guided intro, but not on key repeat or while a panel is open.
     if (event.repeat || openingStep === null || panel !== null || target?.closest('dialog'))
@@ -83,6 +83,8 @@ function handleKey(
     return true;
   }
   if (!shortcutsActive(app, target)) return false;
+  // On a page, no key may change the run that waits out of sight.
+  if (page !== null && !PANEL_KEYS.some(([key]) => key === event.key.toLowerCase())) return false;
   // If a control has keyboard focus, Space must activate that control, so do not treat it as a shortcut.
   if (event.key === ' ' && own('button, a, input, summary, [role=button]')) return false;
   return runShortcut(event, { app, screen, target });

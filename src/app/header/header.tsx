@@ -1,0 +1,56 @@
+import { useApp, useScreen, useMessages } from '../../ui/base/context.ts';
+import { DrawnText } from '../../ui/base/icons/drawn.tsx';
+import { LanguageChips } from '../../ui/base/language-chips.tsx';
+import { LanguageMenu, SkipButton } from '../../ui/page/top/top.tsx';
+import { Destinations } from '../../ui/page/navigation/destinations.tsx';
+import { PageTools } from '../../ui/page/navigation/page-tools.tsx';
+import { useTitle } from '../../ui/page/navigation/use-destination.ts';
+import './header.css';
+
+export function Header() {
+  const words = useMessages();
+  const opening = useApp((state) => state.openingStep !== null);
+  const embedded = useApp((state) => state.embedded);
+  const room = useScreen((state) => state.room);
+  useTitle();
+  // No visible header when embedded (the host page has navigation) or in presenter view (needs the height).
+  if (embedded || room)
+    return (
+      <header className="sr-only">
+        <h1>{words.app.name}</h1>
+      </header>
+    );
+  return (
+    <header className="site-header">
+      <NamePlate />
+      <Destinations />
+      <div className="site-tools">
+        {opening && (
+          <div className="only-wide">
+            <LanguageChips />
+          </div>
+        )}
+        <div className={opening ? 'only-phone' : undefined}>
+          <LanguageMenu />
+        </div>
+        {opening ? <SkipButton /> : <PageTools />}
+      </div>
+    </header>
+  );
+}
+
+function NamePlate() {
+  const { name, otherName } = useMessages().app;
+  const [first, ...rest] = name.split(' ');
+  return (
+    <h1 className="name-plate">
+      <span>
+        {first}
+        <span className="name-rest"> {rest.join(' ')}</span>
+      </span>
+      <span lang="hi" className="only-wide">
+        <DrawnText text={otherName} />
+      </span>
+    </h1>
+  );
+}

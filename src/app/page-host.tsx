@@ -1,0 +1,21 @@
+import type { State } from '../store/state/state.ts';
+import { useApp } from '../ui/base/context.ts';
+import { LazyPanel } from '../ui/base/panel/lazy-panel.tsx';
+import { loadOf } from '../ui/page/panels.tsx';
+import { Toast } from '../ui/page/toast/toast.tsx';
+
+/** A notice that is about the run waits until the run is on screen again. */
+const hasPageNotice = ({ notice }: State): boolean =>
+  notice !== null && notice.action === undefined && notice.key !== 'restored';
+
+export function PageHost() {
+  const page = useApp((state) => state.page);
+  const hasNotice = useApp(hasPageNotice);
+  if (page === null) return null;
+  return (
+    <>
+      <LazyPanel key={page} load={loadOf(page)} />
+      <div aria-live="polite">{hasNotice && <Toast />}</div>
+    </>
+  );
+}

@@ -1,0 +1,80 @@
+/** All glossary entries, collapsible and filterable. `?glossary=quorum` expands that entry. */
+import { useEffect, useRef, useState } from 'react';
+import { PAGES } from '../../store/state/destinations.ts';
+import { GLOSSARY_TERMS, findTerms } from '../../i18n/glossary/terms.ts';
+import type { Term } from '../../i18n/glossary/terms.ts';
+import { loadGlossary } from '../../i18n/catalogues.ts';
+import type { GlossaryMessages } from '../../i18n/glossary/en.ts';
+import { useMessages } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { LearnPage } from './learn-page.tsx';
+import { ENTRIES } from '../../ui/panels/glossary/entries.ts';
+import { GlossaryEntry, Name } from '../../ui/panels/glossary/entry.tsx';
+
+/** Normalises text for search: ignores case, hyphens and the Devanagari nukta dot, which many keyboards lack. */
+const plain = (text: string): string =>
+  text
+    .normalize('NFD')
+    .replaceAll('\u093c', '')
+    .replaceAll(/[\s-]+/g, ' ')
+    .trim()
+    .toLowerCase();
+
+/** The glossary terms whose name matches `filter` or, if none does, those whose definition matches. */
+function matching(messages: GlossaryMessages, filter: string): readonly Term[] {
+  const has = (text = ''): boolean => plain(text).includes(plain(filter));
+  const spelled = new Set(findTerms(filter).map(({ term }) => term));
+  const named = GLOSSARY_TERMS.filter(
+    (term) => spelled.has(term) || has(ENTRIES[term][0]) || has(messages.synonyms[term]),
+  );
+  return named.length > 0
+    ? named
+    : GLOSSARY_TERMS.filter((term) => messages.entries[term].some(has));
+}
+
+export function GlossaryPage() {
+  const messages = usePanelChunk(loadGlossary);
+  return messages && <Glossary says={messages} />;
+}
+
+function Glossary({ says: messages }: { readonly says: GlossaryMessages }) {
+  const { navigation } = useMessages();
+  const [filter, setFilter] = useState('');
+  const [addressed] = useState(() => new URLSearchParams(location.search).get(PAGES.glossary));
+  const start = useRef<HTMLElement>(null);
+  useEffect(() => {
+    start.current?.focus();
+    start.current?.scrollIntoView();
+  }, []);
+  const terms = matching(messages, filter);
+  return (
+    <LearnPage title={navigation.glossary}>
+      <label className="field glossary-filter">
+        {messages.filter}
+        <input
+          type="search"
+          value={filter}
+          autoCapitalize="none"
+          onChange={({ target }) => setFilter(target.value)}
+        />
+      </label>
+      <output className="second">
+        {messages.found({ n: terms.length, of: GLOSSARY_TERMS.length })}
+      </output>
+      <div className="glossary-terms">
+        {terms.map((term) => (
+          <details
+            key={term}
+            className="panel-row glossary-fold"
+            open={term === addressed || terms.length === 1}
+          >
+            <summary ref={term === addressed ? start : null}>
+              <Name says={messages} term={term} />
+            </summary>
+            <GlossaryEntry says={messages} term={term} />
+          </details>
+        ))}
+      </div>
+    </LearnPage>
+  );
+}

@@ -1,0 +1,3 @@
+export { CapPage } from './cap-page.tsx';
+export { InterviewPage } from './interview-page.tsx';
+export { LessonsPage } from './lessons-page.tsx';

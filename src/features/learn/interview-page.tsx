@@ -1,0 +1,120 @@
+import { useEffect, useState } from 'react';
+import { builtInLesson } from '../../store/lesson/talks.ts';
+import { BUILT_IN_NAMES } from '../../store/run/systems.ts';
+import type { LearnMessages } from '../../i18n/learn/all-en.ts';
+import { useShell } from '../../ui/base/context.ts';
+import { LearnPage } from './learn-page.tsx';
+import { linkTerms } from '../../ui/base/terms.tsx';
+import { QuietButton } from '../../ui/base/buttons.tsx';
+import { openSystem } from '../../ui/panels/systems/open-system.ts';
+import { SystemLinks } from './system-links.tsx';
+import { useLessonTextContext, usePlayer } from '../../ui/panels/learn/kit.ts';
+import type { LessonTextProps } from '../../ui/panels/learn/kit.ts';
+
+type QuestionId = keyof LearnMessages['interview']['questions'];
+
+/** For each interview question, the case study or the lesson step that demonstrates its answer. */
+export const INTERVIEW_DEMOS: Readonly<
+  Record<QuestionId, readonly [lesson: string, say: string] | { readonly system: string }>
+> = {
+  example: ['boards', 'line'],
+  shop: { system: 'flipkart' },
+  eventual: ['always', 'repaired'],
+  both: ['refuse', 'five'],
+  acid: ['lock', 'sameInstant'],
+  cassandra: { system: 'cassandra-india' },
+  overlap: ['lock', 'overlap'],
+  pacelc: ['sunny', 'price'],
+  timeout: ['pending', 'tap'],
+  failures: ['down', 'stopThem'],
+  spanner: ['refuse', 'cutOff'],
+  proof: ['beat', 'twoMachines'],
+};
+
+export const INTERVIEW_SYSTEMS: Readonly<
+  Record<QuestionId, readonly { readonly system: string }[]>
+> = {
+  example: [{ system: 'trains' }, { system: 'monsoon-2023' }],
+  shop: [{ system: 'flipkart' }, { system: 'irctc' }, { system: 'big-billion-days' }],
+  eventual: [
+    { system: 'merging' },
+    { system: 'paytm' },
+    { system: 'delivery' },
+    { system: 'whatsapp' },
+  ],
+  both: [{ system: 'monsoon-2023' }, { system: 'adaptive' }],
+  acid: [{ system: 'flipkart' }, { system: 'microservices' }],
+  cassandra: [{ system: 'cassandra-india' }, { system: 'adaptive' }],
+  overlap: [{ system: 'cassandra-india' }],
+  pacelc: [{ system: 'edge' }, { system: 'whatif' }],
+  timeout: [{ system: 'upi' }, { system: 'upi-evening' }, { system: 'microservices' }],
+  failures: [{ system: 'bank' }, { system: 'migration' }, { system: 'ledgers' }],
+  spanner: [{ system: 'whatif' }],
+  proof: [{ system: 'trains' }],
+};
+
+const SECONDS = 30;
+
+export function InterviewPage() {
+  const context = useLessonTextContext();
+  return (
+    context && (
+      <LearnPage title={context.says.interview.title} lead={context.says.interview.means}>
+        {(Object.keys(INTERVIEW_DEMOS) as QuestionId[]).map((asked) => (
+          <Question key={asked} tongue={context} asked={asked} />
+        ))}
+      </LearnPage>
+    )
+  );
+}
+
+function Question({ tongue: context, asked }: LessonTextProps & { readonly asked: QuestionId }) {
+  const { interview: text } = context.says;
+  const { app } = useShell();
+  const player = usePlayer();
+  // Seconds left on the question's timer. Null before it starts; at 0 the model answer is shown.
+  const [left, setLeft] = useState<number | null>(null);
+  useEffect(() => {
+    if (!left) return undefined;
+    const timer = setTimeout(() => setLeft(left - 1), 1000);
+    return () => clearTimeout(timer);
+  }, [left]);
+  const [question, answer] = text.questions[asked];
+  const demo = INTERVIEW_DEMOS[asked];
+  const [id, say] = 'system' in demo ? [demo.system] : demo;
+  const lesson = builtInLesson(id);
+  const show = (): void => {
+    if (lesson) player.start({ lesson, step: lesson.steps.findIndex((one) => one.say === say) });
+    else openSystem(app, id);
+  };
+  return (
+    <details className="panel-row learn-fold" name="interview">
+      <summary>
+        <b>{question}</b>
+      </summary>
+      <p role="timer" className="learn-clock">
+        {left !== null && left > 0 && text.left({ seconds: left })}
+      </p>
+      <p aria-live="polite">{left === 0 && linkTerms(answer)}</p>
+      <div className="panel-buttons learn-buttons">
+        <button
+          type="button"
+          className={left === null ? 'button' : 'button quiet'}
+          onClick={() => setLeft(SECONDS)}
+        >
+          {text.yourself}
+        </button>
+        <QuietButton aria-expanded={left === 0} onClick={() => setLeft(left === 0 ? null : 0)}>
+          {text.ours}
+        </QuietButton>
+        {(lesson !== undefined || BUILT_IN_NAMES.includes(id)) && (
+          <QuietButton onClick={show}>{text.show}</QuietButton>
+        )}
+      </div>
+      <SystemLinks
+        label={text.inSystems}
+        ids={INTERVIEW_SYSTEMS[asked].map(({ system }) => system)}
+      />
+    </details>
+  );
+}

@@ -1,0 +1,99 @@
+import { useState } from 'react';
+import type { Lesson, Problem } from '../../engine/index.ts';
+import { textOfFile } from '../../store/persistence/documents.ts';
+import { readLessonText } from '../../store/lesson/links.ts';
+import { BEGINNER_PATH, NUMBERED } from '../../store/lesson/talks.ts';
+import { loadProblems } from '../../i18n/catalogues.ts';
+import { problemText } from '../../i18n/problems.ts';
+import { useActions, useShell } from '../../ui/base/context.ts';
+import { useLazy } from '../../ui/base/lazy.ts';
+import { LearnPage } from './learn-page.tsx';
+import { lessonTextOf, titleOf } from '../../ui/text/lesson-text.ts';
+import { Button, QuietButton } from '../../ui/base/buttons.tsx';
+import { FileButton } from '../../ui/base/inputs.tsx';
+import { CardButton, PageSection } from '../../kit/page.tsx';
+import { useLessonTextContext, usePlayer } from '../../ui/panels/learn/kit.ts';
+import type { LessonTextProps } from '../../ui/panels/learn/kit.ts';
+import { Tick } from '../../ui/panels/learn/tick.tsx';
+
+export function LessonsPage() {
+  const context = useLessonTextContext();
+  const player = usePlayer();
+  const actions = useActions();
+  if (!context) return null;
+  const { menu } = context.says;
+  const unfinished = (lessons: readonly Lesson[]) =>
+    lessons.filter((one) => !player.finished.has(one));
+  const tally = (lessons: readonly Lesson[]): string | undefined => {
+    const n = lessons.length - unfinished(lessons).length;
+    return n > 0 ? menu.finishedOf({ n, of: lessons.length }) : undefined;
+  };
+  const cards = (lessons: readonly Lesson[]) => (
+    <div className="page-cards">
+      {lessons.map((lesson) => (
+        <CardButton
+          key={lesson.id}
+          title={
+            <>
+              {player.finished.has(lesson) && <Tick is="met" label={menu.finished} />}{' '}
+              <span className="lesson-number">{NUMBERED.indexOf(lesson) + 1}</span>{' '}
+              {titleOf(context, lesson)}
+            </>
+          }
+          hint={lessonTextOf(context, lesson, 'aim') ?? ''}
+          onPress={() => player.start({ lesson, step: 0 })}
+        />
+      ))}
+    </div>
+  );
+  const further = NUMBERED.slice(BEGINNER_PATH.length);
+  const next = unfinished(BEGINNER_PATH)[0] ?? NUMBERED[0]!;
+  return (
+    <LearnPage title={menu.title}>
+      <PageSection title={menu.basics} hint={tally(BEGINNER_PATH) ?? menu.startMeans}>
+        <div className="panel-buttons lessons-start">
+          <Button onClick={() => player.start({ lesson: next, step: 0 })}>{menu.start}</Button>
+        </div>
+        {cards(BEGINNER_PATH)}
+      </PageSection>
+      <PageSection title={menu.further} hint={tally(further)}>
+        {cards(further)}
+        <LessonFile tongue={context} />
+      </PageSection>
+      <PageSection title={menu.opening}>
+        <div className="panel-buttons learn-buttons">
+          <QuietButton onClick={actions.startOpening}>{menu.replay}</QuietButton>
+          <QuietButton onClick={actions.learnOpening}>{menu.hops}</QuietButton>
+        </div>
+      </PageSection>
+    </LearnPage>
+  );
+}
+
+function LessonFile({ tongue: context }: LessonTextProps) {
+  const { menu } = context.says;
+  const { store } = useShell().app;
+  const player = usePlayer();
+  const [problem, setProblem] = useState<Problem | null>(null);
+  const problems = useLazy(problem && loadProblems);
+  const open = async (file: File): Promise<void> => {
+    const text = await textOfFile(file);
+    if (typeof text !== 'string') {
+      store.setState({ notice: text.notice });
+      return;
+    }
+    const read = readLessonText(text);
+    if (read.ok) player.start({ lesson: read.value, step: 0 });
+    else setProblem(read.problem);
+  };
+  return (
+    <>
+      <FileButton onFile={open}>{menu.file}</FileButton>
+      <p role="alert">
+        {problem &&
+          problems &&
+          `${menu.notALesson} ${problemText(problems, { ...problem, field: problem.path })}`}
+      </p>
+    </>
+  );
+}

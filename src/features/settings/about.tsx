@@ -1,0 +1,142 @@
+import { useShallow } from 'zustand/shallow';
+import type { Intervention } from '../../engine/index.ts';
+import { enabledBugs } from '../../store/run/fault-status.ts';
+import { needsFaultNotice } from '../../store/run/intervention-notices.ts';
+import type { VisibleInterventionKind } from '../../store/run/intervention-notices.ts';
+import { currentMode } from '../../store/run/main-service.ts';
+import { OPENING_SCENARIO, OPENING_SEED } from '../../store/opening/opening.ts';
+import type { Messages } from '../../i18n/en.ts';
+import type { PanelMessages } from '../../i18n/panels/en.ts';
+import { loadFaultMessages } from '../../i18n/catalogues.ts';
+import { fibreName, personName, placeName } from '../../i18n/names.ts';
+import { list } from '../../i18n/format.ts';
+import { interventionStatusText } from '../../ui/text/intervention-text.ts';
+import { amountIn, requestVerb } from '../../ui/text/phone-text.ts';
+import { faultTextContext } from '../../ui/text/fault-text-context.ts';
+import { useActions, useApp, useShell, useMessages } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { HashAt } from '../../ui/panels/hash-at.tsx';
+import { PANEL_LABELS } from '../../i18n/panels/labels.ts';
+import { usePanelWords } from '../../ui/panels/panel-words.tsx';
+import { Panel } from '../../ui/base/panel/panel.tsx';
+import { Button, QuietButton } from '../../ui/base/buttons.tsx';
+
+export function AboutPanel() {
+  const words = useMessages();
+  const text = usePanelWords();
+  const actions = useActions();
+  const { language } = useShell();
+  const [run, scenario, mode, now] = useApp(
+    useShallow((state) => [state.run, state.scenario, state.mode, currentMode(state)]),
+  );
+  const start = Object.values(scenario.services)
+    .flatMap((service) => Object.values(service.initial))
+    .at(0);
+  const bugs = enabledBugs(scenario);
+  const pinned = run.scenario === OPENING_SCENARIO && run.seed === OPENING_SEED;
+  return (
+    <Panel title={text.about.title}>
+      <p>{text.about.real({ system: words.rules[now].system })}</p>
+      {bugs.length > 0 && <p>{text.about.broken({ bugs })}</p>}
+      <dl>
+        <dt>{text.about.seed}</dt>
+        <dd>{run.seed}</dd>
+        <dt>{text.about.rule}</dt>
+        <dd>{words.rules[mode].choice}</dd>
+        <dt>{text.about.replicas}</dt>
+        <dd>
+          {list(
+            scenario.hosts.map((host) => placeName(words, host.id)),
+            words.and,
+          )}
+        </dd>
+        <HashAt />
+        <dt>{text.about.revision}</dt>
+        <dd>{run.engineRevision}</dd>
+      </dl>
+      <p className="second">{text.about.same}</p>
+      <h3>{text.about.chosen}</h3>
+      <p>
+        {start !== undefined && `${text.about.start({ amount: start })} `}
+        {pinned ? text.about.pinned : text.about.drawn}
+      </p>
+      {scenario.timeline.length > 0 && (
+        <>
+          <h3>{text.about.timeline}</h3>
+          <InterventionList acts={scenario.timeline} />
+        </>
+      )}
+      <h3>{text.about.acts}</h3>
+      {run.interventions.length === 0 && <p>{text.about.noActs}</p>}
+      <InterventionList acts={run.interventions} />
+      <Button
+        onClick={() => {
+          actions.openPanel(null);
+          actions.anotherSeed();
+        }}
+      >
+        {text.about.another}
+      </Button>
+      <QuietButton onClick={() => actions.openPanel('model')}>
+        {PANEL_LABELS.model[language].title}
+      </QuietButton>
+      <p className="second">
+        <a href="NOTICE.txt">{text.about.notice}</a>
+      </p>
+    </Panel>
+  );
+}
+
+/** Lists interventions by time, since a scenario file may give them in any order. */
+function InterventionList({ acts }: { readonly acts: readonly Intervention[] }) {
+  const words = useMessages();
+  const text = usePanelWords();
+  return (
+    <ol className="acts">
+      {acts
+        .toSorted((a, b) => a.at - b.at)
+        .map((intervention, i) => (
+          <li key={i}>
+            {needsFaultNotice(intervention) ? (
+              <Fault act={intervention} />
+            ) : (
+              interventionLine(words, text, intervention)
+            )}
+          </li>
+        ))}
+    </ol>
+  );
+}
+
+/** A one-line description of an injected fault. */
+function Fault({ act: intervention }: { readonly act: Intervention }) {
+  const words = useMessages();
+  const { about } = usePanelWords();
+  const faultMessages = usePanelChunk(loadFaultMessages);
+  const scenario = useApp((state) => state.scenario);
+  const what =
+    faultMessages &&
+    interventionStatusText(
+      faultTextContext(words, faultMessages, scenario),
+      'undone',
+      intervention,
+    );
+  return what === null ? null : about.act.fault({ at: intervention.at, what });
+}
+
+function interventionLine(
+  words: Messages,
+  panel: PanelMessages,
+  intervention: Extract<Intervention, { kind: VisibleInterventionKind }>,
+): string {
+  const text = panel.about.act;
+  const { at } = intervention;
+  if (intervention.kind !== 'invoke') {
+    const cables = intervention.fibres.map((id) => fibreName(words, id));
+    return text[intervention.kind]({ at, what: list(cables, words.and) });
+  }
+  const who = personName(words, intervention.client);
+  if (intervention.act.kind === 'check') return text.check({ at, who });
+  const { change } = intervention.act;
+  return text[requestVerb(change)]({ at, who, amount: amountIn(change) });
+}

@@ -1,0 +1,65 @@
+import { useShallow } from 'zustand/shallow';
+import type { Theme } from '../../store/state/state.ts';
+import { useActions, useApp, useMessages, useScreen } from '../../ui/base/context.ts';
+import { LanguageChips } from '../../ui/base/language-chips.tsx';
+import { RowButton } from '../../ui/base/buttons.tsx';
+import { Checkbox, Radio } from '../../ui/base/inputs.tsx';
+import { usePanelWords } from '../../ui/panels/panel-words.tsx';
+import { Panel } from '../../ui/base/panel/panel.tsx';
+import { DestinationMenu } from '../../ui/page/navigation/destinations.tsx';
+import { PanelRow } from '../../ui/panels/panel-row.tsx';
+import './settings.css';
+
+const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
+
+export function SettingsPanel() {
+  const words = useMessages();
+  const text = usePanelWords();
+  const actions = useActions();
+  const [theme, sound] = useApp(useShallow((state) => [state.theme, state.sound]));
+  const page = useApp((state) => state.page);
+  const isEmbedded = useApp((state) => state.embedded);
+  const isPresenting = useScreen((state) => state.room);
+  const fullscreen = () => {
+    actions.openPanel(page);
+    document.documentElement.requestFullscreen().catch(() => undefined);
+  };
+  return (
+    <Panel title={words.bar.settings}>
+      <div className="settings">
+        {/* These two views have no header, so its menu and languages are here. */}
+        {(isEmbedded || isPresenting) && (
+          <>
+            <DestinationMenu />
+            <LanguageChips />
+          </>
+        )}
+        <fieldset>
+          <legend>{text.choices.theme}</legend>
+          {THEMES.map((each) => (
+            <Radio
+              key={each}
+              name="theme"
+              checked={each === theme}
+              onChange={() => actions.setTheme(each)}
+            >
+              {text.choices.themes[each]}
+            </Radio>
+          ))}
+        </fieldset>
+        <Checkbox checked={sound} onChange={actions.setSound}>
+          {text.choices.sound} <small>{text.choices.soundMeans}</small>
+        </Checkbox>
+        {/* Full screen is unavailable on iPhones, and an embedding page may disallow it. */}
+        {document.fullscreenEnabled && (
+          <RowButton onClick={fullscreen}>
+            <b>{text.choices.fullscreen}</b>
+          </RowButton>
+        )}
+        <PanelRow panel="keys" />
+        <PanelRow panel="manual" />
+        <PanelRow panel="about" />
+      </div>
+    </Panel>
+  );
+}

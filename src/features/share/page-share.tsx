@@ -1,0 +1,39 @@
+import { useMemo } from 'react';
+import type { ShareMessages } from '../../i18n/share/en.ts';
+import type { PagePanel } from '../../store/state/destinations.ts';
+import { QuietButton } from '../../ui/base/buttons.tsx';
+import { useShell } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { Panel } from '../../ui/base/panel/panel.tsx';
+import { saveFile } from '../../ui/base/save-file.ts';
+import { ShareLink } from '../../ui/panels/share/share-link.tsx';
+import { contentReaderOf } from './page-content.ts';
+
+export function PageShare({
+  text,
+  page,
+}: {
+  readonly text: ShareMessages;
+  readonly page: PagePanel;
+}) {
+  const { app, words } = useShell();
+  const read = usePanelChunk(contentReaderOf(page));
+  const content = useMemo(() => read?.(app), [read, app]);
+  if (!content) return null;
+  const { kind, link, file } = content;
+  return (
+    <Panel title={text.page.title}>
+      <p>{link || kind === 'invalid' ? text.page[kind] : text.tooLarge}</p>
+      {link && <ShareLink says={text} title={words.navigation[page]} {...link} />}
+      {file && (
+        <div className="panel-buttons">
+          <QuietButton
+            onClick={() => saveFile(file.name, new Blob([file.text], { type: 'application/json' }))}
+          >
+            {text.page.save}
+          </QuietButton>
+        </div>
+      )}
+    </Panel>
+  );
+}

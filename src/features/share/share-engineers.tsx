@@ -1,0 +1,30 @@
+import { exactSeconds } from '../../i18n/format.ts';
+import type { ShareMessages } from '../../i18n/share/en.ts';
+import { useApp } from '../../ui/base/context.ts';
+import { HashAt } from '../../ui/panels/hash-at.tsx';
+
+export function ReproduceSection(props: {
+  readonly says: ShareMessages;
+  readonly fragment: string;
+}) {
+  const { says: text, fragment } = props;
+  const at = useApp((state) => state.slice.time);
+  const command = `npm run --silent simulate -- ${fragment} --until ${exactSeconds(at)}s`;
+  return (
+    <details className="panel-row share-fold">
+      <summary>
+        <b>{text.engineers.title}</b>
+      </summary>
+      <dl>
+        <HashAt />
+        {fragment !== '' && (
+          <>
+            <dt>{text.engineers.command}</dt>
+            <dd className="code">{command}</dd>
+          </>
+        )}
+      </dl>
+      {fragment !== '' && <p className="second">{text.length({ length: fragment.length })}</p>}
+    </details>
+  );
+}

@@ -1,0 +1,101 @@
+import { otherBranches } from '../../store/run/branch-tree.ts';
+import type { ShareLinkOptions } from '../../store/state/state.ts';
+import { EARLIER, TITLE_MAX } from '../../store/persistence/sharing.ts';
+import type { ShareMessages } from '../../i18n/share/en.ts';
+import { useApp, useShell } from '../../ui/base/context.ts';
+import { Checkbox, Radio } from '../../ui/base/inputs.tsx';
+
+export type ShareOptions = Required<ShareLinkOptions>;
+
+const STARTS = ['here', 'earlier', 'beginning'] as const satisfies readonly ShareOptions['start'][];
+const LOCKS = ['none', 'play'] as const satisfies readonly ShareOptions['lock'][];
+
+interface Form {
+  readonly says: ShareMessages;
+  readonly chosen: ShareOptions;
+  readonly onChoose: (chosen: ShareOptions) => void;
+}
+
+export function ShareForm({ says: text, chosen, onChoose }: Form) {
+  const { language } = useShell();
+  const at = useApp((state) => state.playhead);
+  const branches = useApp(
+    (state) => otherBranches(state.run, state.frontier, state.branches).length,
+  );
+  const change = (changed: Partial<ShareOptions>) => onChoose({ ...chosen, ...changed });
+  const starts = {
+    here: text.start.here({ at }),
+    earlier: text.start.earlier({ early: EARLIER }),
+    beginning: text.start.beginning,
+  };
+  return (
+    <>
+      <label className="field">
+        {text.name}
+        <input
+          type="text"
+          value={chosen.title}
+          maxLength={TITLE_MAX}
+          autoComplete="off"
+          onChange={(event) => change({ title: event.target.value })}
+        />
+      </label>
+      <Radios
+        legend={text.starts}
+        options={STARTS}
+        names={starts}
+        value={chosen.start}
+        // Turn on autoplay if the link starts at an earlier point in the run than the current time.
+        onChange={(start) => change({ start, playing: start !== 'here' })}
+      />
+      <Radios
+        legend={text.may}
+        options={LOCKS}
+        names={text.lock}
+        value={chosen.lock}
+        onChange={(lock) => change({ lock })}
+      />
+      <div className="share-choices">
+        <Checkbox checked={chosen.playing} onChange={(playing) => change({ playing })}>
+          {text.playing}
+        </Checkbox>
+        <Checkbox
+          checked={chosen.language}
+          lang={language}
+          onChange={(on) => change({ language: on })}
+        >
+          {text.language}
+        </Checkbox>
+        {branches > 0 && (
+          <Checkbox checked={chosen.branches} onChange={(on) => change({ branches: on })}>
+            {text.branches({ n: branches })}
+          </Checkbox>
+        )}
+      </div>
+    </>
+  );
+}
+
+function Radios<T extends string>(props: {
+  readonly legend: string;
+  readonly options: readonly T[];
+  readonly names: Readonly<Record<T, string>>;
+  readonly value: T;
+  readonly onChange: (option: T) => void;
+}) {
+  return (
+    <fieldset className="share-choices">
+      <legend>{props.legend}</legend>
+      {props.options.map((option) => (
+        <Radio
+          key={option}
+          name={props.legend}
+          checked={option === props.value}
+          onChange={() => props.onChange(option)}
+        >
+          {props.names[option]}
+        </Radio>
+      ))}
+    </fieldset>
+  );
+}

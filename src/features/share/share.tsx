@@ -1,0 +1,71 @@
+import { useEffect, useState } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { loadShare } from '../../i18n/catalogues.ts';
+import type { ShareMessages } from '../../i18n/share/en.ts';
+import { ExportOptions } from '../../ui/panels/export/export-options.tsx';
+import { PageShare } from './page-share.tsx';
+import { useActions, useApp } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { Panel } from '../../ui/base/panel/panel.tsx';
+import { ReproduceSection } from './share-engineers.tsx';
+import { ShareForm } from './share-form.tsx';
+import type { ShareOptions } from './share-form.tsx';
+import { ShareEmbed, ShareLink } from '../../ui/panels/share/share-link.tsx';
+import '../../ui/panels/share/share.css';
+
+export function SharePanel() {
+  const text = usePanelChunk(loadShare);
+  const { holdFor } = useActions();
+  // Pause playback, so that the share link points to the moment on screen.
+  useEffect(() => {
+    holdFor(true);
+    return () => holdFor(false);
+  }, [holdFor]);
+  const page = useApp((state) => state.page);
+  return text && (page ? <PageShare text={text} page={page} /> : <Share says={text} />);
+}
+
+function Share({ says: text }: { readonly says: ShareMessages }) {
+  const actions = useActions();
+  // `slice` is selected only to force a re-render when the run's hash arrives, just after playback stops.
+  const {
+    title: known,
+    lock,
+    comparing,
+  } = useApp(
+    useShallow((state) => ({
+      title: state.title,
+      lock: state.lock,
+      comparing: state.timelineResults?.beside != null,
+      slice: state.slice,
+    })),
+  );
+  const [chosen, choose] = useState<ShareOptions>({
+    title: known ?? '',
+    start: 'here',
+    playing: false,
+    lock,
+    language: false,
+    // Other timeline branches make the QR code denser, so include them by default only when comparing runs.
+    branches: comparing,
+  });
+  const { fragment, leftOut } = actions.link(chosen);
+  const tooLarge = fragment === '';
+  const title = chosen.title.trim();
+  return (
+    <Panel title={text.title}>
+      {tooLarge ? (
+        <p>{text.tooLarge}</p>
+      ) : (
+        <>
+          <ShareLink says={text} fragment={fragment} title={title} />
+          <ShareForm says={text} chosen={chosen} onChoose={choose} />
+          {leftOut > 0 && <p className="second">{text.leftOut({ n: leftOut })}</p>}
+          <ShareEmbed says={text} fragment={fragment} title={title} />
+        </>
+      )}
+      <ExportOptions says={text} open={tooLarge} />
+      <ReproduceSection says={text} fragment={fragment} />
+    </Panel>
+  );
+}

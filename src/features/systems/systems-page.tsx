@@ -1,0 +1,117 @@
+import { useEffect } from 'react';
+import { BUILT_IN_SYSTEMS, TOPICS } from '../../engine/internal.ts';
+import type { Topic } from '../../engine/internal.ts';
+import { loadGallery } from '../../i18n/catalogues.ts';
+import type { GalleryMessages } from '../../i18n/gallery/en.ts';
+import { CardButton, Page, PageSection } from '../../kit/page.tsx';
+import { SCRIPTED } from '../../store/run/systems.ts';
+import { useApp, useShell } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { loadTexts } from '../../ui/base/load-system.ts';
+import type { Texts } from '../../ui/base/load-system.ts';
+import { openSystem } from '../../ui/panels/systems/open-system.ts';
+import { PICTURES } from './pictures.tsx';
+import './gallery.css';
+
+const GROUPS = TOPICS.map((topic) => ({
+  topic,
+  names: BUILT_IN_SYSTEMS.filter(({ teaches }) => teaches === topic).map(
+    ({ scenario }) => scenario.name,
+  ),
+})).filter(({ names }) => names.length > 0);
+
+const headingId = (topic: Topic): string => `gallery-${topic}`;
+
+/** Scrolls to a topic's heading. An anchor link would not do, because the URL fragment encodes the run. */
+function goTo(topic: Topic): void {
+  const heading = document.getElementById(headingId(topic));
+  heading?.focus({ preventScroll: true });
+  heading?.scrollIntoView();
+}
+
+export function SystemsPage() {
+  const { app, words, language } = useShell();
+  const text = usePanelChunk(loadGallery);
+  const systems = usePanelChunk(loadTexts);
+  // The user is likely to open a system next.
+  useEffect(() => {
+    void import('../../ui/page/system/fetch-system.ts')
+      .then(({ fetchSystem }) => fetchSystem({ words, language }))
+      .catch(() => undefined);
+  }, [words, language]);
+  if (!text || !systems) return null;
+  const topics = (
+    <nav className="page-tabs" aria-label={text.goToTopic}>
+      {GROUPS.map(({ topic }) => (
+        <button key={topic} type="button" onClick={() => goTo(topic)}>
+          {text.topics[topic].name}
+        </button>
+      ))}
+    </nav>
+  );
+  return (
+    <Page title={text.title} lead={text.lead({ n: BUILT_IN_SYSTEMS.length })} navigation={topics}>
+      {GROUPS.map(({ topic, names }) => (
+        <PageSection
+          key={topic}
+          id={headingId(topic)}
+          title={text.topics[topic].name}
+          hint={text.topics[topic].gloss}
+        >
+          <ul
+            className="plain-list page-cards gallery"
+            data-topic={topic}
+            aria-labelledby={headingId(topic)}
+          >
+            {names.map((name) => (
+              <li key={name}>
+                <SystemCard name={name} text={text} systems={systems} />
+              </li>
+            ))}
+          </ul>
+        </PageSection>
+      ))}
+      <PageSection title={text.scripted}>
+        <div className="page-cards">
+          {SCRIPTED.map((name) => (
+            <CardButton
+              key={name}
+              title={systems[name]!['name']}
+              hint={systems[name]!['summary']}
+              onPress={() => openSystem(app, name)}
+            />
+          ))}
+        </div>
+      </PageSection>
+    </Page>
+  );
+}
+
+function SystemCard(props: {
+  readonly name: string;
+  readonly text: GalleryMessages;
+  readonly systems: Texts;
+}) {
+  const { name, text } = props;
+  const { name: title, about } = props.systems[name]!;
+  const { app } = useShell();
+  const isOpen = useApp(({ openingStep, run }) => openingStep === null && run.scenario === name);
+  const note = isOpen ? text.here : name === GROUPS[0]?.names[0] && text.start;
+  return (
+    <button
+      type="button"
+      className="page-card gallery-card"
+      data-system={name}
+      aria-current={isOpen || undefined}
+      onClick={() => openSystem(app, name)}
+    >
+      <svg viewBox="0 0 336 94" aria-hidden="true">
+        {PICTURES.find(({ system }) => system === name)?.draw(text.pictures)}
+      </svg>
+      <span>
+        <b>{title}</b> {note && <em>{note}</em>}
+      </span>{' '}
+      <small>{about}</small>
+    </button>
+  );
+}

@@ -1,0 +1,62 @@
+import { CapLetters, TermList } from '../../ui/panels/learn/definitions.tsx';
+import type { LessonTextProps } from '../../ui/panels/learn/kit.ts';
+
+/** Abadi's PACELC classification of databases (2012). */
+const DATABASES = [
+  ['PA', 'EL', 'Dynamo, Cassandra, Riak'],
+  ['PC', 'EC', 'VoltDB/H-Store, Megastore, BigTable/HBase'],
+  ['PA', 'EC', 'MongoDB'],
+  ['PC', 'EL', 'PNUTS'],
+] as const;
+
+/** The handout's reading list. Citations stay in English in every language. */
+const READING = [
+  'Gilbert & Lynch (2002). Brewer’s conjecture and the feasibility of consistent, available, partition-tolerant web services. ACM SIGACT News 33(2).',
+  'Brewer (2012). CAP twelve years later: how the “rules” have changed. IEEE Computer 45(2).',
+  'Abadi (2012). Consistency tradeoffs in modern distributed database system design. IEEE Computer 45(2).',
+  'Kleppmann (2015). A critique of the CAP theorem. arXiv:1509.05393.',
+  'DeCandia et al. (2007). Dynamo: Amazon’s highly available key-value store. SOSP.',
+  'Ongaro & Ousterhout (2014). In search of an understandable consensus algorithm (Raft). USENIX ATC.',
+];
+
+export function HandoutBack({ tongue: context }: LessonTextProps) {
+  const { handout: text, card } = context.says;
+  const { databases } = text;
+  return (
+    <section className="learn-card">
+      <h1>{text.back}</h1>
+      <CapLetters tongue={context} />
+      <div className="handout-theorem">
+        <TermList terms={[text.theorem, text.sketch]} />
+      </div>
+      <TermList terms={[...card.terms, ...text.terms]} />
+      <h2>{databases.title}</h2>
+      <table>
+        <thead>
+          <tr>
+            {databases.columns.map((head) => (
+              <th key={head}>{head}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {DATABASES.map(([partition, otherwise, names]) => (
+            <tr key={names}>
+              <th scope="row">{`${partition}/${otherwise}`}</th>
+              <td>{databases[partition]}</td>
+              <td>{databases[otherwise]}</td>
+              <td>{names}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <small>{databases.note}</small>
+      <h2>{text.reading}</h2>
+      <ul className="handout-reading" lang="en">
+        {READING.map((source) => (
+          <li key={source}>{source}</li>
+        ))}
+      </ul>
+    </section>
+  );
+}

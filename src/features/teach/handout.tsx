@@ -1,0 +1,235 @@
+import { useEffect, useEffectEvent, useState } from 'react';
+import { createPortal } from 'react-dom';
+import type { Lesson, StepResult } from '../../engine/index.ts';
+import { shortFragmentOf } from '../../store/persistence/short-address.ts';
+import { readingsIn, scenesOf } from '../../engine/index.ts';
+import { fragmentOf } from '../../store/lesson/links.ts';
+import { gradeLessons } from '../../store/lesson/questions.ts';
+import { minutesOf, talkRows } from '../../store/lesson/talks.ts';
+import type { Stop } from '../../store/lesson/talks.ts';
+import {
+  betQuestionText,
+  optionText,
+  readingText,
+  lessonTextOf,
+  titleOf,
+} from '../../ui/text/lesson-text.ts';
+import { findPageAddress } from '../../ui/panels/share/page-address.ts';
+import { QR_MAX_LENGTH, qrDataUrl } from '../../ui/panels/share/share-qr.tsx';
+import { HandoutBack } from './handout-back.tsx';
+import { usePlayer } from '../../ui/panels/learn/kit.ts';
+import type { LessonTextProps } from '../../ui/panels/learn/kit.ts';
+import { PaperMap } from './paper-map.tsx';
+import './handout.css';
+
+const TASKS = 2;
+const HASH_SHOWN = 8;
+
+type Marks = ReadonlyMap<Lesson, readonly StepResult[]>;
+const stepAt = ({ lesson, step }: Stop) => lesson.steps[step]!;
+
+/** Picks up to `TASKS` exercises for the handout: first those in the presentation, then others from the same lessons. */
+function tasksOf(stops: readonly Stop[]): readonly Stop[] {
+  const others = [...new Set(stops.map(({ lesson }) => lesson))]
+    .flatMap((lesson) => lesson.steps.map((_, step) => ({ lesson, step })))
+    .filter((one) => !stops.some((stop) => stepAt(stop) === stepAt(one)));
+  return [...stops, ...others].filter((stop) => stepAt(stop).exercise).slice(0, TASKS);
+}
+
+/** Renders the handout and prints it. Passing a new `asked` object prints it again. */
+export function Handout(
+  props: LessonTextProps & {
+    readonly talk: number;
+    readonly stops: readonly Stop[];
+    readonly asked: { readonly forTeacher: boolean };
+  },
+) {
+  const { tongue: context, talk, stops, asked } = props;
+  const { handout: messages } = context.says;
+  const { open } = usePlayer();
+  const [ready, setReady] = useState<{
+    asked: typeof asked;
+    marks: Marks | null;
+    page: string;
+  } | null>(null);
+  const bets = stops.filter((stop) => stepAt(stop).bet);
+  const marked = useEffectEvent(async (): Promise<Marks | null> => {
+    const lessons = [...new Set(bets.map(({ lesson }) => lesson))];
+    return lessons.length > 0 ? gradeLessons(open, lessons).catch(() => null) : new Map();
+  });
+  useEffect(() => {
+    const marks = asked.forTeacher ? marked() : Promise.resolve(null);
+    void Promise.all([marks, findPageAddress()]).then(([found, { url }]) =>
+      setReady({ asked, marks: found, page: url }),
+    );
+  }, [asked]);
+  useEffect(() => {
+    if (!ready) return;
+    const codes = [...document.querySelectorAll<HTMLImageElement>('.handout img')];
+    void Promise.allSettled(codes.map((code) => code.decode())).then(() => print());
+  }, [ready]);
+  const first = bets[0] ?? stops.at(-1)!;
+  const paper = createPortal(
+    <div className="handout">
+      <section>
+        <h1>{talk > 0 ? messages.title : titleOf(context, first.lesson)}</h1>
+        <div className="handout-front">
+          <PaperMap tongue={context} scene={scenesOf(first.lesson)[first.step]!} />
+          <div className="handout-tasks">
+            <h2>{messages.tasks}</h2>
+            {tasksOf(stops).map((stop, index) => (
+              <Task key={index} tongue={context} stop={stop} page={ready?.page} />
+            ))}
+          </div>
+        </div>
+        <Bets tongue={context} bets={bets} />
+      </section>
+      <HandoutBack tongue={context} />
+      {ready?.asked.forTeacher && (
+        <section>
+          <h1>{messages.notes}</h1>
+          {talk > 0 && <Sheet tongue={context} talk={talk} />}
+          <h2>{messages.answers}</h2>
+          {ready.marks ? (
+            <Answers {...{ tongue: context, bets }} marks={ready.marks} />
+          ) : (
+            <p>{messages.failed}</p>
+          )}
+        </section>
+      )}
+    </div>,
+    document.body,
+  );
+  return (
+    <>
+      <output>{ready?.asked !== asked && asked.forTeacher && messages.working}</output>
+      {paper}
+    </>
+  );
+}
+
+function Task({
+  tongue: context,
+  stop,
+  page,
+}: LessonTextProps & { readonly stop: Stop; readonly page: string | undefined }) {
+  const short = shortFragmentOf(stop.lesson, stop.step);
+  const fragment = short ?? fragmentOf(stop);
+  const address = `${page}#${fragment}`;
+  const text = lessonTextOf(context, stop.lesson, stepAt(stop).say) ?? context.says.task.yours;
+  return (
+    <figure>
+      {page && fragment !== '' && address.length <= QR_MAX_LENGTH && (
+        <img src={qrDataUrl(address)} alt={address} />
+      )}
+      <figcaption>
+        {text}
+        {page && short && (
+          <code>
+            {page}
+            <span>#{short}</span>
+          </code>
+        )}
+      </figcaption>
+    </figure>
+  );
+}
+
+function Bets({ tongue: context, bets }: LessonTextProps & { readonly bets: readonly Stop[] }) {
+  const { handout: messages } = context.says;
+  if (bets.length === 0) return null;
+  return (
+    <table className="handout-bets">
+      <thead>
+        <tr>
+          {[messages.question, messages.guess, messages.run, messages.why].map((head) => (
+            <th key={head}>{head}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {bets.map((stop, index) => {
+          const { lesson } = stop;
+          const { say, bet } = stepAt(stop);
+          return (
+            <tr key={index}>
+              <th scope="row">
+                <b>{index + 1}.</b>{' '}
+                {index > 0 && bets[index - 1]!.lesson !== lesson && `${titleOf(context, lesson)}: `}
+                {lessonTextOf(context, lesson, say)} <b>{betQuestionText(context, lesson, bet!)}</b>
+              </th>
+              <td>
+                {bet!.options.map((option, position) => (
+                  <p key={position}>
+                    <b>({position + 1})</b> {optionText(context, lesson, option)}
+                  </p>
+                ))}
+              </td>
+              <td aria-label={messages.run} />
+              <td aria-label={messages.why} />
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}
+
+function Answers({
+  tongue: context,
+  bets,
+  marks,
+}: LessonTextProps & { bets: readonly Stop[]; marks: Marks }) {
+  return (
+    <ol>
+      {bets.map((stop, index) => {
+        const { lesson } = stop;
+        const bet = stepAt(stop).bet!;
+        const { right, hash, readings } = marks.get(lesson)![stop.step]!;
+        const option = bet.options[right[0]!];
+        const { seed } = scenesOf(lesson)[stop.step]!.run;
+        return (
+          <li key={index}>
+            {betQuestionText(context, lesson, bet)}{' '}
+            <b>{right.map((one) => optionText(context, lesson, bet.options[one]!)).join(' · ')}</b>{' '}
+            <small>{context.says.handout.proof({ seed, hash: hash.slice(0, HASH_SHOWN) })}</small>
+            {option && (
+              <p>
+                {lessonTextOf(context, lesson, option.why)}{' '}
+                {readingsIn(option.if)
+                  .map((name) => readingText(context, name, readings))
+                  .join(' · ')}
+              </p>
+            )}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+export function Sheet({ tongue: context, talk }: LessonTextProps & { readonly talk: number }) {
+  const { columns, rows } = context.says.hall;
+  return (
+    <table className="learn-sheet">
+      <thead>
+        <tr>
+          {Object.values(columns).map((head) => (
+            <th key={head}>{head}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {talkRows(talk).map((row) => (
+          <tr key={row.id}>
+            {[String(minutesOf(row, talk)), ...rows[row.id]].map((cell, index) => (
+              <td key={index} data-head={Object.values(columns)[index]}>
+                {cell}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,117 @@
+import { useState } from 'react';
+import type { Lesson } from '../../engine/index.ts';
+import { CardButton, Page, PageSection } from '../../kit/page.tsx';
+import { useRunTitle } from '../../kit/use-run-title.ts';
+import { TALKS, stopsOf } from '../../store/lesson/talks.ts';
+import { Button, QuietButton } from '../../ui/base/buttons.tsx';
+import { useApp, useScreen, useShell } from '../../ui/base/context.ts';
+import { Radio } from '../../ui/base/inputs.tsx';
+import { useLessonTextContext, usePlayer, useProgress } from '../../ui/panels/learn/kit.ts';
+import { enterPresenterView } from '../../ui/panels/presenter/presenter.ts';
+import { usePageAddress } from '../../ui/panels/share/page-address.ts';
+import { ReachNote } from '../../ui/panels/share/reach-note.tsx';
+import { titleOf } from '../../ui/text/lesson-text.ts';
+import type { LessonTextContext } from '../../ui/text/lesson-text.ts';
+import { Handout, Sheet } from './handout.tsx';
+import '../../ui/panels/learn/learn.css';
+import './teach.css';
+
+/** What is presented: the open run or lesson, the guided opening, or a talk of so many minutes. */
+type Subject = 'current' | 'opening' | number;
+
+/** The talk whose handout is offered while the subject has none. */
+const USUAL_TALK = 20;
+
+export function TeachPage() {
+  const context = useLessonTextContext();
+  const shell = useShell();
+  const { actions } = shell.app;
+  const player = usePlayer();
+  const { lesson, talk } = useProgress();
+  const runTitle = useRunTitle();
+  const isOpening = useApp(({ openingStep }) => openingStep !== null);
+  const [subject, setSubject] = useState<Subject>(
+    isOpening ? 'opening' : (lesson && talk) || 'current',
+  );
+  if (!context) return null;
+  const { hall: text, maker } = context.says;
+  const option = (value: Subject, name: string, hint: string) => (
+    <Radio
+      key={value}
+      name="subject"
+      checked={value === subject}
+      onChange={() => setSubject(value)}
+    >
+      <span>
+        <b>{name}</b> <small>{hint}</small>
+      </span>
+    </Radio>
+  );
+  const present = (): void => {
+    const isTalk = typeof subject === 'number';
+    if (isTalk) player.start(stopsOf(subject)[0]!, subject);
+    else if (subject === 'opening') actions.startOpening();
+    else if (lesson) player.start({ lesson, step: 0 });
+    else actions.openPanel(null);
+    enterPresenterView(shell, () => isTalk && actions.openPanel('intro'));
+  };
+  const makeLesson = (): void => {
+    if (isOpening) actions.skipOpening();
+    actions.openPanel('maker');
+  };
+  const handoutOf =
+    typeof subject === 'number' ? subject : (subject === 'current' && lesson) || USUAL_TALK;
+  return (
+    <Page title={shell.words.navigation.teach}>
+      <PageSection title={text.present} hint={text.presentHint}>
+        <fieldset className="teach-subjects">
+          <legend className="sr-only">{text.subject}</legend>
+          {!isOpening &&
+            option('current', text.current, lesson ? titleOf(context, lesson) : runTitle)}
+          {option('opening', text.opening, text.openingHint)}
+          {TALKS.map((n) => option(n, text.minutes({ n }), text.talk))}
+        </fieldset>
+        <Button onClick={present}>{text.start}</Button>
+        <p className="second">{text.how}</p>
+      </PageSection>
+      <PageSection title={text.own}>
+        <div className="page-cards">
+          <CardButton title={maker.title} hint={maker.means} onPress={makeLesson} />
+        </div>
+      </PageSection>
+      {/* The key discards a handout that was prepared for another subject. */}
+      <Notes key={subject} context={context} of={handoutOf} />
+    </Page>
+  );
+}
+
+function Notes({
+  context,
+  of,
+}: {
+  readonly context: LessonTextContext;
+  readonly of: Lesson | number;
+}) {
+  const { hall: text } = context.says;
+  const address = usePageAddress();
+  const isPresenting = useScreen(({ room }) => room);
+  const [printed, setPrinted] = useState<{ readonly forTeacher: boolean } | null>(null);
+  const isTalk = typeof of === 'number';
+  const stops = isTalk ? stopsOf(of) : of.steps.map((_, step) => ({ lesson: of, step }));
+  const hint = isTalk ? `${text.talk}, ${text.minutes({ n: of })}` : titleOf(context, of);
+  return (
+    <PageSection title={text.notes} hint={hint}>
+      <div className="panel-buttons learn-buttons">
+        {[false, true].map((forTeacher) => (
+          <QuietButton key={String(forTeacher)} onClick={() => setPrinted({ forTeacher })}>
+            {forTeacher ? text.printOwn : text.print}
+          </QuietButton>
+        ))}
+      </div>
+      <ReachNote address={address} />
+      {printed && <Handout tongue={context} talk={isTalk ? of : 0} stops={stops} asked={printed} />}
+      <p className="second">{text.before}</p>
+      {isTalk && !isPresenting && <Sheet tongue={context} talk={of} />}
+    </PageSection>
+  );
+}

@@ -1,0 +1,56 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { loadOperate } from '../../i18n/catalogues.ts';
+import type { OperateMessages } from '../../i18n/operate/en.ts';
+import { Page } from '../../kit/page.tsx';
+import { useRunTitle } from '../../kit/use-run-title.ts';
+import { operateOf, resultsFor } from '../../store/jobs/operate.ts';
+import { LinkButton } from '../../ui/base/buttons.tsx';
+import { useApp, useShell } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { BatteryView } from '../../ui/panels/operate/battery-view.tsx';
+import { BreakView } from '../../ui/panels/operate/break-view.tsx';
+import { useWording } from '../../ui/panels/operate/use-wording.ts';
+import { usePanelWords } from '../../ui/panels/panel-words.tsx';
+import '../../ui/base/panel/inside.css';
+import '../../ui/panels/grid/grid.css';
+import '../../ui/panels/operate/operate.css';
+import './operate-page.css';
+
+export function OperatePage() {
+  const text = usePanelChunk(loadOperate);
+  return text && <Operate text={text} />;
+}
+
+function Operate({ text }: { readonly text: OperateMessages }) {
+  const { app } = useShell();
+  const { tested } = usePanelWords();
+  const operate = operateOf(app);
+  const stored = useStore(operate.store);
+  const run = useApp((now) => now.run);
+  const runTitle = useRunTitle();
+  const view = { w: useWording(text), operate, state: { ...stored, ...resultsFor(run, stored) } };
+  useEffect(() => operate.stop, [operate]);
+  return (
+    <Page title={text.title}>
+      <div className="operate-subject">
+        <p>
+          {tested.label} <bdi>{runTitle}</bdi>
+        </p>
+        <LinkButton onClick={() => app.actions.openPanel(null)}>{tested.show}</LinkButton>
+        <LinkButton onClick={() => app.actions.openPanel('systems')}>{tested.other}</LinkButton>
+      </div>
+      {stored.failed && <p role="alert">{text.failed}</p>}
+      <div className="operate-tests">
+        <section className="operate" aria-labelledby="operate-battery">
+          <h3 id="operate-battery">{text.views.battery}</h3>
+          <BatteryView {...view} />
+        </section>
+        <section className="operate" aria-labelledby="operate-break">
+          <h3 id="operate-break">{text.views.break}</h3>
+          <BreakView {...view} />
+        </section>
+      </div>
+    </Page>
+  );
+}

@@ -1,0 +1,112 @@
+import { useEffect, useRef } from 'react';
+import type { ComponentType, ReactNode } from 'react';
+import { ToolButton } from '../ui/base/buttons.tsx';
+import { useActions, useApp, useMessages, useScreen } from '../ui/base/context.ts';
+import { ToolIcon } from '../ui/base/icons/icons.tsx';
+import { PanelFrame } from '../ui/base/panel/panel.tsx';
+import { linkTerms } from '../ui/base/terms.tsx';
+import './page.css';
+
+/** A full page below the header. The class `panel` gives its content the same typography as a sheet's. */
+export function Page(props: {
+  readonly title: string;
+  readonly lead?: ReactNode;
+  readonly navigation?: ReactNode;
+  readonly children: ReactNode;
+}) {
+  const { buttons } = useMessages();
+  const { openPanel } = useActions();
+  const page = useApp((state) => state.page);
+  const isEmbedded = useApp((state) => state.embedded);
+  const isPresenting = useScreen((state) => state.room);
+  const main = useRef<HTMLElement>(null);
+  // With the focus here, a screen reader announces the page and the keyboard scrolls it.
+  useEffect(() => {
+    if (!main.current?.contains(document.activeElement)) main.current?.focus();
+  }, []);
+  useEscapeToRun();
+  return (
+    <main
+      ref={main}
+      className="panel page"
+      data-page={page}
+      aria-labelledby="page-title"
+      tabIndex={-1}
+    >
+      <div className="panel-inside">
+        <div className="page-head">
+          <h2 id="page-title">{props.title}</h2>
+          {props.lead !== undefined && <p>{props.lead}</p>}
+          {props.navigation}
+          {(isEmbedded || isPresenting) && (
+            <ToolButton aria-label={buttons.close} onClick={() => openPanel(null)}>
+              <ToolIcon kind="close" />
+            </ToolButton>
+          )}
+        </div>
+        {linkTerms(props.children)}
+      </div>
+    </main>
+  );
+}
+
+/** Where Escape has a meaning of its own, such as clearing a search. */
+const USES_ESCAPE =
+  'dialog, textarea, select, input:not([type=radio], [type=checkbox], [type=file])';
+
+function useEscapeToRun(): void {
+  const { openPanel } = useActions();
+  const isOnTop = useApp(({ panel, page }) => panel === page);
+  useEffect(() => {
+    if (!isOnTop) return undefined;
+    const onKeyDown = ({ key, repeat, defaultPrevented, target }: KeyboardEvent): void => {
+      if (key !== 'Escape' || repeat || defaultPrevented) return;
+      if (!(target instanceof Element && target.closest(USES_ESCAPE))) openPanel(null);
+    };
+    document.addEventListener('keydown', onKeyDown);
+    return () => document.removeEventListener('keydown', onKeyDown);
+  }, [isOnTop, openPanel]);
+}
+
+/** Shows the `Panel` of a view as a full page. */
+export function asPage(View: ComponentType): ComponentType {
+  return function PageView() {
+    return (
+      <PanelFrame value={Page}>
+        <View />
+      </PanelFrame>
+    );
+  };
+}
+
+/** A part of a page, with its heading in the margin. */
+export function PageSection(props: {
+  readonly id?: string;
+  readonly title: string;
+  readonly hint?: string | undefined;
+  readonly children: ReactNode;
+}) {
+  return (
+    <section className="page-section">
+      <div className="page-margin">
+        <h3 id={props.id} tabIndex={-1}>
+          {props.title}
+        </h3>
+        {props.hint !== undefined && <p>{props.hint}</p>}
+      </div>
+      <div>{linkTerms(props.children)}</div>
+    </section>
+  );
+}
+
+export function CardButton(props: {
+  readonly title: ReactNode;
+  readonly hint?: string | undefined;
+  readonly onPress: () => void;
+}) {
+  return (
+    <button type="button" className="page-card" onClick={props.onPress}>
+      <b>{props.title}</b> {props.hint !== undefined && <small>{props.hint}</small>}
+    </button>
+  );
+}

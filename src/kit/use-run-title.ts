@@ -1,0 +1,12 @@
+import { playgroundOf } from '../store/state/destinations.ts';
+import { useApp, useShell } from '../ui/base/context.ts';
+import { useRunName } from '../ui/base/controls.ts';
+
+/** Names the run behind a page by its system or map, and its mode. */
+export function useRunTitle(): string {
+  const { words, system } = useShell();
+  const map = useApp(playgroundOf);
+  const scenario = useApp((state) => state.scenario.name);
+  const { name: mode } = useRunName();
+  return `${map ? words.navigation[map] : (system?.text['name'] ?? scenario)} · ${mode}`;
+}
