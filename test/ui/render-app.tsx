@@ -9,6 +9,7 @@ import { fetchPanels } from '../../src/ui/page/panels.tsx';
 import { AppShell } from '../../src/ui/shell/app-shell.tsx';
 import { createScreen } from '../../src/ui/base/screen.ts';
 import type { Language } from '../../src/engine/internal.ts';
+import { isPage } from '../../src/store/state/destinations.ts';
 import type { PanelId, State } from '../../src/store/state/state.ts';
 import { loadWords } from '../../src/i18n/load.ts';
 import type { Micros, Run } from '../../src/engine/index.ts';
@@ -41,7 +42,7 @@ export function openFromMenu(house: RenderedApp, row: RegExp, title: string | Re
 }
 
 export function openMenu({ words }: RenderedApp): void {
-  click(words.bar.more);
+  click(words.bar.settings);
 }
 
 /** Renders the app in free play (without the guided intro) and waits for the worker's first messages. */
@@ -138,6 +139,7 @@ export async function renderApp(options: Options = {}) {
     },
     openPanel: (panel: PanelId, name?: string): Promise<HTMLElement> => {
       act(() => actions.openPanel(panel));
+      if (isPage(panel)) return find.page(name ?? /./);
       return screen.findByRole('dialog', name === undefined ? {} : { name });
     },
   };

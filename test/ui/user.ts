@@ -13,6 +13,8 @@ export const get = {
   button: byRole('button'),
   dialog: byRole('dialog'),
   group: byRole('group'),
+  link: byRole('link'),
+  page: byRole('main'),
   radio: byRole('radio'),
   region: byRole('region'),
   row: byRole('row'),
@@ -22,6 +24,7 @@ export const get = {
 export const find = {
   button: (name: Name) => screen.findByRole('button', { name }),
   dialog: (name: Name) => screen.findByRole('dialog', { name }),
+  page: (name: Name) => screen.findByRole('main', { name }),
 };
 
 export function click(name: Name, scope?: HTMLElement): void {

@@ -116,7 +116,6 @@ export const en = {
   runMeans: (p: { at: number }) =>
     `What its clients asked and were told up to ${exactMoment(p.at)}: checked like any other file, or saved for the command “check” and other tools.`,
   checkRun: 'Check it here',
-  save: { jsonl: 'Save as JSON lines', edn: 'Save as EDN for Jepsen' },
   notWritten: 'The file could not be written. Try it once more.',
 
   ladder: {

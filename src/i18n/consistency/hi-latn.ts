@@ -99,7 +99,6 @@ export const hiLatn: JudgeMessages = {
   runMeans: (p) =>
     `Uske clients ne ${exactMoment(p.at)} tak kya poocha aur kya jawab mila: kisi bhi file ki tarah jaanchiye, ya “check” command aur doosre tools ke liye rakh lijiye.`,
   checkRun: 'Yahin jaanchiye',
-  save: { jsonl: 'JSON lines mein save', edn: 'Jepsen ke EDN mein save' },
   notWritten: 'File likhi nahi ja saki. Phir se kijiye.',
 
   ladder: {

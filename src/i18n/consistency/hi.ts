@@ -97,7 +97,6 @@ export const hi: JudgeMessages = {
   runMeans: (p) =>
     `उसके क्लाइंट ने ${exactMoment(p.at)} तक क्या पूछा और क्या जवाब मिला: किसी भी फ़ाइल की तरह जाँचिए, या “check” कमांड और दूसरे टूल के लिए रख लीजिए।`,
   checkRun: 'यहीं जाँचिए',
-  save: { jsonl: 'JSON lines में सेव', edn: 'Jepsen के EDN में सेव' },
   notWritten: 'फ़ाइल लिखी नहीं जा सकी। फिर से कीजिए।',
 
   ladder: {

@@ -89,7 +89,7 @@ const written = (it: ValueNounsEn) => ({
     history: 'The history: every request and its answer',
     historyMeans: 'To be checked here, or by other tools.',
     jsonl: 'Save as JSON lines',
-    edn: 'Save as EDN',
+    edn: 'Save as EDN for Jepsen',
     failed: 'The browser could not make this file.',
   },
 

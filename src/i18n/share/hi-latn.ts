@@ -86,8 +86,8 @@ const written = (it: ValueNounsHi): ShareMessages => ({
     file: 'Run ki file save kijiye',
     history: 'History: har request aur uska jawab',
     historyMeans: 'Yahan jaanchne ke liye, ya doosre tools ke liye.',
-    jsonl: 'JSON lines mein save kijiye',
-    edn: 'EDN mein save kijiye',
+    jsonl: 'JSON lines mein save',
+    edn: 'Jepsen ke EDN mein save',
     failed: 'Browser yeh file nahi bana paya.',
   },
 

@@ -84,8 +84,8 @@ const written = (it: ValueNounsHi): ShareMessages => ({
     file: 'रन की फ़ाइल सेव कीजिए',
     history: 'हिस्ट्री: हर रिक्वेस्ट और उसका जवाब',
     historyMeans: 'यहाँ जाँचने के लिए, या दूसरे टूल के लिए।',
-    jsonl: 'JSON lines में सेव कीजिए',
-    edn: 'EDN में सेव कीजिए',
+    jsonl: 'JSON lines में सेव',
+    edn: 'Jepsen के EDN में सेव',
     failed: 'ब्राउज़र यह फ़ाइल नहीं बना पाया।',
   },
 

@@ -137,7 +137,6 @@ const PREFERENCES = [
   'theme',
   'sound',
   'singleKeys',
-  'used',
   'showOtherMode',
   'openingSeen',
 ] as const;

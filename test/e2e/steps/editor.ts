@@ -5,9 +5,8 @@ import { en } from '../../../src/i18n/editor/en.ts';
 import type { EditorMessages } from '../../../src/i18n/editor/en.ts';
 import { hi } from '../../../src/i18n/editor/hi.ts';
 import { hiLatn } from '../../../src/i18n/editor/hi-latn.ts';
-import { en as page } from '../../../src/i18n/en.ts';
 import type { Language } from '../../../src/i18n/load.ts';
-import { CATALOGUES } from './languages.ts';
+import { goTo } from './page.ts';
 
 export const EDITOR_WORDS: Readonly<Record<Language, EditorMessages>> = {
   en,
@@ -21,12 +20,8 @@ export async function press(on: Page, target: Locator): Promise<void> {
 }
 
 export async function openEditor(on: Page, language: Language = 'en'): Promise<Locator> {
-  const words = CATALOGUES[language];
-  await press(on, on.getByRole('button', { name: words.bar.more, exact: true }));
-  const more = on.getByRole('dialog', { name: words.bar.more });
-  await press(on, more.locator('[data-panel=editor]'));
-  const editor = on.getByRole('dialog', { name: EDITOR_WORDS[language].title });
-  await expect(editor).toBeVisible();
+  const editor = await goTo({ page: on }, 'editor');
+  await expect(editor).toHaveAccessibleName(EDITOR_WORDS[language].title);
   return editor;
 }
 
@@ -54,5 +49,3 @@ export async function saved(on: Page, button: Locator): Promise<{ path: string; 
   const path = await download.path();
   return { path, text: readFileSync(path, 'utf8') };
 }
-
-export const more = page.bar.more;

@@ -2,7 +2,9 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 
-export const dialog = (page: Page): Locator => page.getByRole('dialog');
+/** The open sheet or, without one, the open page. */
+export const dialog = (page: Page): Locator =>
+  page.getByRole('dialog').or(page.locator('main.page:not(:has(~ dialog))'));
 
 export const sign = (page: Page, host: string): Locator =>
   page.locator(`.map-sign[data-host="${host}"]`);

@@ -2,13 +2,12 @@ import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { CONSISTENCY_MODELS } from '../../../src/engine/index.ts';
 import type { ConsistencyModel } from '../../../src/engine/index.ts';
-import { PANEL_LABELS } from '../../../src/i18n/panels/labels.ts';
 import { en as judgeEn } from '../../../src/i18n/consistency/en.ts';
 import type { JudgeMessages } from '../../../src/i18n/consistency/en.ts';
 import { hiLatn as judgeHiLatn } from '../../../src/i18n/consistency/hi-latn.ts';
 import { hi as judgeHi } from '../../../src/i18n/consistency/hi.ts';
 import type { Language } from '../../../src/i18n/load.ts';
-import { openMenu, rowOf } from './page.ts';
+import { goTo } from './page.ts';
 
 export interface CheckerCatalogue {
   readonly says: JudgeMessages;
@@ -21,11 +20,8 @@ export const CHECKER_CATALOGUES: Readonly<Record<Language, CheckerCatalogue>> = 
 };
 
 export async function openHistories(page: Page, language: Language = 'en'): Promise<Locator> {
-  await openMenu({ page }, language);
-  const { says } = CHECKER_CATALOGUES[language];
-  await rowOf({ page }, PANEL_LABELS.histories[language].title).click();
-  const panel = page.getByRole('dialog', { name: says.title });
-  await expect(panel).toBeVisible();
+  const panel = await goTo({ page }, 'histories');
+  await expect(panel).toHaveAccessibleName(CHECKER_CATALOGUES[language].says.title);
   return panel;
 }
 

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import type { PanelId } from '../../../src/store/state/panels.ts';
+import { dialog } from './elements.ts';
 
 function call([action, argument]: readonly [string, unknown]): boolean {
   interface Fiber {
@@ -25,9 +26,8 @@ function call([action, argument]: readonly [string, unknown]): boolean {
 
 export async function openPanel(page: Page, panel: PanelId | null): Promise<void> {
   expect(await page.evaluate(call, ['openPanel', panel] as const)).toBe(true);
-  const dialog = page.getByRole('dialog');
-  if (panel === null) await expect(dialog).toHaveCount(0);
-  else await expect(dialog).toBeVisible();
+  if (panel === null) await expect(dialog(page)).toHaveCount(0);
+  else await expect(dialog(page)).toBeVisible();
 }
 
 /** Dismisses the banner of a shared run, which hides controls. Works even before the banner has rendered. */

@@ -2,6 +2,8 @@ import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_FIBRES } from '../../../src/engine/scenario/library/mumbai.ts';
 import type { Mode } from '../../../src/engine/index.ts';
+import { LEARN_PAGES, TOOL_PAGES } from '../../../src/store/state/destinations.ts';
+import type { PagePanel } from '../../../src/store/state/destinations.ts';
 import { TRAFFIC_KEY } from '../../../src/store/persistence/saved.ts';
 import type { Messages } from '../../../src/i18n/en.ts';
 import { rupees } from '../../../src/i18n/format.ts';
@@ -14,6 +16,7 @@ import {
   placeName,
   shortPlaceName,
 } from '../../../src/i18n/names.ts';
+import { dialog } from './elements.ts';
 import { CATALOGUES } from './languages.ts';
 
 export type Person = 'asha' | 'ravi';
@@ -135,14 +138,43 @@ export const chip = ({ page }: On, group: string): Locator =>
 
 export const counter = ({ page }: On): Locator => page.locator('.map-counter');
 
-export const panel = ({ page }: On): Locator => page.getByRole('dialog');
+export const panel = ({ page }: On): Locator => dialog(page);
 
 export async function openMenu(on: On, language: Language = 'en'): Promise<void> {
-  await button(on, CATALOGUES[language].bar.more).click();
+  await button(on, CATALOGUES[language].bar.settings).click();
 }
 
 export const destination = ({ page }: On, name: string): Locator =>
   page.getByRole('navigation').getByRole('link', { name, exact: true });
+
+export const fullPage = ({ page }: On): Locator => page.locator('main.page');
+
+/** Goes to a page as a user does: by the header's links, a phone's menu, or Settings where there is no header. */
+export async function goTo(on: On, target: PagePanel | 'playground'): Promise<Locator> {
+  const { page } = on;
+  await expect(page.locator('.still, .returning')).toHaveCount(0);
+  const language = (await page.locator('html').getAttribute('lang')) as Language;
+  const { navigation } = CATALOGUES[language];
+  const follow = (name: string) => page.getByRole('link', { name, exact: true }).first().click();
+  if ((await page.locator('.site-header').count()) === 0) {
+    await openMenu(on, language);
+    await page.locator('.settings').waitFor();
+  }
+  const menu = page.locator('.destination-menu > button');
+  const isFolded = await menu.isVisible();
+  if (isFolded) await menu.click();
+  if (TOOL_PAGES.some((one) => one === target))
+    await (isFolded ? follow(navigation.tools) : button(on, navigation.tools).click());
+  if (LEARN_PAGES.slice(1).some((one) => one === target)) await follow(navigation.learn);
+  await follow(navigation[target]);
+  if (target !== 'playground') await expect(fullPage(on)).toHaveAttribute('data-page', target);
+  return fullPage(on);
+}
+
+/** Starts presenter view from Teach, with what is on screen. */
+export async function present(on: On): Promise<void> {
+  await (await goTo(on, 'teach')).locator('.teach-subjects + button').click();
+}
 
 export async function chooseLanguage({ page }: On, language: Language): Promise<void> {
   const menu = page.locator('.language-menu');
@@ -179,7 +211,7 @@ export async function skip(on: Visit, options: { readonly traffic?: boolean } = 
   if (options.traffic !== true) await withoutTraffic(on);
   await expect(async () => {
     await button(on, on.words.buttons.skip).first().click();
-    await expect(button(on, on.words.bar.more)).toBeVisible({ timeout: 1000 });
+    await expect(button(on, on.words.bar.settings)).toBeVisible({ timeout: 1000 });
   }).toPass();
 }
 

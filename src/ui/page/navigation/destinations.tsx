@@ -33,7 +33,7 @@ function PlainLink({ to }: { readonly to: Target }) {
 
 /** A link to a page, with a line about what one can do there. */
 export function DescribedLink(props: {
-  readonly to: keyof Messages['navigation']['hints'];
+  readonly to: Target & keyof Messages['navigation']['hints'];
   readonly className?: string;
 }) {
   const { to, className } = props;

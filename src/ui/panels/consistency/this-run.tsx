@@ -1,22 +1,18 @@
 import { useState } from 'react';
 import { runFile } from '../../../store/jobs/run-file.ts';
-import type { WrittenFormat } from '../../../store/jobs/run-file.ts';
-import { saveFile } from '../../base/save-file.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { QuietButton } from '../../base/buttons.tsx';
 import { useHistoryCheck } from './history-check-context.ts';
-
-const FORMATS = ['jsonl', 'edn'] as const satisfies readonly WrittenFormat[];
 
 export function ThisRun() {
   const { app } = useShell();
   const { judge, says: text } = useHistoryCheck();
   const at = useApp((state) => state.slice.time);
   const [failed, setFailed] = useState(false);
-  const write = (format: WrittenFormat, use: (file: File) => void): void => {
+  const check = (): void => {
     setFailed(false);
-    runFile(app, format)
-      .then(use)
+    runFile(app, 'jsonl')
+      .then((file) => judge.check(file))
       .catch(() => setFailed(true));
   };
   return (
@@ -24,17 +20,7 @@ export function ThisRun() {
       <h3>{text.run}</h3>
       <p className="second">{text.runMeans({ at })}</p>
       <div className="panel-buttons">
-        <QuietButton onClick={() => write('jsonl', (file) => judge.check(file))}>
-          {text.checkRun}
-        </QuietButton>
-        {FORMATS.map((format) => (
-          <QuietButton
-            key={format}
-            onClick={() => write(format, (file) => saveFile(file.name, file))}
-          >
-            {text.save[format]}
-          </QuietButton>
-        ))}
+        <QuietButton onClick={check}>{text.checkRun}</QuietButton>
       </div>
       {failed && <p role="alert">{text.notWritten}</p>}
     </section>

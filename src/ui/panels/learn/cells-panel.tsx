@@ -6,7 +6,7 @@ import { useActions } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { readingName, readingText, lessonTextOf, wantedText } from '../../text/lesson-text.ts';
 import { useLessonTextContext, usePlayer, useProgress } from './kit.ts';
-import { LearnPanel } from '../../../features/learn/lessons-page.tsx';
+import { NoLesson } from './no-lesson.ts';
 import { Tick } from './tick.tsx';
 
 export function CellsPanel() {
@@ -20,7 +20,7 @@ export function CellsPanel() {
     if (hasSpace) player.trySpace();
   }, [player, hasSpace]);
   const { lesson, cells } = progress;
-  if (!lesson || !hasSpace) return <LearnPanel />;
+  if (!lesson || !hasSpace) return <NoLesson />;
   if (!context) return null;
   const { task: text } = context.says;
   const labelOf = (key: SettingsOutcome['settings'][number]['value']): string =>

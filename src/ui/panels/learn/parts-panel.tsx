@@ -1,4 +1,4 @@
-import { Fragment, useEffect } from 'react';
+import { Fragment } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
@@ -6,6 +6,7 @@ import { stepText, titleOf } from '../../text/lesson-text.ts';
 import { RowButton } from '../../base/buttons.tsx';
 import { useLessonTextContext, usePlayer, useProgress } from './kit.ts';
 import { LessonLink } from './lesson-link.tsx';
+import { NoLesson } from './no-lesson.ts';
 
 export function PartsPanel() {
   const context = useLessonTextContext();
@@ -13,11 +14,8 @@ export function PartsPanel() {
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
   const { lesson, scenes, step: here, talk, marks, solution } = useProgress();
-  // The browser's Forward button can open this panel after the lesson was closed.
-  useEffect(() => {
-    if (!lesson) actions.openPanel(null);
-  }, [lesson, actions]);
-  if (!lesson || !context) return null;
+  if (!lesson) return <NoLesson />;
+  if (!context) return null;
   const { lesson: text, menu } = context.says;
   const title = titleOf(context, lesson);
   const link = <LessonLink title={title} fragment={fragmentOf({ lesson, step: here }, solution)} />;

@@ -1,0 +1,27 @@
+import { useMemo } from 'react';
+import { MODES } from '../../../engine/index.ts';
+import { fibreName, personName } from '../../../i18n/names.ts';
+import type { OperateMessages } from '../../../i18n/operate/en.ts';
+import type { Wording } from '../../../report/operate/wording.ts';
+import { useApp, useShell } from '../../base/context.ts';
+import { systemMessage } from '../../base/controls.ts';
+import { placesOf } from '../../text/places.ts';
+
+export function useWording(says: OperateMessages): Wording {
+  const { words, system } = useShell();
+  const scenario = useApp((state) => state.scenario);
+  return useMemo(() => {
+    const { nameOf } = placesOf(words, scenario);
+    const names = {
+      place: nameOf,
+      link: (id: string) => fibreName(words, id),
+      person: (id: string) => personName(words, id),
+      mode: (id: string) => words.rules[MODES.find((mode) => mode === id)!].term,
+      strategy: (id: string) =>
+        [`choice.${id}`, ...(system?.record.sliders ?? []).map((one) => `slider.${one.id}.${id}`)]
+          .flatMap((key) => systemMessage({ system }, key) ?? [])
+          .at(0) ?? id,
+    };
+    return { says, name: (kind, id) => names[kind](id) };
+  }, [says, words, system, scenario]);
+}
