@@ -10,25 +10,17 @@ import { ToolsPage } from '../features/tools/tools-page.tsx';
 import { asPage } from '../kit/page.tsx';
 import { isPage } from '../store/state/destinations.ts';
 import { OpenPanel } from '../ui/panels/more/open.tsx';
-import { OperationsPanel } from '../ui/panels/operations/operations-panel.tsx';
 import { SharePanel } from '../features/share/share.tsx';
 import { SpeedPanel } from '../ui/panels/speed/speed.tsx';
-import { WhyPanel } from '../ui/panels/why/why.tsx';
 import { internalsPanel } from '../ui/panels/internals-panel.tsx';
 import { withPanelWords } from '../ui/panels/panel-words.tsx';
 
 /** A panel's component, or a function that fetches it when the panel opens. */
 type PanelSource = ComponentType | { readonly fetch: () => Promise<ComponentType> };
 
-const cases = {
-  fetch: async () => (await import('../ui/panels/cases/cases-panel.tsx')).CasesPanel,
+const inspect = {
+  fetch: async () => (await import('../features/inspect/drawer.tsx')).InspectDrawer,
 };
-const operate = {
-  fetch: async () => (await import('../ui/panels/operate/operate-panel.tsx')).OperatePanel,
-};
-const events = internalsPanel(
-  async () => (await import('../ui/panels/feed/events-panel.tsx')).EventsPanel,
-);
 
 const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   // Pages, and the header's sheets
@@ -64,26 +56,19 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   about: withPanelWords(AboutPanel),
 
   // Inspect
-  why: withPanelWords(WhyPanel),
-  ladder: {
-    fetch: async () => (await import('../ui/panels/consistency/all.ts')).ConsistencyModelsPanel,
-  },
-  operations: OperationsPanel,
-  inspector: internalsPanel(
-    async () => (await import('../ui/panels/inspector/inspector-panel.tsx')).InspectorPanel,
-  ),
-  feed: events,
-  'space-time': events,
-  measures: {
-    fetch: async () => (await import('../ui/panels/meters/measures-panel.tsx')).MeasuresPanel,
-  },
-  series: { fetch: async () => (await import('../ui/panels/series/series-panel.tsx')).SeriesPanel },
-  incident: operate,
-  cases,
-  bill: cases,
-  payments: {
-    fetch: async () => (await import('../ui/panels/payments/payments-panel.tsx')).PaymentsPanel,
-  },
+  inspect,
+  why: inspect,
+  ladder: inspect,
+  cases: inspect,
+  bill: inspect,
+  operations: inspect,
+  payments: inspect,
+  inspector: inspect,
+  feed: inspect,
+  'space-time': inspect,
+  measures: inspect,
+  series: inspect,
+  incident: inspect,
 
   // Changing the run
   break: { fetch: async () => (await import('../ui/panels/faults/panel.tsx')).FaultsPanel },

@@ -112,5 +112,5 @@ export * from './measure/outcomes/types.ts';
 export { countOutcomes, reportedOutcomes } from './scenario/outcomes.ts';
 export type { OutcomeScope, ReportedOutcomes, RunOutcomes } from './scenario/outcomes.ts';
 export { listRequests } from './scenario/request-list.ts';
-export type { RequestList, RequestQuery } from './scenario/request-list.ts';
+export type { ListedRequest, RequestList, RequestQuery } from './scenario/request-list.ts';
 export { breaches } from './measure/invariants.ts';

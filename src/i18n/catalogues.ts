@@ -100,6 +100,12 @@ export const loadGrid = catalogueLoader({
   hi: () => import('./grid/hi.ts'),
 });
 
+export const loadInspect = catalogueLoader({
+  en: () => import('./inspect/en.ts'),
+  'hi-Latn': () => import('./inspect/hi-latn.ts'),
+  hi: () => import('./inspect/hi.ts'),
+});
+
 export const loadInside = catalogueLoader({
   en: () => import('./inspector/en/index.ts'),
   'hi-Latn': () => import('./inspector/hi-latn/index.ts'),

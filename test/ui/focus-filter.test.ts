@@ -4,7 +4,7 @@ import type { Scenario } from '../../src/engine/index.ts';
 import { MERGING } from '../../src/engine/systems/merging/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 import { diagramClients } from '../../src/store/jobs/diagram-store.ts';
-import { lifelinesOf } from '../../src/ui/panels/space-time/lifelines.ts';
+import { lifelinesOf } from '../../src/features/inspect/messages/space-time/lifelines.ts';
 import { logFocusFilter } from '../../src/ui/text/focus-filter.ts';
 import { slotsOf } from '../../src/ui/text/slots.ts';
 import { DiagramBuilder } from '../../src/worker/space-time/diagram-builder.ts';

@@ -2,7 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import * as fc from 'fast-check';
 import { SessionState } from '../../src/engine/checker/session-state.ts';
-import { sessionStatusOf } from '../../src/ui/panels/meters/sessions.tsx';
+import { sessionStatusOf } from '../../src/features/inspect/why/sessions.tsx';
 import { renderApp, renderPlayed } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { CUT, DOUBLE_SPEND, ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';

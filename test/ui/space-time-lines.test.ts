@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
-import { lifelinesOf } from '../../src/ui/panels/space-time/lifelines.ts';
-import type { LifelineLayout } from '../../src/ui/panels/space-time/lifelines.ts';
+import { lifelinesOf } from '../../src/features/inspect/messages/space-time/lifelines.ts';
+import type { LifelineLayout } from '../../src/features/inspect/messages/space-time/lifelines.ts';
 import { ISLAND, ms } from '../engine/runs.ts';
 
 const fibresOf = (id: string): string[] => mumbai.cuts.find((cut) => cut.id === id)!.fibres;

@@ -4,8 +4,11 @@ import type { DynamoMessage, Intervention, RaftMessage, Run } from '../../src/en
 import { RunLog } from '../../src/history-io/run-log.ts';
 import type { DiagramMessageDetails } from '../../src/store/jobs/diagram-store.ts';
 import { placesOf } from '../../src/ui/text/places.ts';
-import { contentsText, fateText } from '../../src/ui/panels/space-time/message-text.ts';
-import type { DiagramTextContext } from '../../src/ui/panels/space-time/text-context.ts';
+import {
+  contentsText,
+  fateText,
+} from '../../src/features/inspect/messages/space-time/message-text.ts';
+import type { DiagramTextContext } from '../../src/features/inspect/messages/space-time/text-context.ts';
 import { loadInside, loadSpaceTime } from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { logViewAt } from '../../src/worker/space-time/known.ts';

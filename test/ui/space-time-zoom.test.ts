@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { DiagramStoreState } from '../../src/store/jobs/diagram-store.ts';
-import { zoomDiagramWindow } from '../../src/ui/panels/space-time/zoom.ts';
+import { zoomDiagramWindow } from '../../src/features/inspect/messages/space-time/zoom.ts';
 
 const LAST = 9_000_000;
 

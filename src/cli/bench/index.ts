@@ -23,6 +23,7 @@ import { queueCost } from './queue.ts';
 import { BENCH_GOALS, notMeasured } from './rows.ts';
 import { listsCost } from './lists.ts';
 import type { BenchRow, RowName } from './rows.ts';
+import { requestsTime } from './requests.ts';
 import { seekTimes } from './seek.ts';
 import { modeSwitchTime } from './mode-switch.ts';
 
@@ -46,6 +47,7 @@ const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<Ben
   P18: checkGrowth,
   P19: batchSpeed,
   P20: decisionSpeed,
+  P21: requestsTime,
 };
 const NAMES = Object.keys(BENCH_GOALS) as RowName[];
 

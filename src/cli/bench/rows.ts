@@ -56,6 +56,7 @@ export const BENCH_GOALS = {
     'more',
   ),
   P20: goal('the grid of a decision', 'times as fast as the baseline', 1.3, 3, 'more'),
+  P21: goal('opening Requests after five minutes of heavy traffic', 'ms', 300, 100, 'less'),
 } as const;
 
 export type RowName = keyof typeof BENCH_GOALS;

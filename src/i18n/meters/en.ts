@@ -1,11 +1,9 @@
 import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
-import { lostCause } from '../inspector/lost-cause/en.ts';
 import { valueNouns, money } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
 const written = (it: ValueNounsEn) => ({
-  lostCause,
   answeredTerm: 'Availability',
   answeredMeans:
     'Available means that every request to a running replica gets an answer. “Declined” is an answer; “Failed” and “Pending” are not.',
@@ -29,7 +27,6 @@ const written = (it: ValueNounsEn) => ({
   show: (p: { n: number }) =>
     p.n === 1 ? 'Show this operation' : `Show these ${count(p.n)} operations`,
 
-  title: 'Metrics',
   means: 'Measured from this run, from its start to the moment on screen.',
 
   latency: 'how long an answer took: half came within p50, 99 of 100 within p99',
@@ -50,15 +47,10 @@ const written = (it: ValueNounsEn) => ({
   stale: 'reads that returned an old value',
   staleTerm: 'Stale reads',
   staleNone: 'None so far.',
-  staleCount: (p: { n: number }) => plural(p.n, 'stale read', 'stale reads'),
   staleWorst: (p: { behind: number; versions: number }) =>
     `At worst ${duration(p.behind)} old, and ${plural(p.versions, 'write', 'writes')} behind.`,
-  staleLatest: 'The latest of them',
-  who: 'Who',
   old: 'How old',
   versions: 'Writes missed',
-  at: 'Asked at',
-  moment: (p: { at: number }) => exactMoment(p.at),
 
   apart: 'replicas that differ now',
   apartTerm: 'Divergence',
@@ -90,11 +82,7 @@ const written = (it: ValueNounsEn) => ({
     `${p.holder} keeps what it had confirmed until a majority has it`,
   lookInside: (p: { place: string }) => `Inspect ${p.place}`,
 
-  lost: 'confirmed, then lost',
   lostTerm: 'Lost writes',
-  lostNone: 'No confirmed write is lost.',
-  lostRow: (p: { who: string; amount: number; at: number }) =>
-    `${it.whose(p)}, confirmed at ${exactMoment(p.at)}.`,
 
   messages: 'Messages per answer',
   messagesNone: 'Nobody was answered yet.',

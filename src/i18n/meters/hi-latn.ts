@@ -1,12 +1,10 @@
 import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
 import type { MeterMessages } from './en.ts';
-import { lostCause } from '../inspector/lost-cause/hi-latn.ts';
 import { valueNouns, money } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): MeterMessages => ({
-  lostCause,
   answeredTerm: 'Availability',
   answeredMeans:
     'Available ka matlab hai ki chalu replica ko bheji har request ka jawab mile. “Declined” jawab hai; “Failed” aur “Pending” jawab nahi hain.',
@@ -29,7 +27,6 @@ const written = (it: ValueNounsHi): MeterMessages => ({
     `${moment(p.since)} par ${p.switched ? 'mode badla' : 'replicas converge hue'}, uske baad: ${p.contradictions === 0 ? 'koi violation nahi' : plural(p.contradictions, 'violation')}.`,
   show: (p) => (p.n === 1 ? 'Yeh operation dikhaiye' : `Yeh ${count(p.n)} operations dikhaiye`),
 
-  title: 'Metrics',
   means: 'Isi run se naapa gaya, shuru se screen wale pal tak.',
 
   latency: 'jawab mein laga time: p50 ke andar aadhe jawab aaye, p99 ke andar 100 mein se 99',
@@ -50,15 +47,10 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   stale: 'jin reads mein purani value mili',
   staleTerm: 'Stale reads',
   staleNone: 'Ab tak koi nahi.',
-  staleCount: (p) => plural(p.n, 'stale read'),
   staleWorst: (p) =>
     `Sabse kharab: ${duration(p.behind)} purana, ${plural(p.versions, 'write')} peeche.`,
-  staleLatest: 'Inmein se sabse naye',
-  who: 'Kaun',
   old: 'Kitna purana',
   versions: 'Chhoote writes',
-  at: 'Kab poocha',
-  moment: (p) => exactMoment(p.at),
 
   apart: 'abhi kaun se replicas alag hain',
   apartTerm: 'Divergence',
@@ -87,11 +79,7 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   hintOwn: (p) => `${p.holder} ne jo confirm kiya tha, woh majority tak pahunchne ke liye ruka hai`,
   lookInside: (p) => `${p.place} ke andar dekhiye`,
 
-  lost: 'confirm hue, phir kho gaye',
   lostTerm: 'Lost writes',
-  lostNone: 'Koi confirm hua write nahi khoya.',
-  lostRow: (p) =>
-    `${p.who} ka ${it === money ? `${it.sum(p.amount)} ka payment` : it.deed('pay', p.amount)}, ${exactMoment(p.at)} par confirm hua.`,
 
   messages: 'Ek jawab ke liye messages',
   messagesNone: 'Abhi kisi ko jawab nahi mila.',

@@ -1,12 +1,10 @@
 import { count, duration, exactMoment, list, moment } from '../format.ts';
 import type { MeterMessages } from './en.ts';
-import { lostCause } from '../inspector/lost-cause/hi.ts';
 import { valueNouns } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): MeterMessages => ({
-  lostCause,
   answeredTerm: 'Availability',
   answeredMeans:
     'Available का मतलब है कि चालू replica को भेजी हर रिक्वेस्ट का जवाब मिले। “डिक्लाइन” जवाब है; “फ़ेल” और “पेंडिंग” जवाब नहीं हैं।',
@@ -28,7 +26,6 @@ const written = (it: ValueNounsHi): MeterMessages => ({
     `${moment(p.since)} पर ${p.switched ? 'mode बदला' : 'replica converge हुए'}, उसके बाद: ${p.contradictions === 0 ? 'कोई violation नहीं' : `${count(p.contradictions)} violation`}।`,
   show: (p) => (p.n === 1 ? 'यह ऑपरेशन दिखाइए' : `ये ${count(p.n)} ऑपरेशन दिखाइए`),
 
-  title: 'Metrics',
   means: 'इसी रन से नापा गया, शुरू से स्क्रीन वाले पल तक।',
 
   latency: 'जवाब में लगा समय: p50 के अंदर आधे जवाब आए, p99 के अंदर 100 में से 99',
@@ -48,14 +45,9 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   stale: 'जिन read में पुरानी वैल्यू मिली',
   staleTerm: 'Stale reads',
   staleNone: 'अब तक कोई नहीं।',
-  staleCount: (p) => `${count(p.n)} stale ${p.n === 1 ? 'read' : 'reads'}`,
   staleWorst: (p) => `सबसे ख़राब: ${duration(p.behind)} पुराना, ${count(p.versions)} write पीछे।`,
-  staleLatest: 'इनमें सबसे नए',
-  who: 'कौन',
   old: 'कितना पुराना',
   versions: 'छूटे write',
-  at: 'कब पूछा',
-  moment: (p) => exactMoment(p.at),
 
   apart: 'अभी कौन-से replica अलग हैं',
   apartTerm: 'Divergence',
@@ -83,10 +75,7 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   hintOwn: (p) => `${p.holder} ने जो कन्फ़र्म किया था, वह majority तक पहुँचने के लिए रुका है`,
   lookInside: (p) => `${p.place} के अंदर देखिए`,
 
-  lost: 'कन्फ़र्म हुए, फिर खो गए',
   lostTerm: 'Lost writes',
-  lostNone: 'कोई कन्फ़र्म हुआ write नहीं खोया।',
-  lostRow: (p) => `${p.who} का ${it.deed('pay', p.amount)}, ${exactMoment(p.at)} पर कन्फ़र्म हुआ।`,
 
   messages: 'एक जवाब के लिए मैसेज',
   messagesNone: 'अभी किसी को जवाब नहीं मिला।',

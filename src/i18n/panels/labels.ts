@@ -28,17 +28,6 @@ export const PANEL_LABELS = {
       means: 'प्रोटोकॉल को ऐसे बग के साथ चलाइए जो असली सिस्टम में मिला है',
     },
   },
-  ladder: {
-    en: {
-      title: 'Consistency models',
-      means: 'Which hold in this run, from linearizable to eventual',
-    },
-    'hi-Latn': {
-      title: 'Consistency models',
-      means: 'Is run mein kaun-se nibhe, linearizable se eventual tak',
-    },
-    hi: { title: 'Consistency models', means: 'इस रन में कौन-से निभे, linearizable से eventual तक' },
-  },
   decisions: { en: { title: 'Decisions' }, 'hi-Latn': { title: 'Faisle' }, hi: { title: 'फ़ैसले' } },
   editor: {
     en: {
@@ -62,35 +51,10 @@ export const PANEL_LABELS = {
     'hi-Latn': { title: 'Aur todiye', means: 'Crash, pause, ek taraf block, dheema, toofan' },
     hi: { title: 'और तोड़िए', means: 'क्रैश, पॉज़, एक तरफ़ ब्लॉक, धीमा, तूफ़ान' },
   },
-  feed: {
-    en: {
-      title: 'Event log',
-      means: 'Every vote, write, answer and fault; also as a space-time diagram',
-    },
-    'hi-Latn': {
-      title: 'Event log',
-      means: 'Har vote, write, jawab aur fault; space-time diagram mein bhi',
-    },
-    hi: {
-      title: 'Event log',
-      means: 'हर वोट, write, जवाब और गड़बड़ी; space-time diagram में भी',
-    },
-  },
   grid: {
     en: { title: 'Compare all' },
     'hi-Latn': { title: 'Sabki tulna' },
     hi: { title: 'सबकी तुलना' },
-  },
-  inspector: {
-    en: {
-      title: 'Replica inspector',
-      means: 'A replica’s log, versions and hints, as they are now',
-    },
-    'hi-Latn': {
-      title: 'Replica inspector',
-      means: 'Kisi replica ka Raft log, versions aur hints, jaise abhi hain',
-    },
-    hi: { title: 'Replica inspector', means: 'किसी replica का log, वर्ज़न और hints, जैसे अभी हैं' },
   },
   manual: {
     en: { title: 'Manual' },
@@ -113,17 +77,6 @@ export const PANEL_LABELS = {
     },
     hi: { title: 'Service time और overload', means: 'धीमे replica, queue और मना हुई रिक्वेस्ट' },
   },
-  measures: {
-    en: {
-      title: 'Metrics',
-      means: 'Latency, stale reads, lost writes, messages',
-    },
-    'hi-Latn': {
-      title: 'Metrics',
-      means: 'Latency, stale reads, lost writes aur messages',
-    },
-    hi: { title: 'Metrics', means: 'Latency, stale reads, lost writes और मैसेज' },
-  },
   model: {
     en: {
       title: 'Model and limits',
@@ -145,17 +98,6 @@ export const PANEL_LABELS = {
       means: 'Kisi ka share kiya run, scenario ya system',
     },
     hi: { title: 'लिंक या फ़ाइल खोलिए', means: 'किसी का शेयर किया रन, सिनेरियो या सिस्टम' },
-  },
-  'space-time': {
-    en: {
-      title: 'Space-time diagram',
-      means: 'Every message as a line between replicas, with its cause',
-    },
-    'hi-Latn': {
-      title: 'Space-time diagram',
-      means: 'Replicas ke beech har message ki ek line, uski wajah ke saath',
-    },
-    hi: { title: 'Space-time diagram', means: 'Replica के बीच हर मैसेज की एक लाइन, उसकी वजह के साथ' },
   },
   switch: {
     en: { title: 'Switch mode mid-run', means: 'From this moment on, without a replay' },
@@ -200,11 +142,6 @@ export const PANEL_LABELS = {
       title: 'Quorum settings',
       means: 'N, R और W; read repair, hinted handoff, timeout',
     },
-  },
-  why: {
-    en: { title: 'See why', means: 'The evidence behind the verdict' },
-    'hi-Latn': { title: 'Kyun?', means: 'Faisle ke peeche ke saboot' },
-    hi: { title: 'क्यों?', means: 'फ़ैसले के पीछे के सबूत' },
   },
 } satisfies Record<string, Record<Language, PanelLabel>>;
 

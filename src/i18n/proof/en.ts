@@ -177,6 +177,9 @@ const written = (it: ValueNounsEn) => ({
       `Replication lag, not a partition: the message about ${it.whose(p)} had not yet reached the replica in ${p.place}, which answered ${p.reader} without it.`,
     localSerial: (p: MissedWriteParams) =>
       `LOCAL_SERIAL, not a partition: each region runs its own Paxos. The one that answered ${p.reader} never asked the region that agreed on ${it.whose(p)}. SERIAL would have.`,
+    /** Two overlapping updates started from the same version. */
+    concurrent: (p: MissedWriteParams) =>
+      `A race, not a partition: ${p.who} and ${p.reader} read the same value at the same time, and each wrote a result based on it. A quorum is not a lock: preventing this takes a conditional write or consensus.`,
     raced: (p: MissedWriteParams) =>
       `A race, not a partition: the replicas answered ${p.reader} before they had heard of ${it.whose(p)}.`,
     /** Fallback when the missed write cannot be identified. */
@@ -230,9 +233,7 @@ const written = (it: ValueNounsEn) => ({
     state: 'Checked with the replicas’ own state as well.',
   },
   requests,
-  list: 'Violations, each with its proof',
   lost: 'Lost writes: confirmed, then lost',
-  lostSome: (p: { n: number; of: number }) => `Lost writes: ${count(p.n)} of ${count(p.of)}`,
   why: {
     'no-leader': (p: { place: string; have: number; of: number }) =>
       `${p.place} reaches ${p.have} of ${p.of} replicas, which is no majority. It refuses rather than guess.`,

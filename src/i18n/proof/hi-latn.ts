@@ -136,6 +136,8 @@ const written = (it: ValueNounsHi): ProofMessages => {
         `Wajah partition nahi, replication lag hai: ${it.whose(p)} ka message tab tak ${p.place} ke replica tak nahi pahuncha tha, isliye ${p.reader} ko jawab uske bina mila.`,
       localSerial: (p) =>
         `Wajah partition nahi, LOCAL_SERIAL hai: har region apna alag Paxos chalata hai. ${p.reader} ko jawab dene wale region ne doosre se poochha hi nahi, isliye usko ${it.whose(p)} ki khabar nahi thi. SERIAL mein aisa nahi hota.`,
+      concurrent: (p) =>
+        `Wajah partition nahi, race condition hai: ${p.who} aur ${p.reader} ne ek saath ek hi value padhi, aur dono ne usi ke hisaab se nayi value likh di. Quorum lock nahi hota: isko rokne ke liye conditional write ya consensus chahiye.`,
       raced: (p) =>
         `Wajah partition nahi, race condition hai: replicas ne ${p.reader} ko jawab pehle de diya, ${it.whose(p)} ki khabar unko baad mein mili.`,
       late: 'Wajah partition nahi, replication lag hai: ek replica ne write milne se pehle jawab de diya.',
@@ -179,9 +181,7 @@ const written = (it: ValueNounsHi): ProofMessages => {
       state: 'Replicas ka apna state bhi dekhkar jaancha gaya.',
     },
     requests,
-    list: 'Violations, har ek ke saboot ke saath',
     lost: 'Lost writes: confirm hue, phir kho gaye',
-    lostSome: (p) => `Lost writes: ${count(p.of)} mein se ${count(p.n)}`,
     why: {
       'no-leader': (p) =>
         `${p.place} ${p.of} mein se ${plural(p.have, 'replica')} tak pahunchta hai, yaani majority nahi hai. Andaaza lagane ke bajaye usne mana kar diya.`,

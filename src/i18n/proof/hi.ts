@@ -127,6 +127,8 @@ const written = (it: ValueNounsHi): ProofMessages => {
         `वजह partition नहीं, replication lag है: ${it.whose(p)} का मैसेज तब तक ${p.place} के replica तक नहीं पहुँचा था, इसलिए ${p.reader} को जवाब उसके बिना मिला।`,
       localSerial: (p) =>
         `वजह partition नहीं, LOCAL_SERIAL है: हर region अपना अलग Paxos चलाता है। ${p.reader} को जवाब देने वाले region ने दूसरे से पूछा ही नहीं, इसलिए उसे ${it.whose(p)} की ख़बर नहीं थी। SERIAL में ऐसा नहीं होता।`,
+      concurrent: (p) =>
+        `वजह partition नहीं, race condition है: ${p.who} और ${p.reader} ने एक साथ एक ही वैल्यू पढ़ी, और दोनों ने उसी के हिसाब से नई वैल्यू लिख दी। Quorum कोई lock नहीं है: इसे रोकने के लिए conditional write या consensus चाहिए।`,
       raced: (p) =>
         `वजह partition नहीं, race condition है: replica ने ${p.reader} को जवाब पहले दे दिया, ${it.whose(p)} की ख़बर उन्हें बाद में मिली।`,
       late: 'वजह partition नहीं, replication lag है: एक replica ने write मिलने से पहले जवाब दे दिया।',
@@ -170,9 +172,7 @@ const written = (it: ValueNounsHi): ProofMessages => {
       state: 'Replica का अपना state भी देखकर जाँचा गया।',
     },
     requests,
-    list: 'Violations, हर एक के सबूत के साथ',
     lost: 'Lost writes: कन्फ़र्म हुए, फिर खो गए',
-    lostSome: (p) => `Lost writes: ${count(p.of)} में से ${count(p.n)}`,
     why: {
       'no-leader': (p) =>
         `${p.place} ${p.of} में से ${p.have} replica तक पहुँचता है, यानी majority नहीं है। अंदाज़ा लगाने के बजाय उसने मना कर दिया।`,

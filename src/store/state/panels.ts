@@ -12,6 +12,8 @@ export interface PanelDescriptor {
   readonly key?: string;
 }
 
+const INSPECT_VIEW = { ofOneRun: true, modeless: true, viewOf: 'inspect' } as const;
+
 /** Every page, sheet and tab. `app/views.ts` gives each its component. */
 export const PANELS = {
   // Pages, and the header's sheets
@@ -35,18 +37,19 @@ export const PANELS = {
   about: { overPage: true, ofOneRun: true },
 
   // Inspect
-  why: { ofOneRun: true },
-  ladder: { ofOneRun: true },
-  operations: { ofOneRun: true },
-  inspector: { freePlayOnly: true, ofOneRun: true, modeless: true },
-  feed: { freePlayOnly: true, ofOneRun: true, modeless: true },
-  'space-time': { freePlayOnly: true, ofOneRun: true, modeless: true, viewOf: 'feed' },
-  measures: { freePlayOnly: true, ofOneRun: true, modeless: true },
-  series: { ofOneRun: true, modeless: true },
-  incident: { ofOneRun: true, modeless: true, viewOf: 'operate' },
-  cases: { ofOneRun: true, modeless: true },
-  bill: { ofOneRun: true, modeless: true, viewOf: 'cases' },
-  payments: { ofOneRun: true, modeless: true },
+  inspect: { ofOneRun: true, modeless: true },
+  why: INSPECT_VIEW,
+  ladder: INSPECT_VIEW,
+  cases: INSPECT_VIEW,
+  bill: INSPECT_VIEW,
+  operations: INSPECT_VIEW,
+  payments: INSPECT_VIEW,
+  inspector: INSPECT_VIEW,
+  feed: INSPECT_VIEW,
+  'space-time': INSPECT_VIEW,
+  measures: INSPECT_VIEW,
+  series: INSPECT_VIEW,
+  incident: INSPECT_VIEW,
 
   // Changing the run
   break: { freePlayOnly: true, modeless: true },

@@ -35,7 +35,7 @@ export interface TimelineResults {
    * casesOf: metric }`.
    */
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
-  /** The requests behind a figure, keyed by the JSON of `{ requestsOf: query, at }`. */
+  /** The requests behind a figure, keyed by the JSON of `{ requestsOf: query }`. */
   readonly requests?: Readonly<Record<string, RequestList>>;
 }
 

@@ -2,8 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { ComponentType } from 'react';
 import { isPage } from '../../store/state/destinations.ts';
 import { panelOf } from '../../store/state/panels.ts';
-import { focusOf } from '../../store/run/focus.ts';
-import type { PanelId, State } from '../../store/state/state.ts';
+import type { PanelId } from '../../store/state/state.ts';
 import type { Language } from '../../i18n/load.ts';
 import { loadMoment } from '../proof/use-moment.ts';
 import { closerPlates, drawnPlates, opened } from '../map/lazy-parts.tsx';
@@ -75,18 +74,8 @@ function usePanelStack(panel: PanelId | null): PanelStack {
   return stack;
 }
 
-/**
- * Returns the panel to show. The `why` panel explains violations only for registers and CRDTs. For other data types,
- * the `cases` panel opens in its place.
- */
-function shownPanel({ panel, scenario }: State): PanelId | null {
-  if (panel !== 'why') return panel;
-  const { merges, isRegister } = focusOf(scenario);
-  return merges || isRegister ? panel : 'cases';
-}
-
 export function PanelHost() {
-  const panel = useApp((state) => (isPage(state.panel) ? null : shownPanel(state)));
+  const panel = useApp((state) => (isPage(state.panel) ? null : state.panel));
   const stack = usePanelStack(panel);
   // Restore the focus once the panel is closed and the map is no longer showing a past violation (`moment`).
   useFocusBack(useApp((state) => state.panel === state.page && state.moment === null));

@@ -1,15 +1,8 @@
 import { panelLabel } from '../../i18n/panels/labels.ts';
-import type { App } from '../../store/state/app.ts';
 import { descriptorOf } from '../../store/state/panels.ts';
 import type { PanelId } from '../../store/state/state.ts';
 import { useApp, useShell } from '../base/context.ts';
 import { RowButton } from '../base/buttons.tsx';
-
-function openInspector({ store, actions }: App): void {
-  const { inspected, slice, scenario } = store.getState();
-  const host = inspected ?? slice.leader ?? scenario.hosts[0]?.id;
-  if (host !== undefined) actions.inspect(host);
-}
 
 export function PanelRow(props: { readonly panel: PanelId; readonly open?: () => void }) {
   const { panel } = props;
@@ -19,7 +12,6 @@ export function PanelRow(props: { readonly panel: PanelId; readonly open?: () =>
   const { title, means } = panelLabel(panel, language);
   const open = () => {
     if (props.open) props.open();
-    else if (panel === 'inspector') openInspector(app);
     else app.actions.openPanel(panel);
   };
   return (

@@ -61,6 +61,15 @@ function isSeparatePaxos(
   return [write, reader].every(isLocalSerial) && regionOf(write) !== regionOf(reader);
 }
 
+/** True if two updates overlapped in time and started from the same version. No size of quorum prevents that. */
+function isWriteRace({ write, reader }: Miss): boolean {
+  const areUpdates = [write, reader].every(
+    ({ op, outcome }) => op.f === 'update' && outcome === 'ok',
+  );
+  const overlap = reader.invokedAt < write.finishedAt && write.invokedAt < reader.finishedAt;
+  return areUpdates && overlap && write.seen?.id === reader.seen?.id;
+}
+
 export function causeText(
   text: ProofMessages,
   evidence: EvidenceContext,
@@ -82,6 +91,7 @@ export function causeText(
   if (cause.lease) return words.lease(at);
   if (cause.kind !== 'lag') return words[cause.kind](at);
   if (cause.waited) return words[cause.waited](at);
+  if (isWriteRace(missed)) return words.concurrent(params);
   const isOnItsWay = cause.flight !== undefined && cause.lag !== undefined;
   return isOnItsWay ? words.lag(at) : words.raced(params);
 }

@@ -27,7 +27,7 @@ interface Job {
   readonly run: Run;
   readonly work: Work;
 }
-type Wanted = Reading | { casesOf: Reading } | { requestsOf: RequestQuery; at: Micros };
+type Wanted = Reading | { casesOf: Reading } | { requestsOf: RequestQuery };
 type Of<Kind extends RunQuery['kind']> = Extract<RunQuery, { readonly kind: Kind }>;
 
 /** Returns a string of all replicas' current versions of the displayed key, for comparison. */
@@ -116,8 +116,11 @@ export class QueryRunner {
     const ofValues = requests.filter(
       (one): one is Reading => !('casesOf' in one || 'requestsOf' in one),
     );
-    const under = yield* this.otherRuns.catchUp(ofValues, host.at(at));
-    const simulation = host.at(at);
+    // Lists are of the frame on screen. Scrolling asks for many, which must not cost a replay each.
+    const needsReplay = requests.some((one) => !('requestsOf' in one));
+    const under = needsReplay ? yield* this.otherRuns.catchUp(ofValues, host.at(at)) : undefined;
+    const { displayed, focusedScenario } = host;
+    const simulation = needsReplay ? host.at(at) : displayed;
     const values: Record<string, number | null> = {};
     const cases: Record<string, CaseGroup[]> = {};
     const lists: Record<string, RequestList> = {};
@@ -125,8 +128,11 @@ export class QueryRunner {
       const request = requests[i]!;
       if ('casesOf' in request) cases[json] = casesOf(request.casesOf, simulation);
       else if ('requestsOf' in request) {
-        const then = request.at < at ? host.at(request.at) : simulation;
-        lists[json] = listRequests(then, request.requestsOf, scopeOf(then, host.focusedScenario));
+        lists[json] = listRequests(
+          displayed,
+          request.requestsOf,
+          scopeOf(displayed, focusedScenario),
+        );
       } else values[json] = evaluate(request, simulation, under).value;
     }
     this.report({ kind, values, cases, requests: lists });

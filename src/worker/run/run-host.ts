@@ -112,6 +112,11 @@ export class RunHost {
     return this.scout;
   }
 
+  /** The simulation of the latest frame. Read or clone it, but never run it. */
+  get displayed(): Simulation {
+    return this.shown;
+  }
+
   get cost(): Cost {
     const { events, operations, now } = this.scout;
     return { ms: this.keyframes.costOf(events), operations: operations.length, until: now };

@@ -108,7 +108,7 @@ export type RunQuery =
   | { readonly kind: 'no-step' }
   /**
    * Evaluates metrics at `time`. Each string is a metric definition (`Reading`) as JSON. To list the items that a
-   * metric counted, send `{casesOf: reading}` instead. `{requestsOf: query, at}` lists the requests behind a figure.
+   * metric counted, send `{casesOf: reading}` instead. `{requestsOf: query}` lists the requests behind a figure.
    */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
   /** Compares the current run with `run` at `time`. `branch` is the id of the timeline branch holding `run`. */

@@ -15,10 +15,12 @@ function isCounted(
   figure: Figure,
   request: AnyRequest,
 ): boolean {
+  const isDue = isDueIn(window, judge.dueAt(request));
+  if (isDue && figure === 'requests') return true;
   const outcome = judge.outcome(request);
   const isOfOutcome =
     figure === 'requests' || figure === outcome || (figure === 'anomalies' && isAnomaly(outcome));
-  if (!isDueIn(window, judge.dueAt(request))) {
+  if (!isDue) {
     if (!isOfOutcome || !isSent(request)) return false;
     return isLaterAnswer(judge, window, request) || isLaterLoss(judge, window, request);
   }
@@ -29,20 +31,82 @@ function isCounted(
   return figure === 'latency' ? isAnswer(outcome) : isOfOutcome;
 }
 
-/** The requests that one figure of a window counts, in the order in which they were due. */
-export function selectRequests(
-  judge: RequestJudge,
-  window: OutcomeWindow,
-  figure: Figure,
-): AnyRequest[] {
-  const cursor = new RequestCursor();
-  const found: AnyRequest[] = [];
-  cursor.advance(judge.source, (request) => {
-    if (isCounted(judge, window, figure, request)) found.push(request);
-  });
-  for (const request of isOfWaiting(figure) ? [...cursor.open, ...judge.source.queued] : []) {
-    if (figure === 'overdue' && !judge.isOverdue(request)) continue;
-    if (isDueIn(window, judge.dueAt(request))) found.push(request);
+/** The requests that one figure of a window counts. Each call reads only the requests and losses that are new. */
+export class RequestSelection {
+  private readonly judge: RequestJudge;
+  private readonly window: OutcomeWindow;
+  private readonly figure: Figure;
+  private readonly has: (request: AnyRequest) => boolean;
+  private readonly cursor = new RequestCursor();
+  private readonly settled: AnyRequest[] = [];
+  private lossesRead: number;
+
+  constructor(
+    judge: RequestJudge,
+    window: OutcomeWindow,
+    figure: Figure,
+    has: (request: AnyRequest) => boolean,
+  ) {
+    this.judge = judge;
+    this.window = window;
+    this.figure = figure;
+    this.has = has;
+    this.lossesRead = judge.source.lostWrites.length;
   }
-  return found.sort((a, b) => judge.dueAt(a) - judge.dueAt(b));
+
+  /** In the order in which they were due. Valid until the next call. */
+  read(): readonly AnyRequest[] {
+    const { judge, window, figure, settled, cursor } = this;
+    const { history, lostWrites, queued } = judge.source;
+    const added: AnyRequest[] = [];
+    cursor.advance(judge.source, (request) => {
+      if (this.includes(request)) added.push(request);
+    });
+    if (isOfWaiting(figure)) {
+      return [...cursor.open, ...queued]
+        .filter((request) => this.has(request) && isDueIn(window, judge.dueAt(request)))
+        .filter((request) => figure === 'waiting' || judge.isOverdue(request))
+        .sort(this.compare);
+    }
+    this.insert(added);
+    // The loss of a write moves it from one figure to another.
+    while (this.lossesRead < lostWrites.length) {
+      const write = history.operation(lostWrites[this.lossesRead++]!.version)!;
+      const at = this.positionOf(write);
+      const isListed = at < settled.length && this.compare(settled[at]!, write) === 0;
+      if (isListed === this.includes(write)) continue;
+      if (isListed) settled.splice(at, 1);
+      else settled.splice(at, 0, write);
+    }
+    return settled;
+  }
+
+  private includes(request: AnyRequest): boolean {
+    return this.has(request) && isCounted(this.judge, this.window, this.figure, request);
+  }
+
+  private readonly compare = (a: AnyRequest, b: AnyRequest): number =>
+    this.judge.dueAt(a) - this.judge.dueAt(b) || sendingOrder(a) - sendingOrder(b);
+
+  /** Requests settle nearly in order, so only the list's tail is sorted again. */
+  private insert(added: AnyRequest[]): void {
+    const [first] = added.sort(this.compare);
+    if (!first) return;
+    const tail = this.settled.splice(this.positionOf(first));
+    const merged = tail.length > 0 ? tail.concat(added).sort(this.compare) : added;
+    for (const request of merged) this.settled.push(request);
+  }
+
+  private positionOf(request: AnyRequest): number {
+    let [low, high] = [0, this.settled.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (this.compare(this.settled[middle]!, request) < 0) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
 }
+
+const sendingOrder = (request: AnyRequest): number =>
+  isSent(request) ? request.invokedIndex : Number.MAX_SAFE_INTEGER;

@@ -139,6 +139,7 @@ export interface RequestFilter {
   readonly wholeRun?: boolean;
   readonly side?: number;
   readonly place?: number;
+  readonly client?: ClientId;
 }
 
 export const WHOLE_RUN: OutcomeWindow = { kind: 'run', since: 0, until: null, faults: [] };

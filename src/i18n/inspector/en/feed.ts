@@ -27,7 +27,6 @@ interface Others extends At {
 const written = (it: ValueNounsEn) => ({
   lostCause,
   title: 'Event log',
-  views: { label: 'Views', feed: 'Event log', 'space-time': 'Space-time diagram' },
   means:
     'Newest first, up to the moment on screen. Press a line to go there. Looking changes nothing.',
   onScreen: 'On screen',

@@ -8,7 +8,6 @@ import type { ValueNounsHi } from '../../datatypes/hi.ts';
 const written = (it: ValueNounsHi): FeedWords => ({
   lostCause,
   title: 'Event log',
-  views: { label: 'Kaise dekhna hai', feed: 'Event log', 'space-time': 'Space-time diagram' },
   means:
     'Sabse naya upar, screen wale pal tak. Us pal par jaane ke liye line dabaiye. Dekhne se kuch nahi badalta.',
   onScreen: 'Screen par',

@@ -110,10 +110,6 @@ export const en = {
     ratio: (p: { answered: number; of: number }) => `${count(p.answered)}/${count(p.of)}`,
   },
   operations: {
-    newest: (p: { n: number }) => `Shown: the newest ${count(p.n)}.`,
-    title: 'The operations behind it',
-    none: 'No operations.',
-    of: (p: { n: number }) => plural(p.n, 'operation', 'operations'),
     earlier: (p: { n: number; of: number }) => `Show ${count(p.n)} of ${count(p.of)} earlier ones`,
     who: 'Who',
     asked: 'Asked',

@@ -94,10 +94,6 @@ export const hiLatn: AnswerMessages = {
     ratio: (p) => `${count(p.answered)}/${count(p.of)}`,
   },
   operations: {
-    newest: (p) => `Sirf sabse naye ${count(p.n)} dikhaye gaye hain.`,
-    title: 'Iske peeche ke operations',
-    none: 'Koi operation nahi.',
-    of: (p) => plural(p.n, 'operation'),
     earlier: (p) => `Pehle ke ${count(p.of)} mein se ${count(p.n)} aur dikhaiye`,
     who: 'Kaun',
     asked: 'Kya poocha',

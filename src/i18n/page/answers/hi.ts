@@ -90,10 +90,6 @@ export const hi: AnswerMessages = {
     ratio: (p) => `${count(p.answered)}/${count(p.of)}`,
   },
   operations: {
-    newest: (p) => `सिर्फ़ सबसे नए ${count(p.n)} दिखाए गए हैं।`,
-    title: 'इसके पीछे के ऑपरेशन',
-    none: 'कोई ऑपरेशन नहीं।',
-    of: (p) => `${count(p.n)} ऑपरेशन`,
     earlier: (p) => `पहले के ${count(p.of)} में से ${count(p.n)} और दिखाइए`,
     who: 'कौन',
     asked: 'क्या पूछा',

@@ -11,6 +11,7 @@ export const en = {
     bothPay: 'Both pay at once',
     explain: 'Explanation',
     repairAll: 'Repair all',
+    inspect: 'Inspect',
     beside: 'Side by side',
     share: 'Share',
     again: 'Start again',

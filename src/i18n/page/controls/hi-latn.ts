@@ -12,6 +12,7 @@ export const hiLatn: ControlMessages = {
     bothPay: 'Dono ka saath payment',
     explain: 'Poori baat',
     repairAll: 'Sab repair',
+    inspect: 'Inspect',
     beside: 'Saath-saath',
     share: 'Share',
     again: 'Phir se shuru',

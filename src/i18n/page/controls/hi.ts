@@ -12,6 +12,7 @@ export const hi: ControlMessages = {
     bothPay: 'दोनों का साथ पेमेंट',
     explain: 'पूरी बात',
     repairAll: 'सब रिपेयर',
+    inspect: 'जाँचिए',
     beside: 'साथ-साथ',
     share: 'शेयर',
     again: 'फिर से शुरू',

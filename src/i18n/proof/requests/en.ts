@@ -13,8 +13,6 @@ export const requests = {
     notSent: 'Not sent',
     waiting: 'Waiting',
   },
-  title: 'The requests behind it',
-  outcome: 'Outcome',
   expected: (p: Write & { value: string }) =>
     `Expected to see ${p.value}, which ${p.who} wrote at ${p.at}.`,
   expectedWrite: (p: Write) => `Expected to see what ${p.who} wrote at ${p.at}.`,

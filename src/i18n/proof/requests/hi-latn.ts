@@ -12,8 +12,6 @@ export const requests: typeof en = {
     notSent: 'Bheji nahi gayi',
     waiting: 'Intezaar mein',
   },
-  title: 'Iske peeche ki requests',
-  outcome: 'Nateeja',
   expected: (p) => `${p.value} dikhna chahiye tha, jo ${p.who} ne ${p.at} par likha.`,
   expectedWrite: (p) => `${p.who} ne ${p.at} par jo likha, woh dikhna chahiye tha.`,
   conflicts: (p) =>

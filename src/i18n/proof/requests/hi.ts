@@ -12,8 +12,6 @@ export const requests: typeof en = {
     notSent: 'भेजी नहीं गई',
     waiting: 'इंतज़ार में',
   },
-  title: 'इसके पीछे की रिक्वेस्ट',
-  outcome: 'नतीजा',
   expected: (p) => `${p.value} दिखना चाहिए था, जो ${p.who} ने ${p.at} पर लिखा।`,
   expectedWrite: (p) => `${p.who} ने ${p.at} पर जो लिखा, वह दिखना चाहिए था।`,
   conflicts: (p) =>

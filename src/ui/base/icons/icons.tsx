@@ -175,6 +175,7 @@ export type ToolKind =
   | 'again'
   | 'repair'
   | 'beside'
+  | 'inspect'
   | 'together'
   | 'end'
   | 'share'
@@ -213,6 +214,13 @@ const TOOLS: Readonly<Record<ToolKind, ReactNode>> = {
     />
   ),
   end: <path d="M16 3v14M3.5 4.5v11L12 10z" {...line} strokeWidth="2" />,
+  inspect: (
+    <path
+      d="M14 8.5a5.5 5.5 0 1 1-11 0 5.5 5.5 0 0 1 11 0zM12.6 12.6l4.9 4.9"
+      {...line}
+      strokeWidth="2"
+    />
+  ),
   beside: <path d="M2 4h6v12H2zM12 4h6v12h-6z" {...line} strokeWidth="2" />,
   share: <path d="M10 12V2.8M6.4 6L10 2.5 13.6 6M4 10v7h12v-7" {...line} strokeWidth="2" />,
   settings: (

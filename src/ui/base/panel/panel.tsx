@@ -99,7 +99,7 @@ function Sheet(props: PanelProps) {
 }
 
 /** In the side-by-side view, shows which run the panel belongs to, by number and name. */
-function SystemLabel() {
+export function SystemLabel() {
   const isComparing = useApp(
     ({ comparedRuns, panel }) => comparedRuns.length > 0 && isOfOneRun(panel),
   );

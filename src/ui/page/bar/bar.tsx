@@ -5,6 +5,7 @@ import { anyBroken, hostsDown } from '../../../store/run/fault-status.ts';
 import type { App } from '../../../store/state/app.ts';
 import { ASHA_AMOUNT } from '../../../store/opening/opening-steps.ts';
 import { isHopByHop } from '../../../store/run/watched.ts';
+import { panelOf } from '../../../store/state/panels.ts';
 import type { State } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { factor } from '../../../i18n/format.ts';
@@ -220,10 +221,26 @@ function FreeBar() {
       ) : (
         others
       )}
+      <InspectTool />
       {/* Presenter view has no header, so the header's tool buttons go here. */}
       {room && <PageTools />}
       <RunHash />
     </>
+  );
+}
+
+function InspectTool() {
+  const words = useMessages();
+  const { openPanel } = useActions();
+  const isOpen = useApp(({ panel }) => panel !== null && panelOf(panel) === 'inspect');
+  return (
+    <Tool
+      icon="inspect"
+      className="inspect-tool"
+      label={words.bar.inspect}
+      pressed={isOpen}
+      onClick={() => openPanel(isOpen ? null : 'inspect')}
+    />
   );
 }
 

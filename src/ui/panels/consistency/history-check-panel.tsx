@@ -9,13 +9,19 @@ import { usePanelChunk } from '../../base/lazy.ts';
 import { HistoryCheckContext } from './history-check-context.ts';
 import './judge.css';
 
-export function HistoryCheckPanel({
-  title,
-  children,
-}: {
+export function HistoryCheckPanel(props: {
   readonly title: (text: JudgeMessages) => string;
   readonly children: ReactNode;
 }) {
+  const text = usePanelChunk(loadJudge);
+  return (
+    <HistoryCheckProvider>
+      {text && <Panel title={props.title(text)}>{props.children}</Panel>}
+    </HistoryCheckProvider>
+  );
+}
+
+export function HistoryCheckProvider({ children }: { readonly children: ReactNode }) {
   const { app } = useShell();
   const text = usePanelChunk(loadJudge);
   const records = usePanelChunk(loadRecords);
@@ -23,11 +29,5 @@ export function HistoryCheckPanel({
     () => text && records && { judge: historyCheckOf(app), says: text, records },
     [app, text, records],
   );
-  return (
-    context && (
-      <HistoryCheckContext value={context}>
-        <Panel title={title(context.says)}>{children}</Panel>
-      </HistoryCheckContext>
-    )
-  );
+  return context && <HistoryCheckContext value={context}>{children}</HistoryCheckContext>;
 }

@@ -13,11 +13,10 @@ import { columnsOf } from '../charts/buckets.ts';
 import { divergenceSeries, latencySeries, messagesOf, stripsOf } from '../charts/series.ts';
 import { answeredRows, violatingOperationIds } from '../../text/counts.ts';
 import { convergenceAfterRepair } from '../meters/convergence.ts';
-import { shownReplicaCount } from '../meters/replicas.tsx';
-import { DISPLAYED_GUARANTEES } from '../meters/sessions.tsx';
 import { amountAsked } from '../../text/phone-text.ts';
 import { operationsWithReplies } from '../../text/evidence.ts';
 import type { CsvCell, Table } from '../../../report/csv.ts';
+import { DISPLAYED_GUARANTEES, shownReplicaCount } from '../meters/displayed.ts';
 
 export interface MetricsExportSource {
   readonly words: Messages;

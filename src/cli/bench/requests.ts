@@ -1,0 +1,74 @@
+/** Benchmark P21: opening and scrolling Inspect's list of requests, after five minutes of heavy traffic. */
+import { SECOND } from '../../engine/internal.ts';
+import { NO_CHROMIUM, withBuiltPage } from './page.ts';
+import type { BuiltPage } from './page.ts';
+import { PAGE_TIMEOUT_MS, openLink, playground, waitUntilIdle } from './playground.ts';
+import { measuredRow, notMeasured, tenths } from './rows.ts';
+import type { BenchRow } from './rows.ts';
+import { COUNT_COMMITS, gapAt, watch } from './watch.ts';
+
+const SCROLL_SECONDS = 4;
+const PIXELS_A_FRAME = 60;
+const SCROLL_P95_MAX_MS = 33;
+
+/** Times the next click until rows are painted. A message posted from an animation frame arrives after painting. */
+const TIME_OPENING = `void (window.opened = new Promise((resolve, reject) => {
+  addEventListener('click', ({ timeStamp }) => {
+    const look = () => {
+      if (performance.now() - timeStamp > ${PAGE_TIMEOUT_MS}) return reject(new Error('the requests did not come'));
+      if (!document.querySelector('.request-table td')) return requestAnimationFrame(look);
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = () => resolve(performance.now() - timeStamp);
+      port2.postMessage(0);
+    };
+    requestAnimationFrame(look);
+  }, { capture: true, once: true });
+}))`;
+
+/** Scrolls upwards for good, and counts the frames in which the list has no rows. */
+const SCROLL = `{
+  const table = document.querySelector('.request-table');
+  window.blankFrames = 0;
+  const step = () => {
+    if (!table.querySelector('td')) window.blankFrames++;
+    table.scrollBy(0, -${PIXELS_A_FRAME});
+    requestAnimationFrame(step);
+  };
+  step();
+}`;
+
+async function measure(built: BuiltPage): Promise<BenchRow> {
+  // Without a fault the window is the whole run, so every request is listed.
+  const link = { run: playground('mumbai', 'heavy', 'ap'), playhead: 300 * SECOND };
+  const page = await openLink(built, link, COUNT_COMMITS);
+  await waitUntilIdle(page);
+  const open = async (role: 'button' | 'tab', name: string): Promise<number> => {
+    await waitUntilIdle(page);
+    await page.evaluate(TIME_OPENING);
+    await page.getByRole(role, { name, exact: true }).click();
+    return page.evaluate<number>('window.opened');
+  };
+  await page.getByRole('button', { name: 'Inspect' }).click();
+  await page.locator('.inspect .panel-lead').waitFor();
+  const ms = await open('tab', 'Requests');
+  await page.keyboard.press('Escape');
+  const withDrawerMs = Math.round(await open('button', 'Inspect'));
+  await page.evaluate(SCROLL);
+  const scrolled = await watch(page, SCROLL_SECONDS);
+  const details = {
+    requests: Number(await page.getByRole('grid').getAttribute('aria-rowcount')) - 1,
+    withDrawerMs,
+    scrollP95Ms: tenths(gapAt(scrolled, 0.95)),
+    scrollMedianMs: tenths(gapAt(scrolled, 0.5)),
+    mainMsAFrame: tenths(scrolled.main),
+    blankFrames: await page.evaluate<number>('window.blankFrames'),
+  };
+  return measuredRow('P21', ms, details, {
+    met: details.scrollP95Ms <= SCROLL_P95_MAX_MS && details.blankFrames === 0,
+    reason: `also, while scrolling: p95 within ${SCROLL_P95_MAX_MS} ms, and no frame without rows`,
+  });
+}
+
+export async function requestsTime(root: string): Promise<BenchRow> {
+  return (await withBuiltPage(root, measure)) ?? notMeasured('P21', NO_CHROMIUM);
+}

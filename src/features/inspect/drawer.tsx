@@ -1,0 +1,99 @@
+import { createElement, useEffect, useId, useRef } from 'react';
+import type { KeyboardEvent } from 'react';
+import { loadInspect } from '../../i18n/catalogues.ts';
+import { ToggleButton, ToolButton } from '../../ui/base/buttons.tsx';
+import { useShell } from '../../ui/base/context.ts';
+import { ToolIcon } from '../../ui/base/icons/icons.tsx';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { useBack } from '../../ui/base/panel/use-back.ts';
+import { Headline } from './headline.tsx';
+import { inspectStoreOf } from './state.ts';
+import type { InspectView, ViewProps } from './tab.ts';
+import { useViews } from './use-views.ts';
+import '../../ui/base/panel/panel.css';
+import '../../ui/base/panel/inside.css';
+import './drawer.css';
+
+export function InspectDrawer() {
+  const text = usePanelChunk(loadInspect);
+  return text && <Drawer text={text} />;
+}
+
+function Drawer({ text }: ViewProps) {
+  const { app, words } = useShell();
+  const id = useId();
+  const { tabs, tab, views, view, viewKey, chooseTab, chooseView } = useViews();
+  const selectedTab = useRef<HTMLButtonElement>(null);
+  const at = tabs.indexOf(tab);
+  useBack();
+  // Also after a link in one tab has led to another, and has gone with its view.
+  useEffect(() => {
+    if (at >= 0) selectedTab.current?.focus({ preventScroll: true });
+  }, [at]);
+  useEffect(() => () => inspectStoreOf(app).setState({ explained: null }), [app]);
+  const close = () => app.actions.openPanel(null);
+  const onTabKey = (event: KeyboardEvent): void => {
+    const next = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: -1 }[event.key];
+    if (next === undefined || event.altKey) return;
+    event.preventDefault();
+    chooseTab(tabs.at(next % tabs.length)!);
+  };
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    <dialog
+      open
+      className="panel inspect"
+      data-modeless=""
+      aria-label={words.bar.inspect}
+      onKeyDown={({ key, defaultPrevented }) => {
+        if (key === 'Escape' && !defaultPrevented) close();
+      }}
+    >
+      <Headline text={text} />
+      <div className="inspect-tabs" role="tablist" aria-label={words.bar.inspect}>
+        {tabs.map((one, index) => (
+          <button
+            key={index}
+            ref={one === tab ? selectedTab : null}
+            type="button"
+            role="tab"
+            aria-selected={one === tab}
+            aria-controls={id}
+            tabIndex={one === tab ? 0 : -1}
+            onClick={() => chooseTab(one)}
+            onKeyDown={onTabKey}
+          >
+            {one.name(text)}
+          </button>
+        ))}
+      </div>
+      <ToolButton className="inspect-close" aria-label={words.buttons.close} onClick={close}>
+        <ToolIcon kind="close" />
+      </ToolButton>
+      <div
+        key={at}
+        id={id}
+        className="panel-inside"
+        role="tabpanel"
+        aria-label={tab.name(text)}
+        tabIndex={0}
+      >
+        {views.length > 1 && (
+          <fieldset className="panel-views" aria-label={text.views}>
+            {views.map((one, index) => (
+              <ToggleButton key={index} aria-pressed={one === view} onClick={() => chooseView(one)}>
+                {one.name?.(text)}
+              </ToggleButton>
+            ))}
+          </fieldset>
+        )}
+        <LazyView key={viewKey} view={view} text={text} />
+      </div>
+    </dialog>
+  );
+}
+
+function LazyView({ view, text }: ViewProps & { readonly view: InspectView }) {
+  const component = usePanelChunk(view.load);
+  return component && createElement(component, { text });
+}

@@ -1,0 +1,16 @@
+import type { InspectTab } from '../tab.ts';
+
+export const incident: InspectTab = {
+  name: (text) => text.incident.name,
+  views: [
+    {
+      name: (text) => text.incident.alerts,
+      load: async () => (await import('./views.tsx')).AlertsView,
+    },
+    {
+      name: (text) => text.incident.report,
+      panels: ['incident'],
+      load: async () => (await import('./views.tsx')).ReportView,
+    },
+  ],
+};

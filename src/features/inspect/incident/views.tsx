@@ -1,0 +1,46 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { loadOperate } from '../../../i18n/catalogues.ts';
+import type { OperateMessages } from '../../../i18n/operate/en.ts';
+import { operateOf, resultsFor } from '../../../store/jobs/operate.ts';
+import { useApp, useShell } from '../../../ui/base/context.ts';
+import { usePanelChunk } from '../../../ui/base/lazy.ts';
+import { IncidentView } from '../../../ui/panels/operate/incident-view.tsx';
+import { MonitorView } from '../../../ui/panels/operate/monitor-view.tsx';
+import { useWording } from '../../../ui/panels/operate/use-wording.ts';
+import '../../../ui/panels/grid/grid.css';
+import '../../../ui/panels/operate/operate.css';
+
+const VIEWS = { monitor: MonitorView, incident: IncidentView };
+
+export function AlertsView() {
+  const text = usePanelChunk(loadOperate);
+  return text && <Measured text={text} view="monitor" />;
+}
+
+export function ReportView() {
+  const text = usePanelChunk(loadOperate);
+  return text && <Measured text={text} view="incident" />;
+}
+
+/** Has a worker measure the run on screen for as long as the view is open. */
+function Measured({
+  text,
+  view,
+}: {
+  readonly text: OperateMessages;
+  readonly view: keyof typeof VIEWS;
+}) {
+  const operate = operateOf(useShell().app);
+  const stored = useStore(operate.store);
+  const run = useApp((state) => state.run);
+  const wording = useWording(text);
+  useEffect(() => operate.follow(), [operate]);
+  const View = VIEWS[view];
+  return (
+    <div className="operate" data-view={view}>
+      {stored.failed && <p role="alert">{text.failed}</p>}
+      <View w={wording} operate={operate} state={{ ...stored, ...resultsFor(run, stored) }} />
+    </div>
+  );
+}

@@ -1,0 +1,188 @@
+import { memo, useMemo, useState } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { LogEvent } from '../../../../engine/index.ts';
+import type { Feed } from '../../../../store/state/state.ts';
+import { count, fineMoment } from '../../../../i18n/format.ts';
+import type { InternalsPanelProps } from '../../../../ui/panels/internals-panel.tsx';
+import { useActions, useApp, useMessages } from '../../../../ui/base/context.ts';
+import { linkTerms } from '../../../../ui/base/terms.tsx';
+import { FocusNote } from '../../../../ui/panels/focus-notes.tsx';
+import { KindIcon } from './kind-icon.tsx';
+import { logFocusFilter } from '../../../../ui/text/focus-filter.ts';
+import { FEED_KINDS, concerns, feedKindOf, repeatsOf } from '../../../../ui/text/kinds.ts';
+import type { FeedKind } from '../../../../ui/text/kinds.ts';
+import type { TextContext } from '../../../../ui/text/parts.ts';
+import { placesOf } from '../../../../ui/text/places.ts';
+import { sentenceOf } from '../../../../ui/text/sentence.ts';
+import { LinkButton, ToggleButton } from '../../../../ui/base/buttons.tsx';
+import { Select } from '../../../../ui/base/inputs.tsx';
+import { loadInside } from '../../../../i18n/catalogues.ts';
+import { usePanelChunk } from '../../../../ui/base/lazy.ts';
+import './feed.css';
+
+const EMPTY: Feed = { from: 0, lines: [] };
+
+export function LogView() {
+  const inside = usePanelChunk(loadInside);
+  return inside && <Log inside={inside} />;
+}
+
+function Log({ inside }: InternalsPanelProps) {
+  const words = useMessages();
+  const [scenario, feed, playing] = useApp(
+    useShallow((state) => [state.scenario, state.feed ?? EMPTY, state.playing]),
+  );
+  const places = useMemo(() => placesOf(words, scenario), [words, scenario]);
+  const context = useMemo(
+    (): TextContext => ({ words, inside, scenario, places }),
+    [words, inside, scenario, places],
+  );
+  const [kinds, setKinds] = useState<ReadonlySet<FeedKind>>(new Set());
+  const [host, setHost] = useState('');
+  // A frozen copy of the log, shown on hover or focus so that lines stay still while the user tries to click one.
+  const [held, setHeld] = useState<Feed | null>(null);
+  const shown = playing && held ? held : feed;
+  const about = useMemo(() => logFocusFilter(scenario), [scenario]);
+  const last = shown.lines.at(-1)?.serial ?? -1;
+  const newer = feed.lines.filter((line) => line.serial > last).flatMap(about).length;
+  const lines = shown.lines
+    .flatMap(about)
+    .filter((line) => kinds.size === 0 || kinds.has(feedKindOf(line)))
+    .filter((line) => host === '' || concerns(line, host, places, scenario))
+    .toReversed();
+  const hold = () => {
+    if (playing && !held) setHeld(feed);
+  };
+  const release = () => setHeld(null);
+  return (
+    <>
+      <p className="second feed-means">{linkTerms(inside.feed.means)}</p>
+      <FocusNote />
+      <Filters tongue={context} kinds={kinds} onKinds={setKinds} host={host} onHost={setHost} />
+      <OnScreen tongue={context} newer={newer} onRelease={release} />
+      {lines.length === 0 && (
+        <p>{shown.lines.flatMap(about).length === 0 ? inside.feed.none : inside.feed.noneOf}</p>
+      )}
+      {/* The list itself is not interactive; these handlers only freeze it while a line is hovered or focused. */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
+      <ol
+        className="feed-lines"
+        onPointerMove={(event) => event.pointerType === 'mouse' && hold()}
+        onPointerLeave={release}
+        onFocus={hold}
+        onBlur={release}
+      >
+        {lines.map((line) => (
+          <Line key={line.serial} line={line} tongue={context} onLook={release} />
+        ))}
+      </ol>
+      {shown.from > 0 && (
+        <p className="second">{inside.feed.letGo({ kept: shown.lines.length })}</p>
+      )}
+    </>
+  );
+}
+
+function Filters(props: {
+  readonly tongue: TextContext;
+  readonly kinds: ReadonlySet<FeedKind>;
+  readonly onKinds: (kinds: ReadonlySet<FeedKind>) => void;
+  readonly host: string;
+  readonly onHost: (host: string) => void;
+}) {
+  const { kinds, tongue: context } = props;
+  const { feed } = context.inside;
+  const places = context.scenario.hosts.map(({ id }) => [id, context.places.nameOf(id)] as const);
+  const toggle = (kind: FeedKind) => {
+    const next = new Set(kinds);
+    if (!next.delete(kind)) next.add(kind);
+    props.onKinds(next.size === FEED_KINDS.length ? new Set() : next);
+  };
+  return (
+    <fieldset className="feed-filters">
+      <legend className="sr-only">{feed.show}</legend>
+      {FEED_KINDS.map((kind) => (
+        <ToggleButton key={kind} aria-pressed={kinds.has(kind)} onClick={() => toggle(kind)}>
+          <KindIcon kind={kind} />
+          {feed.kinds[kind]}
+        </ToggleButton>
+      ))}
+      <label className="feed-place">
+        <span className="sr-only">{feed.place}</span>
+        <Select
+          value={props.host}
+          options={[['', feed.everywhere], ...places]}
+          onChange={props.onHost}
+        />
+      </label>
+    </fieldset>
+  );
+}
+
+function OnScreen({
+  tongue: context,
+  newer,
+  onRelease,
+}: {
+  readonly tongue: TextContext;
+  readonly newer: number;
+  readonly onRelease: () => void;
+}) {
+  const actions = useActions();
+  const [playhead, cameFrom] = useApp(useShallow((state) => [state.playhead, state.cameFrom]));
+  const { feed } = context.inside;
+  return (
+    <div className="feed-now">
+      <span>
+        {feed.onScreen} <b>{fineMoment(playhead)}</b>
+      </span>
+      {newer > 0 && <LinkButton onClick={onRelease}>{feed.newer({ n: newer })}</LinkButton>}
+      {cameFrom !== null && cameFrom > playhead && (
+        <LinkButton onClick={() => actions.look(cameFrom)}>
+          {feed.backTo({ at: cameFrom })}
+        </LinkButton>
+      )}
+    </div>
+  );
+}
+
+/** Memoised: unchanged events keep their identity, so only new lines are rendered. */
+const Line = memo(function FeedLine({
+  line,
+  tongue: context,
+  onLook,
+}: {
+  readonly line: LogEvent;
+  readonly tongue: TextContext;
+  readonly onLook: () => void;
+}) {
+  const actions = useActions();
+  const { feed } = context.inside;
+  const kind = feedKindOf(line);
+  const repeats = repeatsOf(line);
+  return (
+    <li className={`feed-line feed-${kind} feed-is-${line.happening.kind}`}>
+      <button
+        type="button"
+        onClick={() => {
+          actions.look(line.first);
+          onLook();
+        }}
+      >
+        <span className="feed-time">{fineMoment(line.first)}</span>
+        <KindIcon kind={kind} />
+        <span className="feed-says">
+          {sentenceOf(context, line)}
+          {repeats > 1 && (
+            <small>
+              {' '}
+              <span className="feed-count">{`×${count(repeats)}`}</span>
+              <span className="sr-only"> {feed.times({ n: repeats })}</span>{' '}
+              {fineMoment(line.last) !== fineMoment(line.first) && feed.until({ to: line.last })}
+            </small>
+          )}
+        </span>
+      </button>
+    </li>
+  );
+});

@@ -1,0 +1,94 @@
+/** Finds the diagram's conflicting operations, and the undelivered message that caused each conflict. */
+import type { FoundViolation, Micros, OperationRecord } from '../../../../engine/index.ts';
+import type { Diagram } from '../../../../store/jobs/diagram-store.ts';
+import { BEFORE_LINE } from '../../../../render/space-time.ts';
+import type { Slant } from '../../../../render/space-time.ts';
+import { cutBetween } from './marks.ts';
+import type { DiagramLayout } from './marks.ts';
+
+export interface DiagramConflict {
+  /** Two conflicting operations. The second returned a result that ignores the first. */
+  readonly pair: readonly [OperationRecord, OperationRecord];
+  readonly untold: Undelivered | null;
+}
+
+/** A write that one replica never received from another. */
+interface Undelivered {
+  /** Id of the message that did not arrive. Null if the sender knew of the partition and sent none. */
+  readonly flight: number | null;
+  /** `from` and `to` are replica indices (slots). */
+  readonly from: number;
+  readonly to: number;
+  /** The time at which to draw the message: the recorded time of the violation's cause, or the write's end if earlier. */
+  readonly at: Micros;
+}
+
+/**
+ * Only this many of the latest conflicts are drawn. Each needs its own connector line, and background traffic can cause
+ * hundreds.
+ */
+const MAX_CONFLICTS = 3;
+
+export function diagramConflicts(
+  violations: readonly FoundViolation[],
+  { sight: filter, stretches, operations }: Diagram,
+): readonly DiagramConflict[] {
+  const from = stretches[0]?.from ?? 0;
+  const visibleOperation = (id: number | undefined): OperationRecord | undefined =>
+    operations.find((record) => record.id === id && record.finishedAt >= from);
+  const found = new Map<string, DiagramConflict>();
+  for (const violation of violations) {
+    const { missed, reader } = violation.cause;
+    const [first, second] = (missed && reader ? [missed, reader] : violation.operations).map(
+      visibleOperation,
+    );
+    if (violation.time > filter.until || !first || !second) continue;
+    const key = [first.id, second.id].toSorted((a, b) => a - b).join();
+    found.set(key, { pair: [first, second], untold: undeliveredOf(violation, operations) });
+  }
+  return [...found.values()].slice(-MAX_CONFLICTS);
+}
+
+function undeliveredOf(
+  { cause, time }: FoundViolation,
+  operations: readonly OperationRecord[],
+): Undelivered | null {
+  const { kind, flight = null, replica: to, at = time } = cause;
+  const from = cause.holder ?? cause.sender;
+  const write = operations.find(({ id }) => id === cause.missed);
+  // Draw an undelivered message only if it was sent and lost, or if a partition prevented it from being sent.
+  if (kind === 'lag' || (flight === null && kind !== 'cut')) return null;
+  if (from === undefined || to === undefined || !write) return null;
+  return { flight, from, to, at: Math.min(write.finishedAt, at) };
+}
+
+export interface UndeliveredPath {
+  readonly slant: Slant;
+  readonly sent: boolean;
+}
+
+export function undeliveredPaths(
+  picture: DiagramLayout,
+  clashes: readonly DiagramConflict[],
+): readonly UndeliveredPath[] {
+  const found = new Map<string, UndeliveredPath>();
+  for (const { untold: undelivered } of clashes) {
+    const ended = undelivered && endOf(picture, undelivered);
+    if (ended) found.set(Object.values(ended.slant).join(), ended);
+  }
+  return [...found.values()];
+}
+
+function endOf(
+  { messages, scale, lines, rows, yOf }: DiagramLayout,
+  { flight, from, to, at }: Undelivered,
+): UndeliveredPath | null {
+  if (flight !== null) {
+    const placed = messages.find(({ message }) => message.id === flight);
+    return placed?.slant.end === 'dies' ? { slant: placed.slant, sent: true } : null;
+  }
+  const [x, y1, y2] = [scale.x(at), yOf(from), yOf(to)];
+  if (y1 === null || y2 === null || y1 === y2 || x < scale.left) return null;
+  const end = cutBetween(lines, rows, { from, to }, at) ?? y2 - Math.sign(y2 - y1) * BEFORE_LINE;
+  return { slant: { x1: x, y1, x2: x, y2: end, end: 'dies' }, sent: false };
+}

@@ -1,0 +1,52 @@
+import { useState } from 'react';
+import { traceFile } from '../../../../store/jobs/trace-file.ts';
+import type { TraceFormat } from '../../../../store/jobs/diagram-store.ts';
+import { personName } from '../../../../i18n/names.ts';
+import { saveFile } from '../../../../ui/base/save-file.ts';
+import { useShell } from '../../../../ui/base/context.ts';
+import { QuietButton } from '../../../../ui/base/buttons.tsx';
+import type { DiagramProps, DiagramTextContext } from './text-context.ts';
+
+/** Maps host and client ids to display names, so that an exported trace is readable by itself. */
+function idNames({
+  words,
+  scenario,
+  places,
+}: DiagramTextContext): Readonly<Record<string, string>> {
+  return Object.fromEntries([
+    ...scenario.hosts.map(({ id }) => [id, places.nameOf(id)]),
+    ...scenario.clients.map(({ id }) => [id, personName(words, id)]),
+  ]);
+}
+
+const FORMATS = ['json', 'log'] as const satisfies readonly TraceFormat[];
+
+export function Save({ tongue: context, woven: diagram }: DiagramProps) {
+  const { app } = useShell();
+  const { save } = context.says;
+  const [writing, setWriting] = useState(false);
+  const [failed, setFailed] = useState(false);
+  const write = (format: TraceFormat) => (): void => {
+    setFailed(false);
+    setWriting(true);
+    traceFile(app, format, diagram.stretches[0]?.from ?? 0, idNames(context))
+      .then((file) => saveFile(file.name, file))
+      .catch(() => setFailed(true))
+      .finally(() => setWriting(false));
+  };
+  return (
+    <section>
+      <h3>{save.title}</h3>
+      <p className="second">{save.means}</p>
+      <div className="panel-buttons">
+        {FORMATS.map((format) => (
+          <QuietButton key={format} disabled={writing} onClick={write(format)}>
+            {save[format]}
+          </QuietButton>
+        ))}
+      </div>
+      <output>{writing && save.writing}</output>
+      {failed && <p role="alert">{save.failed}</p>}
+    </section>
+  );
+}

@@ -1,0 +1,200 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { useShallow } from 'zustand/shallow';
+import type { ReactNode } from 'react';
+import type { MessageClass } from '../../../../engine/index.ts';
+import {
+  SPAN_MAX,
+  SPAN_MIN,
+  lastScene,
+  diagramStoreOf,
+} from '../../../../store/jobs/diagram-store.ts';
+import type { DiagramStore } from '../../../../store/jobs/diagram-store.ts';
+import { loadInside, loadSpaceTime } from '../../../../i18n/catalogues.ts';
+import type { Language } from '../../../../i18n/load.ts';
+import { focusOf } from '../../../../store/run/focus.ts';
+import { placesOf } from '../../../../ui/text/places.ts';
+import { slotsOf } from '../../../../ui/text/slots.ts';
+import { FocusNote } from '../../../../ui/panels/focus-notes.tsx';
+import { useApp, useShell, useMessages } from '../../../../ui/base/context.ts';
+import { usePanelChunk } from '../../../../ui/base/lazy.ts';
+import { linkTerms } from '../../../../ui/base/terms.tsx';
+import { QuietButton, ToggleButton } from '../../../../ui/base/buttons.tsx';
+import { Select } from '../../../../ui/base/inputs.tsx';
+import { Save } from './save.tsx';
+import { DiagramViewport, useDiagramPanZoom } from './viewport.tsx';
+import { MarkTable } from './table.tsx';
+import { SelectedMarkDetails } from './selection-details.tsx';
+import { endName } from './text-context.ts';
+import type { ControlProps, DiagramProps, DiagramTextContext } from './text-context.ts';
+import './space-time.css';
+
+const loadWords = async (language: Language) => {
+  const [inside, text] = await Promise.all([loadInside(language), loadSpaceTime(language)]);
+  return { inside, says: text };
+};
+
+export function SpaceTimeView() {
+  const loaded = usePanelChunk(loadWords);
+  return loaded && <SpaceTime {...loaded} />;
+}
+
+function SpaceTime({ inside, says: text }: Awaited<ReturnType<typeof loadWords>>) {
+  const words = useMessages();
+  const { app } = useShell();
+  const scenario = useApp((state) => state.scenario);
+  const diagramStore = diagramStoreOf(app);
+  useEffect(() => diagramStore.open(), [diagramStore]);
+  const [diagram, reached, failed] = useStore(
+    diagramStore.store,
+    useShallow((state) => [state.woven, state.reached, state.failed]),
+  );
+  const context = useMemo(
+    (): DiagramTextContext => ({
+      words,
+      inside,
+      says: text,
+      scenario,
+      places: placesOf(words, scenario),
+    }),
+    [words, inside, text, scenario],
+  );
+  const [wide, setWide] = useState(false);
+  const enlarge = (large: boolean): void => {
+    setWide(large);
+    // Dismiss any notice, since on a phone it would cover the enlarged panel's title and close button.
+    if (large) app.actions.dismissNotice();
+  };
+  const [asTable, setAsTable] = useState(false);
+  return (
+    <div className="space-time" data-wide={wide || undefined}>
+      <div className="st-main">
+        <p className="second st-means">{linkTerms(text.means)}</p>
+        <FocusNote />
+        <Tools tongue={context} weave={diagramStore} wide={wide} onWide={enlarge}>
+          <ToggleButton aria-pressed={asTable} onClick={() => setAsTable(!asTable)}>
+            {text.table}
+          </ToggleButton>
+        </Tools>
+        {failed && <p role="alert">{text.failed}</p>}
+        {reached !== null && <p className="second">{text.reading({ at: reached })}</p>}
+        {diagram && !asTable && (
+          <DiagramViewport tongue={context} weave={diagramStore} woven={diagram} wide={wide} />
+        )}
+        {diagram && asTable && <MarkTable tongue={context} weave={diagramStore} woven={diagram} />}
+        {diagram && <IdleHint tongue={context} weave={diagramStore} woven={diagram} />}
+        {diagram && <LeftOutLine tongue={context} woven={diagram} />}
+      </div>
+      <div className="st-aside">
+        <SelectedMarkDetails tongue={context} weave={diagramStore} woven={diagram} />
+        <Filters tongue={context} weave={diagramStore} />
+        {diagram && <Save tongue={context} woven={diagram} />}
+      </div>
+    </div>
+  );
+}
+
+function Tools(props: {
+  readonly tongue: DiagramTextContext;
+  readonly weave: DiagramStore;
+  readonly wide: boolean;
+  readonly onWide: (wide: boolean) => void;
+  readonly children: ReactNode;
+}) {
+  const { says: text } = props.tongue;
+  const { weave: diagramStore, wide } = props;
+  const [span, end] = useStore(
+    diagramStore.store,
+    useShallow((state) => [state.span, state.end]),
+  );
+  const { onZoom } = useDiagramPanZoom(diagramStore, null);
+  return (
+    <div className="st-tools">
+      <ToggleButton
+        aria-label={text.farther}
+        disabled={span * 2 > SPAN_MAX}
+        onClick={() => onZoom(0.5)}
+      >
+        −
+      </ToggleButton>
+      <ToggleButton
+        aria-label={text.nearer}
+        disabled={span / 2 < SPAN_MIN}
+        onClick={() => onZoom(2)}
+      >
+        +
+      </ToggleButton>
+      <ToggleButton aria-pressed={end === null} onClick={() => diagramStore.set({ end: null })}>
+        {text.follow}
+      </ToggleButton>
+      <ToggleButton aria-pressed={wide} onClick={() => props.onWide(!wide)}>
+        {text.wide}
+      </ToggleButton>
+      {props.children}
+    </div>
+  );
+}
+
+const KINDS: readonly MessageClass[] = ['request', 'copy', 'answer', 'vote', 'repair', 'beat'];
+
+function Filters({ tongue: context, weave: diagramStore }: ControlProps) {
+  const { says: text, scenario } = context;
+  const [kinds, line, folded, operation] = useStore(
+    diagramStore.store,
+    useShallow((state) => [state.kinds, state.line, state.folded, state.operation]),
+  );
+  const people = useStore(diagramStore.store, (state) => state.woven?.sight.people);
+  const toggle = (kind: MessageClass) => {
+    const next = kinds.includes(kind) ? kinds.filter((one) => one !== kind) : [...kinds, kind];
+    diagramStore.set({ kinds: KINDS.filter((one) => next.includes(one)) });
+  };
+  const ends = [
+    ...slotsOf(scenario, focusOf(scenario).service),
+    ...(people ?? []).map((client) => -1 - client),
+  ];
+  return (
+    <fieldset className="st-filters">
+      <legend>{text.show}</legend>
+      {KINDS.map((kind) => (
+        <ToggleButton key={kind} aria-pressed={kinds.includes(kind)} onClick={() => toggle(kind)}>
+          {text.kinds[kind]}
+        </ToggleButton>
+      ))}
+      <ToggleButton aria-pressed={folded} onClick={() => diagramStore.set({ folded: !folded })}>
+        {text.fold}
+      </ToggleButton>
+      <label>
+        <span className="sr-only">{text.line}</span>
+        <Select<number | ''>
+          value={line ?? ''}
+          options={[
+            ['', text.everybody],
+            ...ends.map((end) => [end, endName(context, end)] as const),
+          ]}
+          onChange={(end) => diagramStore.set({ line: end === '' ? null : end })}
+        />
+      </label>
+      {operation !== 0 && (
+        <QuietButton onClick={() => diagramStore.set({ operation: 0 })}>{text.whole}</QuietButton>
+      )}
+    </fieldset>
+  );
+}
+
+/** Shows a "no new events" hint when the diagram follows playback but has nothing new to draw. */
+function IdleHint(props: ControlProps & DiagramProps) {
+  const { until } = props.woven.sight;
+  const follows = useStore(props.weave.store, ({ end }) => end === null);
+  const still = useApp((state) => lastScene(state) === until);
+  return follows && still && <p className="second">{props.tongue.says.since}</p>;
+}
+
+function LeftOutLine({ tongue: context, woven: diagram }: DiagramProps) {
+  const { leftOut: text } = context.says;
+  const { leftOut } = diagram;
+  const kinds = ['people', 'kinds', 'folded', 'many'] as const;
+  const sentences = kinds.flatMap((kind) =>
+    leftOut[kind] === 0 ? [] : [text[kind]({ n: leftOut[kind] })],
+  );
+  return <p className="second st-left-out">{sentences.join(' ')}</p>;
+}

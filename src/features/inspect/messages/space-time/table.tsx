@@ -1,0 +1,52 @@
+import { useMemo, useState } from 'react';
+import { fineMoment } from '../../../../i18n/format.ts';
+import { LinkButton } from '../../../../ui/base/buttons.tsx';
+import { selectionKey, diagramMarks } from './marks.ts';
+import type { ControlProps, DiagramProps } from './text-context.ts';
+
+/** Rows shown per page. A run with many clients has hundreds of operations and messages. */
+const PAGE = 50;
+
+export function MarkTable(props: ControlProps & DiagramProps) {
+  const { tongue: context, weave: diagramStore, woven: diagram } = props;
+  const { says: text } = context;
+  const marks = useMemo(() => diagramMarks(context, diagram).toReversed(), [context, diagram]);
+  const [shown, setShown] = useState(PAGE);
+  const now = diagram.sight.chosen && selectionKey(diagram.sight.chosen);
+  if (marks.length === 0) return <p>{text.empty}</p>;
+  return (
+    <div className="table-place">
+      <table className="st-table">
+        <caption className="sr-only">{text.label}</caption>
+        <thead>
+          <tr>
+            <th scope="col">{text.heads.when}</th>
+            <th scope="col">{text.heads.what}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {marks.slice(0, shown).map(({ at, say, chosen }) => (
+            <tr key={selectionKey(chosen)}>
+              <th scope="row">{fineMoment(at)}</th>
+              <td>
+                <button
+                  type="button"
+                  className="st-link"
+                  aria-pressed={selectionKey(chosen) === now}
+                  onClick={() => diagramStore.set({ chosen })}
+                >
+                  {say()}
+                </button>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {marks.length > shown && (
+        <LinkButton onClick={() => setShown(shown + PAGE)}>
+          {text.more({ n: Math.min(PAGE, marks.length - shown) })}
+        </LinkButton>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,65 @@
+import type { OperationRecord } from '../../../../engine/index.ts';
+import { list } from '../../../../i18n/format.ts';
+import type { SpaceTimeMessages } from '../../../../i18n/space-time/en.ts';
+import { personName, placeName, shortPlaceName } from '../../../../i18n/names.ts';
+import type { Diagram, DiagramStore } from '../../../../store/jobs/diagram-store.ts';
+import { operationName } from '../../../../ui/text/parts.ts';
+import type { TextContext as Feed } from '../../../../ui/text/parts.ts';
+
+export interface DiagramTextContext extends Feed {
+  readonly says: SpaceTimeMessages;
+}
+
+/** The display name of a message's endpoint. `end` is a replica's index, or -(c + 1) for client c. */
+export function endName({ words, scenario, places }: DiagramTextContext, end: number): string {
+  if (end >= 0) return places.nameOf(places.hostAt(end));
+  return personName(words, scenario.clients[-1 - end]?.id ?? '');
+}
+
+/** Like `endName`, but abbreviated for narrow layouts. */
+export function shortEndName(context: DiagramTextContext, end: number): string {
+  if (end < 0) return endName(context, end);
+  const { words, scenario, places } = context;
+  const host = places.hostAt(end);
+  const site = scenario.hosts.find(({ id }) => id === host)?.site ?? '';
+  // Abbreviate a replica's name only if it equals its site's name, because only site names have short forms.
+  return endName(context, end) === placeName(words, site)
+    ? shortPlaceName(words, site)
+    : endName(context, end);
+}
+
+export type OperationsById = ReadonlyMap<number, OperationRecord>;
+
+export const byId = (operations: readonly OperationRecord[]): OperationsById =>
+  new Map(operations.map((record) => [record.id, record]));
+
+/** The display name of an operation, or of the version that it wrote. Unknown ids get a generic name. */
+export function operationNameById(
+  context: DiagramTextContext,
+  operations: OperationsById,
+  id: number,
+): string {
+  const record = operations.get(id);
+  if (record) return operationName(context, record);
+  const { whose } = context.inside.feed;
+  return id === 0 ? whose.initial : whose.unnamed;
+}
+
+export function operationNamesByIds(
+  context: DiagramTextContext,
+  operations: OperationsById,
+  ids: readonly number[],
+): string {
+  const names = [...new Set(ids.map((id) => operationNameById(context, operations, id)))];
+  return names.length === 0 ? context.says.says.nothing : list(names, context.words.and);
+}
+
+export interface ControlProps {
+  readonly tongue: DiagramTextContext;
+  readonly weave: DiagramStore;
+}
+
+export interface DiagramProps {
+  readonly tongue: DiagramTextContext;
+  readonly woven: Diagram;
+}

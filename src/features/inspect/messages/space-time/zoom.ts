@@ -1,0 +1,41 @@
+import { SPAN_MAX, SPAN_MIN } from '../../../../store/jobs/diagram-store.ts';
+import type {
+  DiagramSettings,
+  MarkDetails,
+  DiagramStoreState,
+} from '../../../../store/jobs/diagram-store.ts';
+import { timeScale } from '../../../../render/space-time.ts';
+
+const MIDDLE = 0.5;
+
+function momentOf(details: MarkDetails): number {
+  switch (details.kind) {
+    case 'message':
+      return details.message.sentAt;
+    case 'operation':
+      return details.operation.invokedAt;
+    case 'note':
+      return details.note.time;
+  }
+}
+
+/**
+ * Returns the time window after zooming by the factor `by` (above 1 zooms in). The zoom centres on the selected item if
+ * it is in view. The window never ends after `last`.
+ */
+export function zoomDiagramWindow(
+  state: DiagramStoreState,
+  by: number,
+  last: number,
+): Pick<DiagramSettings, 'span' | 'end'> {
+  const { span, end, woven: diagram } = state;
+  const next = Math.round(Math.min(SPAN_MAX, Math.max(SPAN_MIN, span / by)));
+  if (end === null || !diagram) return { span: next, end };
+  const { stretches, sight, details } = diagram;
+  const scale = timeScale(stretches, sight.span, { left: 0, right: 1, label: 1 });
+  const chosen = details ? scale.x(momentOf(details)) : MIDDLE;
+  const anchor = chosen >= 0 && chosen <= 1 ? chosen : MIDDLE;
+  const right = anchor + ((1 - anchor) * next) / sight.span;
+  const until = right <= 1 ? scale.time(right) : sight.until + (right - 1) * sight.span;
+  return { span: next, end: until >= last ? null : Math.round(until) };
+}

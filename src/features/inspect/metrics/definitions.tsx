@@ -1,0 +1,113 @@
+import { Fragment } from 'react';
+import type { OperationRecord } from '../../../engine/index.ts';
+import { markedIds } from '../../../store/run/marked.ts';
+import type { RunSummary } from '../../../store/state/state.ts';
+import { placeName } from '../../../i18n/names.ts';
+import { outcomesIn } from '../../../worker/shared/metrics.ts';
+import { windowName } from '../../../ui/text/outcomes.ts';
+import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
+import { RowButton } from '../../../ui/base/buttons.tsx';
+import { OperationsLink } from '../../../ui/panels/meters/operations-link.tsx';
+import { Heading } from '../heading.tsx';
+import { idsOf } from '../../../ui/panels/meters/ids.ts';
+import type { MetricsSectionProps } from './numbers.tsx';
+
+/** The availability definitions, from strongest to weakest. */
+const FORMAL = ['total', 'sticky', 'majority'] as const;
+/** How far back the engine looks when it measures the freshness of reads, in microseconds. */
+const FRESHNESS_WINDOW = 10_000_000;
+
+export function Availabilities({ meters, slice }: MetricsSectionProps) {
+  const words = useMessages();
+  const scenario = useApp((state) => state.scenario);
+  const actions = useActions();
+  const isWholeRun = useApp((state) => state.showWholeRun);
+  const { window, byPlace } = outcomesIn(slice, isWholeRun);
+  const open = (place: number): void => actions.openRequests({ figure: 'availability', place });
+  return (
+    <>
+      <Heading term={meters.answeredTerm}>
+        {windowName(words, window, slice.time, isWholeRun)}
+      </Heading>
+      <p>{meters.answeredMeans}</p>
+      {byPlace.map(
+        ({ answered, closed }, place) =>
+          closed > 0 && (
+            <RowButton key={place} onClick={() => open(place)}>
+              {meters.row({
+                place: placeName(words, scenario.sites[place]!.id),
+                answered,
+                of: closed,
+              })}
+            </RowButton>
+          ),
+      )}
+      <Heading>{meters.formal}</Heading>
+      <dl>
+        {FORMAL.map((definition) => {
+          const { answered, closed } = slice.formal[definition];
+          return (
+            <Fragment key={definition}>
+              <dt>{meters.definitions[definition]}</dt>
+              <dd>
+                <OperationsLink
+                  n={closed}
+                  ids={() => markedIds(slice, definition)}
+                  otherwise={meters.notTried}
+                >
+                  {meters.holds({ answered, of: closed })}
+                </OperationsLink>
+              </dd>
+            </Fragment>
+          );
+        })}
+      </dl>
+    </>
+  );
+}
+
+/**
+ * The recent operations that count towards the freshness metric: reads, and declined payments that returned the
+ * balance.
+ */
+function recentReads({ operations, time }: RunSummary): readonly OperationRecord[] {
+  return operations.filter(
+    ({ op, outcome, seen, finishedAt }) =>
+      seen !== undefined &&
+      finishedAt > time - FRESHNESS_WINDOW &&
+      (outcome === 'declined' || (outcome === 'ok' && op.f === 'read')),
+  );
+}
+
+/** Ids of the operations that revealed a violation since the replicas last converged or the mode changed. */
+function blamedSince({ violations, epoch }: RunSummary): readonly number[] {
+  const own = violations.filter(({ inherited }) => !inherited);
+  return own.slice(own.length - epoch.violations).map(({ blame }) => blame);
+}
+
+export function FreshnessSection({ meters, slice }: MetricsSectionProps) {
+  const { freshness, epoch } = slice;
+  const sinceAgreed = meters.sinceAgreed({ ...epoch, contradictions: epoch.violations });
+  return (
+    <>
+      {freshness.reads > 0 && (
+        <p>
+          <OperationsLink n={freshness.reads} ids={() => idsOf(recentReads(slice))}>
+            {meters.fresh({ fresh: freshness.fresh, of: freshness.reads })}
+          </OperationsLink>
+        </p>
+      )}
+      {epoch.since > 0 && (
+        <p>
+          <OperationsLink
+            n={epoch.violations}
+            ids={() => blamedSince(slice)}
+            otherwise={sinceAgreed}
+          >
+            {sinceAgreed}
+          </OperationsLink>
+        </p>
+      )}
+    </>
+  );
+}

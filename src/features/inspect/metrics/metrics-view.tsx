@@ -1,0 +1,76 @@
+import { useMemo, useState } from 'react';
+import { loadMeters } from '../../../i18n/catalogues.ts';
+import type { MeterMessages } from '../../../i18n/meters/en.ts';
+import { usePanelChunk } from '../../../ui/base/lazy.ts';
+import { bandsOf } from '../../../ui/panels/charts/bands.ts';
+import { closedByColumn, columnsOf } from '../../../ui/panels/charts/buckets.ts';
+import { DivergenceChart, MessagesChart } from '../../../ui/panels/charts/charts.tsx';
+import type { SharedChartState } from '../../../ui/panels/charts/frame.tsx';
+import { FocusNote, AllServices } from '../../../ui/panels/focus-notes.tsx';
+import { DivergenceSection, ConvergenceSection, HintsSection } from './replicas.tsx';
+import { Availabilities, FreshnessSection } from './definitions.tsx';
+import { OversoldSection } from './sold.tsx';
+import { LatencySection, MessagesSection, Stale } from './numbers.tsx';
+import { useThrottledRun } from '../../../ui/panels/meters/use-throttled-run.ts';
+import { PaymentsSection } from './payments.tsx';
+import { SecondsSection } from './seconds.tsx';
+import './metrics.css';
+
+export function MetricsView() {
+  const meters = usePanelChunk(loadMeters);
+  return meters && <Measures meters={meters} />;
+}
+
+function Measures({ meters }: { readonly meters: MeterMessages }) {
+  const { scenario, slice, run } = useThrottledRun();
+  const { operations, time, violations } = slice;
+  const [read, setRead] = useState<number | null>(null);
+  const shared = useMemo((): SharedChartState => {
+    const columns = columnsOf(time);
+    return {
+      meters,
+      columns,
+      bands: bandsOf(scenario, run, time),
+      clashes: violations.map((violation) => violation.time),
+      // `read` is the selected chart column. Clear it if the run no longer reaches that column, e.g. after a rewind.
+      read: read !== null && read < columns.begun ? read : null,
+      onRead: setRead,
+      operations: closedByColumn(columns, operations),
+    };
+  }, [meters, scenario, run, time, violations, operations, read]);
+  const part = { meters, slice };
+  return (
+    <>
+      <SecondsSection />
+      <p className="second">{meters.means}</p>
+      <FocusNote />
+      <PaymentsSection />
+      <div className="metrics">
+        <div>
+          <Availabilities {...part} />
+        </div>
+        <div>
+          <LatencySection {...part} />
+          <Stale {...part} />
+          <FreshnessSection {...part} />
+          <OversoldSection />
+        </div>
+        <div>
+          <DivergenceSection {...part} />
+          <HintsSection {...part} />
+          <ConvergenceSection {...part} scenario={scenario} run={run} />
+        </div>
+        <div>
+          <AllServices />
+          <DivergenceChart shared={shared} samples={slice.meters.samples} />
+        </div>
+        <div>
+          <MessagesSection {...part} />
+        </div>
+        <div>
+          <MessagesChart shared={shared} samples={slice.meters.samples} />
+        </div>
+      </div>
+    </>
+  );
+}

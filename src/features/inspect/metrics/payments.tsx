@@ -1,0 +1,54 @@
+import type { FlowsSeen } from '../../../engine/internal.ts';
+import { isServed } from '../../../engine/internal.ts';
+import { count } from '../../../i18n/format.ts';
+import { placeName } from '../../../i18n/names.ts';
+import { useApp } from '../../../ui/base/context.ts';
+import { usePending } from '../../../ui/base/use-pending.ts';
+import { FactTable, RowTable } from '../../../ui/base/facts.tsx';
+import type { FlowWords } from '../../../ui/text/flow-text.ts';
+import { useFlowWords } from '../../../ui/text/use-flows.ts';
+
+export function PaymentsSection() {
+  const speech = useFlowWords();
+  const flows = useApp(({ slice }) => slice.flows);
+  return speech && flows && <Counts speech={speech} flows={flows} />;
+}
+
+function Counts({ speech, flows }: { readonly speech: FlowWords; readonly flows: FlowsSeen }) {
+  const {
+    words,
+    says: { panel },
+  } = speech;
+  const operations = useApp(({ slice }) => slice.operations);
+  const ended = operations.filter(({ op, outcome }) => op.f === 'update' && outcome !== null);
+  const answered = ended.filter(isServed).length;
+  const pending = usePending();
+  const counts = [
+    [panel.turnedAway, ended.filter(({ why }) => why === 'breaker-open').length],
+    [panel.werePending, pending.ever],
+    [panel.paidLate, flows.endedLate.ok],
+    [panel.returnedLate, flows.endedLate.other],
+    [panel.pendingNow, pending.now],
+  ] as const;
+  const hasOneCaller = new Set(flows.links.map(({ caller }) => caller)).size === 1;
+  return (
+    <>
+      <h3>{panel.all}</h3>
+      <FactTable
+        caption={panel.all}
+        facts={[
+          [panel.answered, words.meters.ratio({ answered, of: ended.length })],
+          ...counts.map(([label, n]) => [label, count(n)] as const),
+        ]}
+      />
+      <RowTable
+        caption={panel.links.join(', ')}
+        heads={panel.links}
+        rows={flows.links.map(({ caller, callee, overdue, breaker }) => ({
+          id: `${caller} ${callee}`,
+          cells: [placeName(words, hasOneCaller ? callee : caller), count(overdue), breaker ?? '—'],
+        }))}
+      />
+    </>
+  );
+}

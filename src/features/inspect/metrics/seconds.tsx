@@ -1,0 +1,128 @@
+import { useState } from 'react';
+import type { ReactNode } from 'react';
+import type { Scenario } from '../../../engine/index.ts';
+import type { OutcomeSecond } from '../../../engine/internal.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
+import type { Metrics } from '../../../store/state/state.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { count, exactMoment, shortTime, wholeSeconds } from '../../../i18n/format.ts';
+import { loadDashboard } from '../../../i18n/catalogues.ts';
+import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
+import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
+import { useModeName } from '../../../ui/base/controls.ts';
+import { RowTable } from '../../../ui/base/facts.tsx';
+import { usePanelChunk } from '../../../ui/base/lazy.ts';
+import { OtherModeSwitch } from '../../../ui/base/other-mode-switch.tsx';
+import { SECOND } from '../../../engine/internal.ts';
+import { behindLabel } from '../../../ui/text/figures.ts';
+import { sideName } from '../../../ui/text/sides.ts';
+import { NumberButton, QuietButton } from '../../../ui/base/buttons.tsx';
+
+const ROWS = 30;
+
+const endOf = ({ at }: OutcomeSecond): number => at - (at % SECOND) + SECOND;
+
+function cellsOf(
+  words: Messages,
+  scenario: Scenario,
+  metrics: Metrics,
+  second: OutcomeSecond,
+  isWholeRun: boolean,
+): string[] {
+  const { sides, anomalySeries } = outcomesIn(metrics, isWholeRun);
+  const ratio = ({ answered, closed }: OutcomeSecond['sides'][number]): string =>
+    `${count(answered)}/${count(closed)}`;
+  const availability = sides
+    .filter(({ id }) => id in second.sides)
+    .map(({ id, name }) => `${sideName(words, scenario, [name])} ${ratio(second.sides[id]!)}`);
+  const sample = metrics.samples.list.findLast(({ at }) => at <= endOf(second));
+  const behind = sample?.behindByService?.[focusOf(scenario).service] ?? sample?.behind;
+  return [
+    availability.join(', ') || ratio(second),
+    count(
+      focusOf(scenario).merges ? (behind ?? 0) : anomalySeries[Math.floor(second.at / SECOND)]!,
+    ),
+    second.p50 === null ? '–' : shortTime(second.p50),
+  ];
+}
+
+/** The dashboard's charts as a table. */
+export function SecondsSection() {
+  const text = usePanelChunk(loadDashboard);
+  const isAskedFor = useApp(({ panel }) => panel === 'series');
+  const [isOpen, setOpen] = useState(isAskedFor);
+  if (!text) return null;
+  return (
+    <details
+      className="metrics-seconds"
+      open={isOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <summary>{text.table.title}</summary>
+      {isOpen && (
+        <>
+          <p className="second">{text.table.means}</p>
+          <OtherModeSwitch label={text.compare} />
+          <Seconds says={text} />
+        </>
+      )}
+    </details>
+  );
+}
+
+function Seconds({ says: text }: { readonly says: DashboardMessages }) {
+  const words = useMessages();
+  const { look } = useActions();
+  const scenario = useApp((state) => (state.replayed ?? state).scenario);
+  const metrics = useApp((state) => state.replayed?.metrics ?? metricsOf(state.slice));
+  const other = useApp((state) =>
+    state.showOtherMode && !state.replayed ? state.otherMode : null,
+  );
+  const isWholeRun = useApp((state) => state.showWholeRun);
+  const otherName = useModeName(other?.mode);
+  const [rows, setRows] = useState(ROWS);
+  if (metrics.series.length === 0) return <p>{text.table.empty}</p>;
+  const { availability, consistency, latency } = text;
+  const cells = (second: OutcomeSecond): ReactNode[] => {
+    const same = other?.metrics.series.findLast(({ at }) => at === second.at);
+    const others = other && same && cellsOf(words, scenario, other.metrics, same, isWholeRun);
+    return cellsOf(words, scenario, metrics, second, isWholeRun).map((cell, column) => (
+      <>
+        {cell} {others && <small>{`${otherName}: ${others[column]}`}</small>}
+      </>
+    ));
+  };
+  return (
+    <div className="series">
+      <RowTable
+        caption={text.table.title}
+        heads={[
+          text.table.time,
+          availability.term,
+          focusOf(scenario).merges ? behindLabel(text, scenario) : consistency.runningTotal,
+          `${latency.term} ${latency.p50}`,
+        ]}
+        rows={metrics.series
+          .slice(-rows)
+          .toReversed()
+          .map((second) => ({
+            id: second.at,
+            cells: [
+              <NumberButton
+                key="seek"
+                title={text.table.seek}
+                onClick={() => look(Math.min(endOf(second) - 1, metrics.time))}
+              >
+                {(second.at % SECOND === 0 ? wholeSeconds : exactMoment)(second.at)}
+              </NumberButton>,
+              ...cells(second),
+            ],
+          }))}
+      />
+      {metrics.series.length > rows && (
+        <QuietButton onClick={() => setRows(2 * rows)}>{text.table.earlier}</QuietButton>
+      )}
+    </div>
+  );
+}

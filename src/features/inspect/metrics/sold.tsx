@@ -1,0 +1,17 @@
+import { loadProof } from '../../../i18n/catalogues.ts';
+import { useApp } from '../../../ui/base/context.ts';
+import { useLazy } from '../../../ui/base/lazy.ts';
+import { Stock } from '../../../ui/proof/merged-run.tsx';
+import { Heading } from '../heading.tsx';
+
+export function OversoldSection() {
+  const isStock = useApp(({ slice }) => slice.sold !== null);
+  const text = useLazy(isStock ? loadProof : null);
+  if (!isStock || !text) return null;
+  return (
+    <>
+      <Heading>{text.merged.stock}</Heading>
+      <Stock says={text} />
+    </>
+  );
+}

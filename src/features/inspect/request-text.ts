@@ -1,0 +1,76 @@
+import type { OperationRecord, Scenario } from '../../engine/index.ts';
+import type { JudgedRequest } from '../../engine/internal.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { exactMoment } from '../../i18n/format.ts';
+import { personName } from '../../i18n/names.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
+import { askedHost } from '../../ui/text/client-location.ts';
+import { whyText } from '../../ui/panels/operations/operations.tsx';
+import { ticketText } from '../../ui/text/phone-text.ts';
+
+/** What was wrong with a request, and what was expected. Empty if nothing was. */
+export function requestFinding(
+  words: Messages,
+  says: ProofMessages,
+  scenario: Scenario,
+  request: JudgedRequest,
+): string {
+  const { requests: text } = says;
+  const { outcome, record, missed, lost, replacedBy, violation, isDown } = request;
+  const about = ({ client, invokedAt }: OperationRecord) => ({
+    who: personName(words, scenario.clients[client]?.id ?? ''),
+    at: exactMoment(invokedAt),
+  });
+  const valueOf = (write: OperationRecord, sees: number) => ({
+    ...about(write),
+    value: words.outcome.sees({ sees }),
+  });
+  const expected = (write: OperationRecord): string =>
+    write.data === undefined
+      ? text.expectedWrite(about(write))
+      : text.expected(valueOf(write, write.data));
+  const sentences = (): (string | null | undefined | false)[] => {
+    switch (outcome) {
+      case 'staleRead':
+        return [missed && expected(missed)];
+      case 'lostWrite':
+        return [
+          text.lost,
+          replacedBy ? text.replaced(about(replacedBy)) : lost && says.lostCause[lost.cause],
+        ];
+      case 'otherAnomaly':
+        if (violation?.kind === 'thin-air') return [text.neverWritten];
+        if (!missed) return [words.verdict.noOrder];
+        if (violation?.kind === 'order')
+          return [
+            missed.data === undefined
+              ? words.verdict.noOrder
+              : text.conflicts(valueOf(missed, missed.data)),
+          ];
+        return [violation?.kind === 'fork' && text.sameValue, expected(missed)];
+      case 'refused':
+      case 'timedOut':
+        return [
+          isDown && text.down,
+          record && whyText(words, says, record, askedHost(scenario, record)),
+        ];
+      case 'notSent':
+        return [isDown && text.down, text.notSent];
+      case 'waiting':
+        return [!record && text.queued];
+      case 'correct':
+      case 'unchecked':
+        return [replacedBy && text.overwritten(about(replacedBy))];
+    }
+  };
+  return sentences().filter(Boolean).join(' ');
+}
+
+/** What the client was told. Empty if nothing yet. */
+export function answerText(words: Messages, scenario: Scenario, { record }: JudgedRequest): string {
+  if (!record?.outcome) return '';
+  const { head, tail } = ticketText(words, record, askedHost(scenario, record));
+  return record.outcome === 'ok' && record.op.f === 'read'
+    ? tail
+    : [head, tail].filter(Boolean).join(': ');
+}

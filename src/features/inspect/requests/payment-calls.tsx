@@ -1,0 +1,76 @@
+import type { Scenario } from '../../../engine/index.ts';
+import type { Trail } from '../../../engine/internal.ts';
+import { enabledBugs } from '../../../store/run/fault-status.ts';
+import { count, moment } from '../../../i18n/format.ts';
+import { placeName } from '../../../i18n/names.ts';
+import { useApp } from '../../../ui/base/context.ts';
+import { RowTable } from '../../../ui/base/facts.tsx';
+import { callName, checksText, effectOf, ticketOf, trailName } from '../../../ui/text/flow-text.ts';
+import type { FlowWords } from '../../../ui/text/flow-text.ts';
+import { useCoarseTime, useFlowWords, useTrail } from '../../../ui/text/use-flows.ts';
+import { linkTerms } from '../../../ui/base/terms.tsx';
+
+/** Infers how a multi-step payment handles timeouts, from the service calls in its definition. */
+function approachOf({ table: { calls, request }, operation }: Trail, scenario: Scenario) {
+  // Return null if the scenario defines a custom payment `flow`, because its timeout handling cannot be inferred.
+  const { keys = {} } = scenario.services[operation.service]!;
+  if (request === 'pay' && Object.values(keys).some(({ flow }) => flow)) return null;
+  const all = Object.values(calls);
+  if (JSON.stringify(enabledBugs(scenario)).includes('gives-back-on-silence')) return 'hasty';
+  if (all.some(({ act }) => act === 'settle')) return 'twoPhase';
+  return all.some(({ act, of = '' }) => act === 'undo' && calls[of]?.act === 'give')
+    ? 'saga'
+    : 'retry';
+}
+
+/** Where a payment takes several calls between services: those of the payment that the map follows. */
+export function PaymentCalls() {
+  const speech = useFlowWords();
+  const hasFlows = useApp(({ slice }) => Boolean(slice.flows));
+  const isAskedFor = useApp(({ panel }) => panel === 'payments');
+  const trail = useTrail();
+  if (!speech || !hasFlows) return null;
+  const {
+    panel: text,
+    trail: { idle },
+  } = speech.says;
+  const approach = trail && approachOf(trail, speech.scenario);
+  return (
+    <details className="payment-calls" open={isAskedFor}>
+      <summary>{text.title}</summary>
+      {linkTerms(
+        <p>
+          {text.pending} {approach && text[approach]}
+        </p>,
+      )}
+      {trail ? <Calls speech={speech} trail={trail} /> : <p>{idle}</p>}
+    </details>
+  );
+}
+
+function Calls({ speech, trail }: { readonly speech: FlowWords; readonly trail: Trail }) {
+  const now = useCoarseTime();
+  const { panel, trail: says } = speech.says;
+  const rows = trail.calls.map((call) => ({
+    id: call.call,
+    cells: [
+      `${placeName(speech.words, call.service)}: ${callName(speech, call)}`,
+      moment(call.askedAt),
+      count(call.attempts),
+      call.answer
+        ? `${call.answer.yes ? panel.yes : panel.no}, ${moment(call.answer.at)}`
+        : panel.noReply,
+      says.effects[effectOf(call)],
+    ],
+  }));
+  const { head, tail } = ticketOf(speech, trail);
+  return (
+    <>
+      <h3>{trailName(speech, trail)}</h3>
+      <p>
+        <b>{head}</b> {tail} {checksText(speech, trail, now)}
+      </p>
+      {rows.length > 0 && <RowTable caption={says.title} heads={panel.heads} rows={rows} />}
+    </>
+  );
+}

@@ -1,0 +1,68 @@
+import { memo } from 'react';
+import { ANOMALY_OUTCOMES } from '../../../engine/internal.ts';
+import type { ListedRequest } from '../../../engine/internal.ts';
+import { exactMoment, shortTime } from '../../../i18n/format.ts';
+import { personName } from '../../../i18n/names.ts';
+import type { ProofMessages } from '../../../i18n/proof/en.ts';
+import { useApp, useMessages } from '../../../ui/base/context.ts';
+import { askedText } from '../../../ui/panels/operations/operations.tsx';
+import { answerText, requestFinding } from '../request-text.ts';
+import type { ViewProps } from '../tab.ts';
+
+interface Props {
+  readonly proofText: ProofMessages;
+  readonly request: ListedRequest;
+}
+
+export const canExplain = ({ outcome, violation }: ListedRequest): boolean =>
+  violation !== undefined || ANOMALY_OUTCOMES.some((anomaly) => anomaly === outcome);
+
+function useRequestText({ proofText, request }: Props) {
+  const words = useMessages();
+  const scenario = useApp((state) => state.scenario);
+  return {
+    client: personName(words, scenario.clients[request.client]?.id ?? ''),
+    asked: askedText(words, proofText, request),
+    answer: answerText(words, scenario, request),
+    outcome: <b data-outcome={request.outcome}>{proofText.requests.names[request.outcome]}</b>,
+    finding: requestFinding(words, proofText, scenario, request),
+  };
+}
+
+export const RequestCells = memo(function RequestCells(
+  props: Props & { readonly colour: string | undefined },
+) {
+  const { client, asked, answer, outcome, finding } = useRequestText(props);
+  return (
+    <>
+      <td>{exactMoment(props.request.dueAt)}</td>
+      <td style={{ color: props.colour }}>{client}</td>
+      <td>{asked}</td>
+      <td>{answer}</td>
+      <td>
+        {outcome} {finding}
+      </td>
+    </>
+  );
+});
+
+/** All that a row may have to cut short. */
+export function RequestDetails(props: Props & ViewProps) {
+  const words = useMessages();
+  const { client, asked, answer, outcome, finding } = useRequestText(props);
+  const { requests: text } = props.text;
+  const { record, dueAt, op, staleness } = props.request;
+  const saw = op.f === 'update' ? record?.seen?.data : null;
+  const facts = [
+    `${client}: ${asked}`,
+    saw != null && words.operations.saw({ saw }),
+    answer,
+    record?.outcome && text.took({ time: shortTime(record.finishedAt - dueAt) }),
+  ];
+  return (
+    <p>
+      {facts.filter(Boolean).join(' · ')} · {outcome} {finding}{' '}
+      {staleness && text.staleness({ age: shortTime(staleness.t), n: staleness.k })}
+    </p>
+  );
+}

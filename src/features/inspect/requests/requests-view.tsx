@@ -1,0 +1,141 @@
+import { useState } from 'react';
+import { REQUEST_OUTCOMES } from '../../../engine/internal.ts';
+import type { RequestFilter, RequestList } from '../../../engine/internal.ts';
+import { loadProof } from '../../../i18n/catalogues.ts';
+import { personName, placeName } from '../../../i18n/names.ts';
+import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
+import { usePanelChunk } from '../../../ui/base/lazy.ts';
+import { windowName } from '../../../ui/text/outcomes.ts';
+import { sideName } from '../../../ui/text/sides.ts';
+import { outcomesIn } from '../../../worker/shared/metrics.ts';
+import type { ViewProps } from '../tab.ts';
+import { PaymentCalls } from './payment-calls.tsx';
+import { RequestBrowser } from './request-browser.tsx';
+import { useRequestList } from './use-request-list.ts';
+import type { ScrollPosition } from './use-virtual-rows.ts';
+import './requests.css';
+
+const TOTALS = ['requests', 'anomalies'] as const;
+const COUNTS = [...TOTALS, ...REQUEST_OUTCOMES, 'overdue'] as const;
+const NO_IDS: readonly number[] = [];
+
+interface FilterProps extends ViewProps {
+  readonly filter: RequestFilter;
+  readonly ids: readonly number[];
+}
+
+export function RequestsView({ text }: ViewProps) {
+  const figure = useApp((state) => state.figure);
+  const ids = useApp((state) => (state.figure ? NO_IDS : state.listed));
+  const wholeRun = useApp((state) => state.showWholeRun);
+  const filter: RequestFilter = { figure: 'requests', wholeRun, ...figure };
+  const isNarrowed =
+    ids.length > 0 ||
+    filter.wholeRun !== wholeRun ||
+    (filter.side ?? filter.place ?? filter.client) !== undefined ||
+    !COUNTS.some((one) => one === filter.figure);
+  return (
+    <div className="requests">
+      <PaymentCalls />
+      {!isNarrowed && <Counts text={text} chosen={filter.figure} />}
+      <Filtered
+        key={JSON.stringify([filter, ids.length, ids[0]])}
+        text={text}
+        filter={filter}
+        ids={ids}
+        isNarrowed={isNarrowed}
+      />
+    </div>
+  );
+}
+
+/** The dashboard's counts, which are also the chart's legend and the list's filters. */
+function Counts({ text, chosen }: ViewProps & { readonly chosen: RequestFilter['figure'] }) {
+  const words = useMessages();
+  const { openRequests } = useActions();
+  const outcomes = useApp(({ slice, showWholeRun }) => outcomesIn(slice, showWholeRun));
+  return (
+    <fieldset className="request-counts" aria-label={text.requests.filter}>
+      {COUNTS.filter(
+        (figure) => outcomes[figure] > 0 || figure === chosen || figure === 'requests',
+      ).map((figure) => (
+        <button
+          key={figure}
+          type="button"
+          aria-pressed={figure === chosen}
+          onClick={() => openRequests({ figure })}
+        >
+          {!TOTALS.some((total) => total === figure) && (
+            <i className="request-bar" data-outcome={figure} />
+          )}
+          {words.outcomes.count[figure]({ n: outcomes[figure] })}
+        </button>
+      ))}
+    </fieldset>
+  );
+}
+
+/** A number was pressed to learn about its requests, so one is selected: the user's own, or else the latest. */
+function initialRowOf({ filter, ids }: FilterProps, { latestByHand, total }: RequestList): number {
+  if (filter.figure === 'requests' && ids.length === 0) return -1;
+  return latestByHand >= 0 ? latestByHand : total - 1;
+}
+
+function Filtered(props: FilterProps & { readonly isNarrowed: boolean }) {
+  const { text, filter, ids } = props;
+  const proofText = usePanelChunk(loadProof);
+  const [position, setPosition] = useState<ScrollPosition>({ row: null });
+  const [initialRow, setInitialRow] = useState<number>();
+  const list = useRequestList(filter, ids, position.row);
+  if (list && initialRow === undefined) {
+    const row = initialRowOf(props, list);
+    setInitialRow(row);
+    if (row >= 0) setPosition({ row });
+  }
+  if (!list || !proofText || initialRow === undefined) return null;
+  return (
+    <>
+      {props.isNarrowed && <FilterName {...props} list={list} />}
+      {list.total === 0 ? (
+        <p className="second">{text.requests.none}</p>
+      ) : (
+        <RequestBrowser
+          text={text}
+          proofText={proofText}
+          filter={filter}
+          list={list}
+          initialRow={initialRow}
+          position={position}
+          onMove={setPosition}
+        />
+      )}
+    </>
+  );
+}
+
+function FilterName({ text, filter, ids, list }: FilterProps & { readonly list: RequestList }) {
+  const words = useMessages();
+  const { openRequests } = useActions();
+  const scenario = useApp((state) => state.scenario);
+  const slice = useApp((state) => state.slice);
+  const { figure, wholeRun = false } = filter;
+  const side = slice.outcomes.sides.find(({ id }) => id === filter.side);
+  const site = scenario.sites[filter.place ?? -1];
+  const client = scenario.clients[filter.client ?? -1];
+  const counted = figure === 'availability' || figure === 'latency' ? 'requests' : figure;
+  const parts = [
+    words.outcomes.count[counted]({ n: list.total }),
+    side && sideName(words, scenario, [side.name]),
+    site && placeName(words, site.id),
+    client && personName(words, client.id),
+    ids.length === 0 && windowName(words, list.window, slice.time, wholeRun),
+  ];
+  return (
+    <p className="request-filter">
+      <b>{parts.filter(Boolean).join(' · ')}</b>
+      <button type="button" onClick={() => openRequests({ figure: 'requests' })}>
+        {text.requests.clear}
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,12 @@
+import { useShallow } from 'zustand/shallow';
+import { useApp } from '../../../ui/base/context.ts';
+
+/** The colour that each side of the window's partition has on the map, by its id. */
+export const useSideColours = (): Readonly<Record<number, string>> =>
+  useApp(
+    useShallow(({ slice }) =>
+      Object.fromEntries(
+        slice.outcomes.sides.map(({ id, pattern }) => [id, `var(--group-${pattern})`]),
+      ),
+    ),
+  );

@@ -1,0 +1,19 @@
+import { useState } from 'react';
+import type { JudgedRequest, RequestList } from '../../../engine/internal.ts';
+
+const keyOf = ({ record, client, dueAt }: JudgedRequest): string =>
+  `${record?.id} ${client} ${dueAt}`;
+
+/** The selected row. It stays with its request when others settle, or are lost, above it. */
+export function useSelection(list: RequestList, initial: number) {
+  const [state, setState] = useState<{ row: number; key?: string }>({ row: initial });
+  const isInPlace = (request?: JudgedRequest) =>
+    request !== undefined && keyOf(request) === state.key;
+  const moved = isInPlace(list.requests[state.row - list.from])
+    ? -1
+    : list.requests.findIndex(isInPlace);
+  const row = moved >= 0 ? list.from + moved : state.row < list.total ? state.row : -1;
+  const request = list.requests[row - list.from];
+  if (request && (row !== state.row || !isInPlace(request))) setState({ row, key: keyOf(request) });
+  return { row, request, select: (next: number) => setState({ row: next }) };
+}

@@ -1,0 +1,16 @@
+import { createStore } from 'zustand/vanilla';
+import type { Run } from '../../engine/index.ts';
+import type { JudgedRequest } from '../../engine/internal.ts';
+import { perApp } from '../../store/state/per-app.ts';
+import type { InspectView } from './tab.ts';
+
+interface InspectState {
+  /** The view last shown, with which the drawer opens again. */
+  readonly view: InspectView | null;
+  /** The request that the user asked to have explained, in place of the caption's example. */
+  readonly explained: { readonly run: Run; readonly request: JudgedRequest } | null;
+}
+
+export const inspectStoreOf = perApp(() =>
+  createStore<InspectState>(() => ({ view: null, explained: null })),
+);

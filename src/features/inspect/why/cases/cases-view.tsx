@@ -1,0 +1,129 @@
+/**
+ * Lists the items counted by a metric, such as payments, with their total, their cost and related metrics.
+ */
+import { useId, useState } from 'react';
+import type { NamedReading } from '../../../../engine/internal.ts';
+import { count, rupees } from '../../../../i18n/format.ts';
+import { loadControls } from '../../../../i18n/catalogues.ts';
+import type { ControlMessages } from '../../../../i18n/controls/en.ts';
+import { useScreen, useShell } from '../../../../ui/base/context.ts';
+import { usePanelChunk } from '../../../../ui/base/lazy.ts';
+import { useScoreboard } from '../../../../ui/base/scoreboard.ts';
+import { formatReading, useCases, useReadings, useSystemText } from '../../../../ui/base/system.ts';
+import { CaseTable } from './case-table.tsx';
+import { linkTerms } from '../../../../ui/base/terms.tsx';
+import './cases.css';
+
+/** True for the metric that totals all reconciliation discrepancies. The view shows it by default. */
+const isReconciliation = (reading: NamedReading | undefined): boolean =>
+  reading !== undefined &&
+  'measure' in reading &&
+  reading.measure === 'discrepancyAmount' &&
+  reading.kind === undefined;
+
+export function CasesView() {
+  const says = usePanelChunk(loadControls)?.cases;
+  const shell = useShell();
+  const { rows, readings, labelOf } = useScoreboard(says);
+  const chosen = useScreen(({ cases }) => cases);
+  const row =
+    rows.find(({ reading }) => reading === chosen) ??
+    rows.find(({ related }) => related?.includes(chosen ?? '')) ??
+    rows.find(({ reading }) => isReconciliation(readings[reading])) ??
+    rows[0];
+  const names = row ? [row.reading, ...(row.related ?? [])] : [];
+  const name = names.find((one) => one === chosen) ?? row?.reading ?? '';
+  const values = useReadings([...rows.map(({ reading }) => reading), ...names], readings);
+  const reading = readings[name];
+  const groups = useCases(reading);
+  const gloss = useSystemText(`reading.${name}.gloss`);
+  if (!says) return null;
+  const show = (cases: string): void => shell.screen.setState({ cases });
+  const system = shell.system?.record.scenario.name ?? '';
+  const setPrice = (price: number): void =>
+    shell.screen.setState(({ prices }) => ({
+      prices: { ...prices, [system]: { ...prices?.[system], [name]: price } },
+    }));
+  const valueOf = (one: string): string => formatReading(readings[one]!, values?.[one] ?? null);
+  const chip = (one: string) => (
+    <button key={one} type="button" aria-pressed={one === name} onClick={() => show(one)}>
+      {labelOf(one)} <b>{valueOf(one)}</b>
+    </button>
+  );
+  return linkTerms(
+    <>
+      <h3>{reading ? `${says.title}: ${labelOf(name)}` : says.title}</h3>
+      {reading ? (
+        <div className="cases">
+          <fieldset className="cases-readings" aria-label={says.reading}>
+            {rows.map((one) => chip(one.reading))}
+          </fieldset>
+          {groups && groups.length > 0 && (
+            <CaseTable
+              key={name}
+              says={says}
+              reading={reading}
+              title={labelOf(name)}
+              groups={groups}
+            />
+          )}
+          {groups?.length === 0 && (
+            <p className="panel-lead">{values?.[name] ? says.notItemised : says.none}</p>
+          )}
+          <p>{gloss}</p>
+          {reading.price !== undefined && (
+            <Price
+              key={`${name} price`}
+              says={says}
+              price={reading.price}
+              onChange={setPrice}
+              n={values?.[name] ?? 0}
+            />
+          )}
+          {names.length > 1 && (
+            <fieldset className="cases-readings" aria-label={says.related}>
+              {names.slice(1).map(chip)}
+            </fieldset>
+          )}
+        </div>
+      ) : (
+        <p>{says.nothing}</p>
+      )}
+    </>,
+  );
+}
+
+const isPrice = (typed: string): boolean =>
+  typed !== '' && Number(typed) >= 0 && Number(typed) <= Number.MAX_SAFE_INTEGER;
+
+function Price(props: {
+  readonly says: ControlMessages['cases'];
+  readonly price: number;
+  readonly onChange: (price: number) => void;
+  readonly n: number;
+}) {
+  const { says, price, n, onChange } = props;
+  const id = useId();
+  const [typed, setTyped] = useState(String(price));
+  const isValid = isPrice(typed);
+  return (
+    <p className="cases-price">
+      <label htmlFor={id}>{says.rate}</label>
+      <input
+        id={id}
+        type="number"
+        min={0}
+        step="any"
+        value={typed}
+        aria-invalid={!isValid}
+        onChange={({ target }) => {
+          setTyped(target.value);
+          if (isPrice(target.value)) onChange(Number(target.value));
+        }}
+      />
+      <output htmlFor={id} aria-live="off">
+        {isValid ? `${count(n)} × ₹${price} = ${rupees(Math.round(n * price))}` : says.badRate}
+      </output>
+    </p>
+  );
+}

@@ -1,0 +1,92 @@
+import { useMemo } from 'react';
+import type { OperationRecord } from '../../../engine/index.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import type { ProofMessages } from '../../../i18n/proof/en.ts';
+import { useApp, useMessages } from '../../../ui/base/context.ts';
+import { OutcomeMark } from '../../../ui/base/icons/icons.tsx';
+import { linkTerms } from '../../../ui/base/terms.tsx';
+import { linearizationOf } from '../../../ui/proof/linearization.ts';
+import { operationMarkKind } from '../../../ui/text/counts.ts';
+import { operationsWithReplies, evidenceContext, clientName } from '../../../ui/text/evidence.ts';
+import type { EvidenceContext } from '../../../ui/text/evidence.ts';
+import { amountAsked, balanceInReply } from '../../../ui/text/phone-text.ts';
+import '../../../ui/proof/good-run.css';
+
+/** Number of operations listed as a sample of a linearizable run's order. */
+const LISTED = 8;
+
+export function GoodRun({ says: { good: text } }: { readonly says: ProofMessages }) {
+  const words = useMessages();
+  const [scenario, operations] = [
+    useApp((state) => state.scenario),
+    useApp((state) => state.slice.operations),
+  ];
+  const evidence = useMemo(
+    () => evidenceContext(words, scenario, operations),
+    [words, scenario, operations],
+  );
+  const latest = operationsWithReplies(operations).at(-1);
+  const own = useMemo(
+    () => operations.filter((operation) => latest && isOfWallet(operation, latest)),
+    [operations, latest],
+  );
+  const order = useMemo(() => linearizationOf(own), [own]);
+  if (order.length === 0) return <p>{text.none}</p>;
+  const shown = order.slice(-LISTED);
+  const had = shown.length === order.length ? order[0]?.seen?.data : null;
+  const failed = own.filter(({ outcome }) => outcome === 'failed').length;
+  const told = new Set(order);
+  const pending = own.filter(
+    (operation) => operation.outcome === 'unknown' && !told.has(operation),
+  ).length;
+  return (
+    <>
+      <p className="panel-lead">{linkTerms(text.lead)}</p>
+      {had != null && <p>{text.began({ amount: had })}</p>}
+      {shown.length < order.length && (
+        <p className="second">{text.latest({ n: shown.length, of: order.length })}</p>
+      )}
+      <ol className="good-run">
+        {shown.map((operation) => (
+          <li key={operation.id}>
+            <OutcomeMark kind={operationMarkKind(operation)} />
+            <span>
+              <b>{stepText(evidence, operation)}</b> {leftText(words, operation)}
+              <small>
+                {operation.outcome === 'unknown'
+                  ? text.unheard
+                  : words.operations.at({ from: operation.invokedAt, to: operation.finishedAt })}
+              </small>
+            </span>
+          </li>
+        ))}
+      </ol>
+      <p>
+        {text.clock} {failed > 0 && text.failed({ n: failed })}{' '}
+        {pending > 0 && text.pending({ n: pending })}
+      </p>
+    </>
+  );
+}
+
+const isOfWallet = (operation: OperationRecord, { service, op }: OperationRecord): boolean =>
+  operation.service === service && operation.op.key === op.key;
+
+function stepText(evidence: EvidenceContext, operation: OperationRecord): string {
+  const { operations, verdict } = evidence.words;
+  const name = clientName(evidence, operation);
+  const amount = amountAsked(operation);
+  const told = balanceInReply(operation) ?? 0;
+  if (operation.outcome === 'declined') return verdict.steps.declined({ name, left: told });
+  if (operation.op.f === 'read') return verdict.steps.saw({ name, sees: told });
+  if (operation.op.f === 'update' && operation.op.change.kind === 'pay')
+    return verdict.steps.paid({ name, amount });
+  return `${name}: ${operation.op.f === 'update' ? operations.add({ amount }) : operations.write({ amount })}`;
+}
+
+/** For a successful update, describes the balance that is left. Null for any other operation. */
+function leftText({ outcome }: Messages, operation: OperationRecord): string | null {
+  if (operation.op.f !== 'update' || operation.outcome !== 'ok') return null;
+  const left = balanceInReply(operation);
+  return left === null ? null : outcome.left({ left });
+}

@@ -1,0 +1,44 @@
+import { useEffect, useState } from 'react';
+import { watchConsistency } from '../../../store/jobs/run-consistency.ts';
+import type { RunConsistencyReport as Judged } from '../../../store/jobs/run-consistency.ts';
+import { useApp, useShell } from '../../../ui/base/context.ts';
+import { HistoryCheckProvider } from '../../../ui/panels/consistency/history-check-panel.tsx';
+import { useHistoryCheck } from '../../../ui/panels/consistency/history-check-context.ts';
+import { CheckingModels, ModelReportView } from '../../../ui/panels/consistency/model-report.tsx';
+import { InvariantResults } from '../../../ui/panels/consistency/invariants.tsx';
+import { Sessions } from './sessions.tsx';
+
+export function ModelsView() {
+  return (
+    <HistoryCheckProvider>
+      <CheckedRun />
+    </HistoryCheckProvider>
+  );
+}
+
+function CheckedRun() {
+  const { app } = useShell();
+  const { says: text } = useHistoryCheck();
+  const slice = useApp((state) => state.slice);
+  const [checked, setChecked] = useState<Judged | 'broke' | null>(null);
+  useEffect(() => watchConsistency(app, (found) => setChecked(found ?? 'broke')), [app]);
+  if (checked === 'broke') {
+    return (
+      <>
+        <p role="alert">{text.ladder.gaveWay}</p>
+        <Sessions />
+      </>
+    );
+  }
+  if (checked === null) return <CheckingModels />;
+  // If there are no new operations since the check ran, its result still holds, so show the current time.
+  const at = slice.operations === checked.operations ? slice.time : checked.at;
+  const { ladder: report, rules } = checked.promises;
+  return (
+    <>
+      {report && <ModelReportView ladder={report} run={checked.operations} at={at} />}
+      <InvariantResults rules={rules} run={checked.operations} />
+      <Sessions />
+    </>
+  );
+}

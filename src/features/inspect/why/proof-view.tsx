@@ -1,0 +1,204 @@
+import { useMemo } from 'react';
+import type {
+  FoundViolation,
+  Intervention,
+  LostWrite,
+  OperationRecord,
+} from '../../../engine/index.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import { outcomesIn } from '../../../worker/shared/metrics.ts';
+import { loadProof } from '../../../i18n/catalogues.ts';
+import type { ProofMessages } from '../../../i18n/proof/en.ts';
+import { useApp, useShell, useMessages } from '../../../ui/base/context.ts';
+import { usePanelChunk } from '../../../ui/base/lazy.ts';
+import { amountAsked, changeVerb } from '../../../ui/text/phone-text.ts';
+import { isSplitBrain } from '../../../ui/proof/cause-text.ts';
+import { HalfMark, ProofPicture } from '../../../ui/proof/proof-picture.tsx';
+import { runProof } from '../../../ui/proof/run-proof.ts';
+import type { RunProof } from '../../../ui/proof/run-proof.ts';
+import { showMoment } from '../../../ui/proof/show-moment.ts';
+import { evidenceContext, clientName } from '../../../ui/text/evidence.ts';
+import type { EvidenceContext } from '../../../ui/text/evidence.ts';
+import { OperationTable } from '../../../ui/panels/operations/operations.tsx';
+import type { OperationProofRole } from '../../../ui/panels/operations/operations.tsx';
+import { linkTerms } from '../../../ui/base/terms.tsx';
+import { MergedRun } from '../../../ui/proof/merged-run.tsx';
+import { Button, QuietButton } from '../../../ui/base/buttons.tsx';
+import { GoodRun } from './good-run.tsx';
+import { focusDiagramOn } from '../../../store/jobs/diagram-store.ts';
+import { anomalyParts, anomalyText } from '../../../ui/text/outcomes.ts';
+import { requestFinding } from '../request-text.ts';
+import type { ViewProps } from '../tab.ts';
+import { useExplained } from './use-explained.ts';
+import './proof-view.css';
+
+interface EvidenceProps {
+  readonly evidence: EvidenceContext;
+  readonly strings: ProofMessages;
+  readonly acts: readonly Intervention[];
+}
+
+export function ProofView({ text }: ViewProps) {
+  const strings = usePanelChunk(loadProof);
+  const merges = useApp(({ scenario }) => focusOf(scenario).merges);
+  return merges ? <MergedRun /> : strings && <Explanation text={text} strings={strings} />;
+}
+
+function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings'>) {
+  const words = useMessages();
+  const { scenario, acts, operations, request, violation, lost } = useExplained();
+  const evidence = useMemo(
+    () => evidenceContext(words, scenario, operations),
+    [words, scenario, operations],
+  );
+  const shared = { evidence, strings, acts };
+  const loss = lost && <LostWriteText {...shared} lost={lost} />;
+  const isLossFirst = lost && !violation?.operations.includes(lost.version);
+  return (
+    <>
+      <OtherAnomalies text={text} />
+      {request && !request.violation && (
+        <>
+          <p className="panel-lead">{anomalyText(words, scenario, request)}</p>
+          <p>{requestFinding(words, strings, scenario, request)}</p>
+          {violation && <p className="second">{text.why.related}</p>}
+        </>
+      )}
+      {isLossFirst && !request && loss}
+      {violation && <Proof {...shared} text={text} violation={violation} />}
+      {!violation && !request && <GoodRun says={strings} />}
+      {(!isLossFirst || request) && loss}
+    </>
+  );
+}
+
+function OtherAnomalies({ text }: ViewProps) {
+  const { app, words } = useShell();
+  const outcomes = useApp(({ slice, showWholeRun }) => outcomesIn(slice, showWholeRun));
+  if (outcomes.anomalies < 2) return null;
+  return (
+    <p className="second proof-others">
+      {text.why.choose}
+      {anomalyParts(words, outcomes).map(({ figure, text: label }) => (
+        <button key={figure} type="button" onClick={() => app.actions.openRequests({ figure })}>
+          {label}
+        </button>
+      ))}
+    </p>
+  );
+}
+
+function Proof({
+  text,
+  strings,
+  evidence,
+  acts,
+  violation,
+}: ViewProps & EvidenceProps & { readonly violation: FoundViolation }) {
+  const { app, screen } = useShell();
+  const isOpening = useApp((state) => state.openingStep !== null);
+  const showMessages = (): void => {
+    focusDiagramOn(app, violation);
+    app.actions.openPanel('space-time');
+  };
+  const proof = useMemo(
+    () => runProof(strings, evidence, violation, acts),
+    [strings, evidence, violation, acts],
+  );
+  return linkTerms(
+    <>
+      <p className="panel-lead" aria-live="polite">
+        {proof.headline}
+      </p>
+      {proof.detail !== null && <p>{proof.detail}</p>}
+      <ProofPicture picture={proof.picture} label={strings.picture} />
+      {proof.must && (
+        <ul className="proof-must">
+          {(['after', 'before'] as const).map((half) => (
+            <li key={half}>
+              <HalfMark half={half} />
+              <span>{proof.must?.[half]}</span>
+            </li>
+          ))}
+        </ul>
+      )}
+      <h3>{strings.cause.label}</h3>
+      <p>{proof.cause}</p>
+      {isSplitBrain(evidence, violation) && <p>{strings.cause.splitBrain}</p>}
+      {proof.fine !== null && <p>{proof.fine}</p>}
+      <Button className="proof-show" onClick={() => showMoment(app, screen, violation)}>
+        {strings.show}
+      </Button>{' '}
+      {!isOpening && <QuietButton onClick={showMessages}>{text.why.diagram}</QuietButton>}
+      <details className="proof-table">
+        <summary>{strings.asTable}</summary>
+        <OperationTable operations={inOrder(proof)} roles={rolesOf(strings, proof)} />
+        <p className="second">
+          {strings.at({ at: violation.time })} {strings.basis[violation.basis]}
+        </p>
+      </details>
+    </>,
+  );
+}
+
+const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
+  operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
+
+/**
+ * Gives each operation in a violation's proof its role. The first two conflict with each other (`clash`). The others
+ * wrote the values that were read (`origin`).
+ */
+function rolesOf(
+  strings: ProofMessages,
+  { operations, must }: RunProof,
+): ReadonlyMap<number, OperationProofRole> {
+  if (!must) return new Map();
+  return new Map(
+    operations.map(({ id }, place): [number, OperationProofRole] => [
+      id,
+      place < 2
+        ? { kind: 'clash', text: strings.roles.clash }
+        : { kind: 'origin', text: strings.roles.origin },
+    ]),
+  );
+}
+
+function LostWriteText({
+  evidence,
+  strings,
+  acts,
+  lost,
+}: EvidenceProps & { readonly lost: LostWrite }) {
+  const repaired = useApp(({ playhead }) =>
+    acts.some(({ kind, at }) => kind === 'heal' && at <= playhead),
+  );
+  const writer = evidence.operations.get(lost.version);
+  if (!writer) return null;
+  return (
+    <>
+      <h3>{strings.lost}</h3>
+      <p>
+        {evidence.words.verdict.lost({
+          a: clientName(evidence, writer),
+          amount: amountAsked(writer),
+          repaired,
+        })}{' '}
+        {strings.lostCause[lost.cause]} {whoLostText(strings, evidence, writer)}
+      </p>
+    </>
+  );
+}
+
+/** Says who loses money when `writer`'s update is lost. */
+function whoLostText(
+  strings: ProofMessages,
+  evidence: EvidenceContext,
+  writer: OperationRecord,
+): string {
+  const { op } = writer;
+  if (op.f !== 'update' || !strings.whoLost) return '';
+  return strings.whoLost[changeVerb(op.change)]({
+    who: clientName(evidence, writer),
+    amount: amountAsked(writer),
+  });
+}

@@ -1,0 +1,51 @@
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import type { FoundViolation } from '../../../engine/index.ts';
+import type { JudgedRequest } from '../../../engine/internal.ts';
+import { leadingViolation } from '../../../store/run/recounts.ts';
+import type { RunSummary } from '../../../store/state/state.ts';
+import { useApp, useShell } from '../../../ui/base/context.ts';
+import { outcomesIn } from '../../../worker/shared/metrics.ts';
+import { inspectStoreOf } from '../state.ts';
+
+/** The checker starts afresh after a violation, so not every anomaly has its own. One about the same write is next best. */
+function violationOf(
+  { violations }: RunSummary,
+  { violation, lost, missed }: JudgedRequest,
+): FoundViolation | undefined {
+  const write = lost?.version ?? missed?.id;
+  if (violation || write === undefined) return violation;
+  return (
+    violations.find(({ cause }) => cause.missed === write) ??
+    violations.find(({ operations }) => operations.includes(write))
+  );
+}
+
+/** What the proof is about: the request that the user chose, or else the example that the caption quotes. */
+export function useExplained() {
+  const chosen = useStore(inspectStoreOf(useShell().app), (state) => state.explained);
+  const run = useApp((state) => state.run);
+  const scenario = useApp((state) => state.scenario);
+  const slice = useApp((state) => state.slice);
+  const outcomes = outcomesIn(
+    slice,
+    useApp((state) => state.showWholeRun),
+  );
+  const hasHappened = ({ lost, record }: JudgedRequest) =>
+    (lost?.at ?? record?.finishedAt ?? 0) <= slice.time;
+  const request = chosen?.run === run && hasHappened(chosen.request) ? chosen.request : undefined;
+  const violation = request ? violationOf(slice, request) : leadingViolation(slice, outcomes);
+  const lost = request
+    ? request.lost
+    : (outcomes.example?.lost ??
+      (outcomes.lostWrite > 0
+        ? slice.lostWrites.find(({ version }) => violation?.operations.includes(version))
+        : undefined));
+  // Indexing a long history is slow, and the operations of a proof never change. So keep them while it is the same proof.
+  const name = JSON.stringify([violation, lost]);
+  const latest = { name, scenario, run, violation, lost, operations: slice.operations };
+  const [held, hold] = useState(latest);
+  if (held.name !== name || held.run !== run || held.scenario !== scenario) hold(latest);
+  const acts = useMemo(() => [...scenario.timeline, ...run.interventions], [scenario, run]);
+  return { ...held, acts, request };
+}

@@ -1,0 +1,41 @@
+import { count, plural } from '../format.ts';
+import type { InspectMessages } from './en.ts';
+
+export const hiLatn: InspectMessages = {
+  figures: 'Khaas numbers',
+  views: 'Kaise dekhna hai',
+  why: {
+    name: 'Kyun',
+    proof: 'Saboot',
+    cases: 'Cases',
+    models: 'Consistency models',
+    choose: 'Kisi aur ki wajah dekhiye:',
+    related: 'Checker ka saboot isi write se jude ek doosre jawab ka hai:',
+    diagram: 'Iske messages dekhiye',
+  },
+  requests: {
+    name: 'Requests',
+    filter: 'Sirf yeh dikhaiye',
+    clear: 'Saari requests dekhiye',
+    none: 'Ab tak aisi koi request nahi aayi.',
+    chart: (p) =>
+      `Chart: ${p.from} se ${p.to} tak har request ka ek bar, client ke hisaab se. List mein bhi yahi requests hain.`,
+    clients: (p) => `${count(p.n)} clients`,
+    columns: {
+      time: 'Samay',
+      client: 'Client',
+      request: 'Request',
+      answer: 'Jawab',
+      outcome: 'Nateeja',
+    },
+    hint: 'Oonche bars writes hain. Koi request chuniye aur dekhiye uska kya hua.',
+    selected: 'Chuni hui request',
+    took: (p) => `${p.time} lage`,
+    staleness: (p) => `Value ${p.age} purani thi, aur ${plural(p.n, 'write')} peeche.`,
+    latest: 'Sabse nayi dekhiye',
+  },
+  replicas: { name: 'Replicas' },
+  messages: { name: 'Messages', log: 'Event log', diagram: 'Space-time diagram' },
+  metrics: { name: 'Metrics' },
+  incident: { name: 'Incident', alerts: 'Alerts', report: 'Report' },
+};

@@ -1,0 +1,35 @@
+import { count } from '../format.ts';
+import type { InspectMessages } from './en.ts';
+
+export const hi: InspectMessages = {
+  figures: 'मुख्य आँकड़े',
+  views: 'कैसे देखना है',
+  why: {
+    name: 'क्यों',
+    proof: 'सबूत',
+    cases: 'मामले',
+    models: 'Consistency models',
+    choose: 'किसी और की वजह देखिए:',
+    related: 'जाँच का सबूत इसी write से जुड़े एक दूसरे जवाब का है:',
+    diagram: 'इसके मैसेज देखिए',
+  },
+  requests: {
+    name: 'रिक्वेस्ट',
+    filter: 'सिर्फ़ ये दिखाइए',
+    clear: 'सारी रिक्वेस्ट देखिए',
+    none: 'अब तक ऐसी कोई रिक्वेस्ट नहीं आई।',
+    chart: (p) =>
+      `चार्ट: ${p.from} से ${p.to} तक हर रिक्वेस्ट की एक पट्टी, क्लाइंट के हिसाब से। लिस्ट में भी यही रिक्वेस्ट हैं।`,
+    clients: (p) => `${count(p.n)} क्लाइंट`,
+    columns: { time: 'समय', client: 'क्लाइंट', request: 'रिक्वेस्ट', answer: 'जवाब', outcome: 'नतीजा' },
+    hint: 'ऊँची पट्टियाँ write हैं। कोई रिक्वेस्ट चुनिए और देखिए कि उसका क्या हुआ।',
+    selected: 'चुनी हुई रिक्वेस्ट',
+    took: (p) => `${p.time} लगे`,
+    staleness: (p) => `वैल्यू ${p.age} पुरानी थी, और ${count(p.n)} write पीछे।`,
+    latest: 'सबसे नई देखिए',
+  },
+  replicas: { name: 'Replicas' },
+  messages: { name: 'मैसेज', log: 'Event log', diagram: 'Space-time diagram' },
+  metrics: { name: 'Metrics' },
+  incident: { name: 'घटना', alerts: 'अलर्ट', report: 'रिपोर्ट' },
+};

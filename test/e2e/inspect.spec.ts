@@ -1,0 +1,85 @@
+import { loadInspect } from '../../src/i18n/catalogues.ts';
+import { ISLAND_CITY, openRun, runOf } from './run-by-link.ts';
+import { axeViolations } from './steps/axe.ts';
+import { inspect } from './steps/inspect.ts';
+import { presetLanguage } from './steps/languages.ts';
+import { expect, test } from './steps/test.ts';
+
+const RUN = runOf('ap', {
+  settings: [{ path: 'traffic', value: 'light' }],
+  interventions: [{ kind: 'cut', at: 6_000_000, fibres: ISLAND_CITY }],
+});
+const MOMENT = 40_000_000;
+
+test('three presses explain a stale read, with the map, the mode and the figures in view @touch', async ({
+  page,
+}) => {
+  await openRun(page, RUN, MOMENT);
+  await page.getByRole('button', { name: 'Inspect' }).click();
+  const drawer = page.getByRole('dialog', { name: 'Inspect' });
+  await drawer.getByRole('button', { name: /^\d+ stale reads$/ }).click();
+  await expect(drawer.getByText(/out of date, and \d+ writes? behind/)).toBeInViewport();
+  await drawer.getByRole('button', { name: 'See why' }).click();
+  await expect(drawer).toContainText('network partition');
+  await expect(page.getByRole('radio', { name: /^AP/ })).toBeInViewport();
+  await expect(drawer.getByText('Not linearizable')).toBeInViewport();
+  const [map, box] = [
+    (await page.locator('.stage > .map').boundingBox())!,
+    (await drawer.boundingBox())!,
+  ];
+  expect(Math.min(map.x + map.width - box.x, map.y + map.height - box.y)).toBeLessThan(2);
+  expect(map.height).toBeGreaterThan(150);
+  await page.goBack();
+  await expect(drawer).toHaveCount(0);
+});
+
+test('the list of requests follows the keyboard, the scrollbar and the chart', async ({ page }) => {
+  await openRun(page, RUN, MOMENT);
+  const drawer = await inspect(page, 'Requests');
+  const list = drawer.getByRole('grid');
+  const selected = list.getByRole('row', { selected: true });
+  await expect(list.getByRole('row').last()).toBeInViewport();
+  await list.press('Home');
+  await expect(selected).toContainText(/^6\.\d\d/);
+  await expect(selected).toBeInViewport({ ratio: 0.9 });
+  await list.evaluate((table) => table.scrollTo(0, table.scrollHeight / 2));
+  await expect(list.getByRole('row').nth(8)).toContainText(/^2\d\.\d\d/);
+  await expect(list.getByRole('row').nth(8)).toBeInViewport();
+  await drawer.locator('.request-lane [data-write]').first().click();
+  await expect(selected).toContainText(/pay|add/);
+  await expect(selected).toBeInViewport({ ratio: 0.9 });
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('button', { name: 'Inspect' })).toBeFocused();
+});
+
+for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+  test(`every view of Inspect fits its width and passes axe, in ${language} @touch @prove`, async ({
+    page,
+  }) => {
+    test.slow();
+    const { why, requests, replicas, messages, metrics, incident } = await loadInspect(language);
+    await presetLanguage(page, language, true);
+    await openRun(page, RUN, 12_000_000);
+    const views = [
+      ['figure', why.name],
+      ['.ladder', why.name, why.models],
+      ['.request-table td', requests.name],
+      ['table', replicas.name],
+      ['li', messages.name],
+      ['.st-place svg', messages.name, messages.diagram],
+      ['figure', metrics.name],
+      ['.operate table', incident.name],
+      ['.operate table', incident.name, incident.report],
+    ] as const;
+    const found: string[] = [];
+    for (const [content, tab, view] of views) {
+      const shown = (await inspect(page, tab, view)).getByRole('tabpanel');
+      await expect(shown.locator(content).first()).toBeAttached();
+      const findings = await axeViolations(page);
+      if (await shown.evaluate((one) => one.scrollWidth > one.clientWidth))
+        findings.push('too wide');
+      found.push(...findings.map((finding) => `${view ?? tab}: ${finding}`));
+    }
+    expect(found).toEqual([]);
+  });
+}
