@@ -14,10 +14,13 @@ import { fontsLoaded } from './ui/base/fonts.ts';
 import { applyEarlyPresses } from './ui/page/top/early-presses.ts';
 import { loadWords } from './i18n/load.ts';
 import { keepOffline } from './worker/base/trusted.ts';
+import { watchForNewerBuild } from './app/newer-build.ts';
+import { retryStylesheets } from './app/stylesheets.ts';
 
 const container = document.getElementById('root');
 if (!container) throw new Error('the page has no #root');
 
+retryStylesheets();
 const app = createBrowserApp();
 const screen = createScreen();
 const root = createRoot(container);
@@ -59,6 +62,8 @@ async function loadKeyHandler(): Promise<void> {
 }
 
 app.start();
+// Service workers are missing over plain HTTP, and a sandboxed frame throws on access.
+watchForNewerBuild().catch(() => undefined);
 void loadKeyHandler();
 attachSounds(app);
 listenForFileDrops(app);

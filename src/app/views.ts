@@ -9,11 +9,13 @@ import { SettingsPanel } from '../features/settings/settings.tsx';
 import { ToolsPage } from '../features/tools/tools-page.tsx';
 import { asPage } from '../kit/page.tsx';
 import { isPage } from '../store/state/destinations.ts';
-import { OpenPanel } from '../ui/panels/more/open.tsx';
 import { SharePanel } from '../features/share/share.tsx';
 import { SpeedPanel } from '../ui/panels/speed/speed.tsx';
-import { internalsPanel } from '../ui/panels/internals-panel.tsx';
 import { withPanelWords } from '../ui/panels/panel-words.tsx';
+
+const protocolSettings = {
+  fetch: async () => (await import('../features/protocol-settings/sheet.tsx')).ProtocolSettings,
+};
 
 /** A panel's component, or a function that fetches it when the panel opens. */
 type PanelSource = ComponentType | { readonly fetch: () => Promise<ComponentType> };
@@ -48,7 +50,6 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
     fetch: async () =>
       (await import('../ui/panels/laboratory/laboratory-panel.tsx')).LaboratoryPanel,
   },
-  open: withPanelWords(OpenPanel),
   share: withPanelWords(SharePanel),
   settings: withPanelWords(SettingsPanel),
   keys: withPanelWords(KeysPanel),
@@ -72,21 +73,16 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
 
   // Changing the run
   break: { fetch: async () => (await import('../ui/panels/faults/panel.tsx')).FaultsPanel },
-  tunable: { fetch: async () => (await import('../ui/panels/tunable/tunable.tsx')).TunablePanel },
-  elections: {
-    fetch: async () => (await import('../ui/panels/tunable/elections.tsx')).ElectionsPanel,
-  },
-  crowd: { fetch: async () => (await import('../ui/panels/maps/crowd-panel.tsx')).CrowdPanel },
-  switch: { fetch: async () => (await import('../ui/panels/switch/switch-panel.tsx')).SwitchPanel },
-  mistakes: { fetch: async () => (await import('../ui/panels/bugs/bugs-panel.tsx')).BugsPanel },
-  model: internalsPanel(
-    async () => (await import('../ui/panels/model/model-card-panel.tsx')).ModelCardPanel,
-  ),
-  sliders: {
-    fetch: async () => (await import('../ui/panels/sliders/sliders-panel.tsx')).SlidersPanel,
-  },
+  tunable: protocolSettings,
+  elections: protocolSettings,
+  crowd: protocolSettings,
+  switch: protocolSettings,
+  mistakes: protocolSettings,
+  model: protocolSettings,
+  sliders: protocolSettings,
   time: { fetch: async () => (await import('../ui/panels/timeline/time-panel.tsx')).TimePanel },
   speed: SpeedPanel,
+  work: { fetch: async () => (await import('../features/my-work/page.tsx')).MyWork },
 
   // Parts of a system or lesson
   system: {

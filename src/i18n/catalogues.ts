@@ -208,6 +208,12 @@ export const loadTrack = catalogueLoader({
   hi: () => import('./track/hi.ts'),
 });
 
+export const loadWork = catalogueLoader({
+  en: () => import('./work/en.ts'),
+  'hi-Latn': () => import('./work/hi-latn.ts'),
+  hi: () => import('./work/hi.ts'),
+});
+
 export const loadTunable = catalogueLoader({
   en: () => import('./tunable/en.ts'),
   'hi-Latn': () => import('./tunable/hi-latn.ts'),

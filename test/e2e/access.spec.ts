@@ -5,6 +5,7 @@ import { row } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
 import { openFromMenu, openMenu, unfoldBar } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { openSettings } from './steps/protocol-settings.ts';
 
 const LANGUAGES = process.env['PROVE']
   ? ([
@@ -46,7 +47,7 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<vo
     async (page) => {
       await openMenu({ page });
       await page.locator('[data-panel=tunable]').click();
-      await page.getByText('Sloppy quorum, repair and timeouts').click();
+      await page.getByText('Sloppy quorum, repair and clocks').click();
     },
   ],
   ['the About panel', (page) => openFromMenu({ page }, 'About this run')],
@@ -107,10 +108,10 @@ test('Shift+Tab in a long panel never leaves the focused control under the panel
   page,
 }) => {
   await openRun(page, runOf('tunable'), 1_000_000);
-  await openFromMenu({ page }, 'Quorum settings');
-  await page.getByText('Sloppy quorum, repair and timeouts').click();
+  await openSettings(page, 'tunable');
+  await page.getByText('Sloppy quorum, repair and clocks').click();
   const dialog = page.getByRole('dialog');
-  const control = dialog.getByRole('button', { name: /Read quorum.*One more/ });
+  const control = dialog.getByRole('combobox', { name: /Read quorum/ });
   await control.press('Tab');
   await control.evaluate((element) => {
     element.closest('dialog')!.scrollBy(0, element.getBoundingClientRect().top);

@@ -1,5 +1,4 @@
 import type { Locator, Page } from '@playwright/test';
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { expectHash, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
@@ -30,10 +29,7 @@ async function expectToast(page: Page, sentence: string): Promise<void> {
 }
 
 async function openFaultPanel(page: Page, part: keyof typeof hands.parts): Promise<Locator> {
-  await page.getByRole('button', { name: words.bar.more, exact: true }).click();
-  await dialog(page)
-    .getByRole('button', { name: new RegExp(`^${PANEL_LABELS.break.en.title}`) })
-    .click();
+  await page.getByRole('button', { name: hands.title, exact: true }).click();
   await dialog(page).getByRole('button', { name: hands.parts[part], exact: true }).click();
   return dialog(page);
 }

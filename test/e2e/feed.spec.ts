@@ -105,7 +105,7 @@ test('the panel on modelling assumptions opens from About and describes the curr
   await openMenu({ page });
   await dialog(page).getByRole('button', { name: PANEL_LABELS.about.en.title }).click();
   await dialog(page).getByRole('button', { name: PANEL_LABELS.model.en.title }).click();
-  await expect(dialog(page)).toHaveAccessibleName(inside.modelCard.title);
+  await expect(dialog(page)).toHaveAccessibleName(words.rule.settings);
   await expect(dialog(page)).toContainText(inside.modelCard.dynamo.executed.quorum.strict);
   await expect(dialog(page).getByRole('row', { name: /^Election/ })).toHaveCount(0);
   await dialog(page).getByRole('button', { name: words.buttons.back }).click();

@@ -1,17 +1,17 @@
 import type { Locator, Page } from '@playwright/test';
 import { INDIA_CUTS, INDIA_HOSTS } from '../../src/engine/scenario/library/india.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as city } from '../../src/i18n/city/en.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { rupees } from '../../src/i18n/format.ts';
 import { openRun, pay, replayed, runOf } from './run-by-link.ts';
-import { finding, quorum } from './steps/dashboard.ts';
+import { finding, overlap } from './steps/dashboard.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { draw, finger, lineAcross, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
 import { sign } from './steps/elements.ts';
+import { openSettings } from './steps/protocol-settings.ts';
 
 const words = CATALOGUES.en;
 const DELHI_OFF = INDIA_CUTS[0]!.fibres;
@@ -112,9 +112,9 @@ test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and the
   expect(node.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
   await openRun(page, run, 4_000_000);
   await expect(on.caption({ page })).toContainText('One wallet, two balances.');
-  for (const letter of ['R', 'W'] as const) {
-    await expect(quorum({ page }, letter)).toHaveValue('LOCAL_QUORUM');
-  }
+  await expect(overlap({ page, words, language: 'en' })).toContainText(
+    'R LOCAL_QUORUM, W LOCAL_QUORUM',
+  );
   await expect(page.locator('.map-chip')).toHaveCount(2);
   await expect(on.chip({ page }, 'delhi')).toContainText('₹600 − ₹300 paid here');
   await expect(on.chip({ page }, 'mumbai-and-bengaluru')).toContainText('₹600 − ₹400 paid here');
@@ -137,9 +137,7 @@ test('choosing heavy traffic with the keyboard overloads slow replicas @prove', 
   await expect(on.traffic(visit)).toHaveValue('light');
   await page.keyboard.press('ArrowDown');
   await expect(on.traffic(visit)).toHaveValue('heavy');
-  await on.openMenu({ page });
-  await page.getByRole('button', { name: new RegExp(PANEL_LABELS.crowd.en.title) }).press('Enter');
-  const panel = page.getByRole('dialog', { name: city.crowd.title });
+  const panel = await openSettings(page, 'crowd');
   await panel.getByRole('radio', { name: '1 ms' }).check();
   await on.button({ page }, city.crowd.show).click();
   await expect(on.operationRows({ page }).first()).toContainText(words.outcome.failed);

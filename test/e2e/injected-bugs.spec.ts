@@ -2,7 +2,6 @@ import type { Locator, Page } from '@playwright/test';
 import { en as words } from '../../src/i18n/en.ts';
 import { en as lab } from '../../src/i18n/laboratory/en.ts';
 import { en as says } from '../../src/i18n/bugs/en.ts';
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as share } from '../../src/i18n/share/en.ts';
 import { openRun, readShareLink, reloadFreePlay, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
@@ -10,6 +9,7 @@ import { consistency } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { dialog, download } from './steps/elements.ts';
+import { openSettings } from './steps/protocol-settings.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -25,7 +25,7 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
   page,
 }) => {
   await openRun(page, runOf('cp'), 4_000_000);
-  await openFromMore(page, PANEL_LABELS.mistakes.en.title);
+  await openSettings(page, 'mistakes');
   await expect(frame(page)).toHaveCount(0);
   const { name } = says.list['read-without-read-index'];
   await page.getByRole('radio', { name: new RegExp(`^${name}`) }).check();
@@ -46,7 +46,7 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
   });
 
   await test.step('the bug search finds a failing run and plays it up to the violation', async () => {
-    await openFromMore(page, PANEL_LABELS.mistakes.en.title);
+    await openSettings(page, 'mistakes');
     await on.button({ page }, says.hunt.show).click();
     const broken = says.hunt.now({ what: says.promises.linearizable });
     await expect(page.locator('.toast')).toContainText(broken, { timeout: 90_000 });

@@ -65,7 +65,7 @@ async function expectAllInView(visit: Visit): Promise<void> {
   const { page } = visit;
   await expect(on.panel(visit)).toHaveCount(0);
   // On a small phone, N, R and W take the charts' room.
-  const hasCharts = !isPhone(visit) || !(await quorum(visit, 'N').isVisible());
+  const hasCharts = !isPhone(visit) || !(await overlap(visit).isVisible());
   const parts = [
     page.locator('.map-stage'),
     page.getByRole('group', { name: visit.words.rule.ask }),
@@ -146,13 +146,15 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
     await expectAllInView(visit);
   });
 
-  await test.step('Tunable: setting R and W on the dashboard changes which side is available', async () => {
+  await test.step('Tunable: setting R and W changes which side is available', async () => {
     await nextMode(visit, user, 'tunable');
-    await expect(quorum(visit, 'N')).toHaveValue(String(replicas));
+    await expect(overlap(visit)).toContainText(`N ${replicas}`);
     await expect(overlap(visit)).toContainText(words.tunable.overlap);
     await expect.poll(() => shareOf(small)).toBeLessThanOrEqual(NEAR);
+    await user.press(overlap(visit));
     await chooseOne(user, 'R');
     await chooseOne(user, 'W');
+    await user.press(user.button(words.buttons.close));
     await expect(overlap(visit)).toContainText(words.tunable.mayMiss);
     await expect.poll(() => shareOf(small)).toBeGreaterThanOrEqual(1 - NEAR);
     await expect(overlap(visit)).toBeInViewport({ ratio: 1 });
@@ -178,7 +180,7 @@ async function inEachMode(visit: Visit, look: () => Promise<string[]>): Promise<
     const south = availability(visit, visit.words.groups.south);
     await expect(south).toHaveAttribute('data-grade', grade);
     await expect(visit.page.locator('main.stage')).not.toHaveAttribute('data-before');
-    if (mode === 'tunable') await expect(quorum(visit, 'W')).toBeVisible();
+    if (mode === 'tunable') await expect(overlap(visit)).toBeVisible();
     await expectAllInView(visit);
     found.push(...(await look()).map((one) => `${mode}: ${one}`));
   }

@@ -1,5 +1,4 @@
 import type { Locator, Page } from '@playwright/test';
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { expectSameReplay, openRun, pay, readShareLink, runOf } from './run-by-link.ts';
@@ -80,8 +79,7 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
   await paying(page);
   const enter = (target: Locator) => target.press('Enter');
   const dialog = page.getByRole('dialog');
-  await enter(page.getByRole('banner').getByRole('button', { name: words.bar.more }));
-  await enter(dialog.getByRole('button', { name: new RegExp(`^${PANEL_LABELS.break.en.title}`) }));
+  await enter(page.getByRole('button', { name: hands.title, exact: true }));
   await enter(dialog.getByRole('button', { name: hands.parts.message, exact: true }));
   const list = dialog.getByRole('group', { name: message.list });
   await expect(list.getByRole('radio').first()).toBeChecked();

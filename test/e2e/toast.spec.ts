@@ -1,11 +1,10 @@
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 test('a toast covers no text or button on the map @prove', async ({ page }) => {
   await on.freePlay(page);
-  await on.openFromMenu({ page }, PANEL_LABELS.break.en.title);
+  await page.getByRole('button', { name: hands.title, exact: true }).click();
   const panel = on.panel({ page });
   await panel.getByRole('button', { name: hands.parts.pair, exact: true }).click();
   for (const place of ['Nariman Point', 'Worli']) {
@@ -41,7 +40,7 @@ for (const [width, height] of [
   }) => {
     await page.setViewportSize({ width, height });
     await on.freePlay(page);
-    await on.openFromMenu({ page }, PANEL_LABELS.break.en.title);
+    await page.getByRole('button', { name: hands.title, exact: true }).click();
     const panel = on.panel({ page });
     await panel.getByRole('button', { name: hands.parts.pair, exact: true }).click();
     await panel.getByRole('button', { name: hands.pair.says({ place: 'Worli' }) }).click();

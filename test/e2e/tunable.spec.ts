@@ -1,9 +1,9 @@
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
-import { HALF_DONE_WRITE } from '../../src/ui/panels/tunable/pinned.ts';
+import { HALF_DONE_WRITE } from '../../src/features/protocol-settings/quorums/pinned.ts';
 import { decodeLink } from '../../src/share/link.ts';
 import { en as panelWords } from '../../src/i18n/tunable/en.ts';
-import { consistency, finding, overlap, quorum } from './steps/dashboard.ts';
+import { consistency, finding, overlap } from './steps/dashboard.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import { openFreePlay, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
 import * as on from './steps/page.ts';
@@ -17,11 +17,9 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const visiting = (page: Page): Visit => ({ page, words, language: 'en' });
 const panel = (page: Page): Locator =>
-  page.getByRole('dialog', { name: panelWords.title, exact: true });
+  page.getByRole('dialog', { name: words.rule.settings, exact: true });
 const number = (page: Page, field: 'write' | 'read'): Locator =>
-  page.getByRole('spinbutton', { name: `${text[field]}: ${text.number}` });
-const step = (page: Page, field: 'write' | 'read', way: 'fewer' | 'more'): Locator =>
-  on.button({ page }, `${text[field]}: ${text.number}: ${text[way]}`);
+  page.getByRole('combobox', { name: text[field] });
 const shares = (write: number, read: number, shared: number): string =>
   text.shares({ write: `${write} replicas`, read: String(read), shared, extent: 'atLeast' });
 
@@ -41,26 +39,19 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
   await expect(on.modeRadio(visit, 'tunable')).toBeChecked();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.failed);
   await expect(overlap(visit)).toBeVisible();
-  for (const stop of [
-    ...(['N', 'R', 'W'] as const).map((one) => quorum(visit, one)),
-    overlap(visit),
-  ]) {
+  for (const stop of [on.button(visit, words.rule.settings), overlap(visit)]) {
     await page.keyboard.press('Tab');
     await expect(stop).toBeFocused();
   }
   await page.keyboard.press('Enter');
   await expect(panel(page)).toContainText(shares(3, 3, 1));
   await test.step('the panel’s explanation updates on every key press', async () => {
-    await number(page, 'write').press('ArrowUp');
+    await number(page, 'write').press('4');
     await expect(panel(page)).toContainText(shares(4, 3, 2));
     await expect(panel(page)).toContainText('North (3 of 5) can read, but not write.');
-    await page.keyboard.press('2');
+    for (let press = 0; press < 2; press++) await page.keyboard.press('ArrowUp');
     await expect(panel(page)).toContainText(text.misses({ write: '2 replicas', read: '3' }));
-    await page
-      .getByRole('group', { name: text.read })
-      .getByRole('radio', { name: 'QUORUM' })
-      .focus();
-    for (let press = 0; press < 2; press++) await page.keyboard.press('ArrowLeft');
+    await number(page, 'read').press('2');
     await expect(number(page, 'read')).toHaveValue('2');
     await expect(panel(page)).toContainText(
       'South (2 of 5) and North (3 of 5) can write and read.',
@@ -80,8 +71,7 @@ test('a share link carries the quorum settings to another visitor @touch @prove'
   await openRun(page, runOf('tunable'), 4_000_000);
   const { link: before } = await readShareLink(page);
   await openPanel(page);
-  await step(page, 'write', 'fewer').click();
-  await step(page, 'write', 'fewer').click();
+  await number(page, 'write').selectOption('1');
   await page.keyboard.press('Escape');
   const { fragment, link } = await readShareLink(page);
   expect(link.run.settings).toEqual([{ path: 'services.main.write', value: 1 }]);
@@ -109,10 +99,7 @@ test('the quorum panel works by touch on a small phone without horizontal scroll
   await on.modeRadioLabel(visit, 'tunable').tap();
   await expect(on.modeRadio(visit, 'tunable')).toBeChecked();
   await overlap(visit).tap();
-  for (let tap = 0; tap < 2; tap++) {
-    await step(page, 'write', 'fewer').tap();
-    await step(page, 'read', 'fewer').tap();
-  }
+  for (const field of ['write', 'read'] as const) await number(page, field).selectOption('1');
   await expect(panel(page)).toContainText(text.misses({ write: '1 replica', read: '1' }));
   await page.locator('.tunable-rest summary').tap();
   await page.getByText(text.repairs.blocking).tap();

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { parseRun } from '../../src/engine/scenario/schema.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/share/link.ts';
-import { HALF_DONE_WRITE, HALF_DONE_WRITE_AT, HALF_DONE_WRITE_NAME } from '../../src/ui/panels/tunable/pinned.ts';
+import { HALF_DONE_WRITE, HALF_DONE_WRITE_AT, HALF_DONE_WRITE_NAME } from '../../src/features/protocol-settings/quorums/pinned.ts';
 
 /** The violation must occur within this many µs of the playback position stored in the share link. */
 const SOON = 250_000;

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
 import { decodeLink } from '../../src/share/link.ts';
-import { loadScenarioDraft } from '../../src/store/editor/draft-storage.ts';
-import { loadLessonDraft } from '../../src/store/lesson/draft-storage.ts';
+import { editorOf } from '../../src/store/editor/editing.ts';
+import { demoOf, readDemo } from '../../src/store/lesson/draft-storage.ts';
 import { Finished } from '../../src/store/lesson/finished.ts';
 import { isShown, openAppHarness } from '../worker/app-harness.ts';
 import { released } from './fixture.ts';
@@ -16,7 +16,7 @@ function returnTo(file: string) {
   onTestFinished(harness.app.stop);
   harness.until((state) => isShown(state) && state.playhead === stored('cap-local').playhead);
   const storage = { getItem: (key: string) => saved.get(key) ?? null, setItem: () => undefined };
-  return { state: harness.state(), stored, storage };
+  return { app: harness.app, state: harness.state(), stored, storage };
 }
 
 test('released preferences and the last run come back, with the traffic and the hash that the run had', () => {
@@ -33,9 +33,12 @@ test('released preferences and the last run come back, with the traffic and the 
 });
 
 test('released drafts of a topology and of a lesson come back whole, and a finished lesson stays finished', () => {
-  const { state, stored, storage } = returnTo('storage.json');
-  expect(loadScenarioDraft(storage)).toMatchObject(stored('cap-local-draft'));
-  expect(loadLessonDraft(storage, state.run)).toMatchObject(stored('cap-local-lesson').draft);
+  const { app, state, stored, storage } = returnTo('storage.json');
+  expect(editorOf(app).store.getState().draft).toMatchObject(stored('cap-local-draft'));
+  expect(demoOf(app, state).store.getState()).toMatchObject(stored('cap-local-lesson').draft);
+  const items = app.work.list().toSorted((a, b) => a.kind.localeCompare(b.kind));
+  expect(items.map(({ kind }) => kind)).toEqual(['demo', 'topology']);
+  expect(readDemo(items[0]!.text)?.recording?.run.interventions).toEqual(state.run.interventions);
   const finished = new Finished(storage);
   expect(LESSONS.filter((one) => finished.has(one)).map(({ id }) => id)).toEqual(['pending']);
 });

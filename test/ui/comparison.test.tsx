@@ -157,7 +157,7 @@ test('each run in a side-by-side comparison has its own mode selector and dialog
   expect(first?.store.getState().mode).toBe('tunable');
   expect(house.state().mode).not.toBe('tunable');
   fireEvent.click(system(2).getByRole('button', { name: /^Settings, system 2: N.5, R.3, W.3/ }));
-  const numbers = await find.dialog(/^Quorum settings.*System 2 of 3/);
+  const numbers = await find.dialog(/^Protocol settings.*System 2 of 3/);
   click(buttons.close, numbers);
   fireEvent.click(system(3).getByRole('button', { name: /No answers yet/ }));
   const why = await find.dialog(new RegExp(`${verdict.seeWhy}.*System 3 of 3`));

@@ -183,15 +183,15 @@ it('the user can change a case study’s setting and compare its options side by
   expect([checks?.pause, raft?.breaker?.after]).toEqual([SECOND / 2, 5]);
 });
 
-it('the trains case study shows the N, R and W controls only in Tunable mode', async () => {
+it('the trains case study shows N, R and W only in Tunable mode', async () => {
   const user = userEvent.setup();
   const house = await openSystem('trains');
   for (const name of [/^Tunable/, /^Bounded/, /^AP/, /^CP/]) {
     await user.click(get.radio(name));
     await house.eventually(() => {
       expect(get.radio(name)).toBeChecked();
-      expect(screen.queryAllByRole('combobox', { name: /^[NRW]\b/ })).toHaveLength(
-        name.test('Tunable') ? 3 : 0,
+      expect(screen.queryAllByRole('button', { name: /^N\s\d, R/ })).toHaveLength(
+        name.test('Tunable') ? 1 : 0,
       );
     });
   }

@@ -4,6 +4,7 @@ import { count } from '../../src/i18n/format.ts';
 import { renderApp } from './render-app.tsx';
 import { runOf } from './runs.ts';
 import { change, click, find } from './user.ts';
+import { openSettings } from './protocol-settings.ts';
 
 it('the overload panel counts the requests refused for overload and lists them on click', async () => {
   const house = await renderApp({ free: true });
@@ -18,7 +19,7 @@ it('the overload panel counts the requests refused for overload and lists them o
   );
   const { operations } = house.state().slice;
   const load = operations.filter(({ why }) => why === 'overload').length;
-  const panel = await house.openPanel('crowd', 'Service time and overload');
+  const panel = await openSettings('Service time');
   expect(panel).toHaveTextContent(
     `${count(load)} of ${count(operations.length)} requests refused for overload.`,
   );
@@ -26,7 +27,7 @@ it('the overload panel counts the requests refused for overload and lists them o
   await find.dialog('The operations behind it');
   expect(house.state().listed).toHaveLength(load);
   click('Back');
-  await find.dialog('Service time and overload');
+  await find.dialog('Protocol settings');
 });
 
 it('the background traffic control shows the chosen level at once, before the run has been replayed with it', async () => {

@@ -18,6 +18,7 @@ import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
 import { change, click, find, get } from './user.ts';
+import { openSettings } from './protocol-settings.ts';
 
 const TRAFFIC = [{ path: 'crowd.size', value: 12 }];
 const DELHI = builtIn('india')!.cuts[0]!.fibres;
@@ -386,23 +387,24 @@ test('in CP mode, unticking “Same run under AP” hides the dashboard’s comp
   expect(document.querySelector(DASHED)).toBeNull();
 });
 
-test('in Tunable mode, the user can set N, R and W on the dashboard, which shows whether the quorums overlap', async () => {
+test('in Tunable mode, the user can set N, R and W, and the page shows whether the quorums overlap', async () => {
   const house = await pausedAt(5000, { mode: 'tunable', interventions: [cut(ISLAND)] });
   const choose = (letter: string, value: number): void => {
-    const select = screen.getByRole('combobox', { name: new RegExp(`^${letter} ?:`) });
+    const select = screen.getByRole('combobox', { name: new RegExp(`\\(${letter}\\)$`) });
     change(select, String(value));
     house.settle();
     waitForPlayhead(house);
   };
   await screen.findByText('R + W > N: quorums overlap');
   expect(figures('Availability')[1]).toMatch(/^0 % South/);
+  await openSettings('Quorums');
   choose('R', 2);
   choose('W', 2);
   expect(screen.getByText('R + W ≤ N: quorums may miss')).toBeVisible();
   expect(figures('Availability')[1]).toMatch(/^(9\d|100) % South/);
   choose('N', 3);
   expect(screen.getByText('R + W > N: quorums overlap')).toBeVisible();
-  expect(house.state().panel).toBeNull();
+  expect(screen.getByText('N 3, R 2, W 2')).toBeVisible();
 });
 
 test('the dashboard does not compare a run with another mode if the run switches mode partway through', () => {

@@ -10,15 +10,16 @@ import { openAppHarness } from '../worker/app-harness.ts';
 import { draftIn, openEditorPanel, renderEditor, unfold } from './editor-harness.tsx';
 import { renderApp } from './render-app.tsx';
 import { change, click, get } from './user.ts';
+import { NO_STORAGE } from '../../src/store/persistence/saved.ts';
+import { createWorkLibrary } from '../../src/store/work/library.ts';
 
 it('reopening the scenario editor shows the settings and faults that the user added while the scenario ran', async () => {
   const { house, panel, field, draft } = await renderEditor();
   change(field(en.begin.label), 'cities');
   click(en.begin.open, panel);
   const built = draft();
-  expect(house.theatre.saved.get('cap-local-draft')).not.toBe('');
   click(en.run, panel);
-  expect(house.theatre.saved.get('cap-local-draft')).toBe('');
+  expect(house.theatre.app.work.list()).toMatchObject([{ text: JSON.stringify(built) }]);
   house.until(({ scenario }) => scenario.name === 'three-cities');
   act(() => house.actions.tune([{ path: 'services.main.write', value: 2 }], 'tunable'));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
@@ -45,7 +46,9 @@ it('an unsaved draft in the scenario editor survives a page reload', async () =>
   editor.undo();
   expect(editor.store.getState().draft.name).toBe('mumbai');
   again.app.stop();
-  expect(openAppHarness({ saved: house.theatre.saved }).saved.get('cap-local-draft')).toBe('');
+  expect(openAppHarness({ saved: house.theatre.saved }).app.work.list()).toMatchObject([
+    { title: 'half-made' },
+  ]);
 });
 
 it('the scenario editor works when browser storage is blocked, full or corrupt', () => {
@@ -59,7 +62,11 @@ it('the scenario editor works when browser storage is blocked, full or corrupt',
     { getItem: () => 'x'.repeat(2_000_000), setItem: () => undefined },
   ];
   for (const storage of storages) {
-    const editor = editorOf({ ...app, storage });
+    const editor = editorOf({
+      ...app,
+      storage,
+      work: createWorkLibrary({ ...NO_STORAGE, ...storage }),
+    });
     expect(editor.store.getState().draft.name).toBe('mumbai');
     editor.edit(null, (draft) => ({ ...draft, name: 'other' }));
     expect(editor.store.getState().draft.name).toBe('other');

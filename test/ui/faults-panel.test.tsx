@@ -5,7 +5,7 @@ import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import type { Faults } from '../../src/engine/index.ts';
 import { decodeLink } from '../../src/share/link.ts';
 import { share } from '../../src/i18n/faults/amounts.ts';
-import { openFromMenu, renderFreePlay } from './render-app.tsx';
+import { renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { change, click, get, press, textsByRole } from './user.ts';
 import { simulated } from './runs.ts';
@@ -14,7 +14,7 @@ const NO_FAULTS: Faults = { blocked: [], held: [], fibres: {}, hosts: {}, moved:
 
 async function opened(): Promise<{ house: RenderedApp; panel: HTMLElement }> {
   const house = await renderFreePlay();
-  const panel = await openFromMenu(house, /^Break more/, 'Break more');
+  const panel = await house.openPanel('break', 'Faults');
   house.settle();
   return { house, panel };
 }

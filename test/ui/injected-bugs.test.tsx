@@ -8,16 +8,17 @@ import { bugSearchOf } from '../../src/store/jobs/bug-search.ts';
 import { searchForBug } from '../../src/worker/batch/bug-search.ts';
 import type { FromTrial } from '../../src/worker/batch/messages.ts';
 import { en as says } from '../../src/i18n/bugs/en.ts';
-import { openFromMenu, renderApp, renderFreePlay } from './render-app.tsx';
+import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { click, find } from './user.ts';
+import { openSettings } from './protocol-settings.ts';
 
 const CHARGED_TWICE = says.list['no-dedupe'].name;
 const OLDER_WINS = says.list['lww-keeps-older'].name;
 
 async function renderBugsPanel() {
   const house = await renderFreePlay();
-  return { house, panel: await openFromMenu(house, /^Injected bugs/, says.title) };
+  return { house, panel: await openSettings('Injected bugs') };
 }
 const bugRadio = (panel: HTMLElement, name: string): HTMLElement =>
   within(panel).getByRole('radio', { name: new RegExp(`^${name}`), hidden: true });
@@ -156,7 +157,7 @@ it('when a search of random runs exposes an injected bug, the app plays the fail
     return () => void closed++;
   });
   house.settle();
-  const panel = await openFromMenu(house, /^Injected bugs/, says.title);
+  const panel = await openSettings('Injected bugs');
   const name = says.list['truncate-always'].name;
   fireEvent.click(bugRadio(panel, name));
   house.settleAfter(({ scenario }) => scenario.services['main']?.raft?.bug === 'truncate-always');

@@ -5,6 +5,7 @@ import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { openFromMenu, openMenu, renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { change, click, find, get, press, textsByRole, textsOf } from './user.ts';
+import { openSettings } from './protocol-settings.ts';
 
 async function open(house: RenderedApp, row: RegExp, title: string | RegExp): Promise<HTMLElement> {
   const panel = await openFromMenu(house, row, title);
@@ -174,7 +175,7 @@ describe('the replica inspector', () => {
 describe('the “Model and limits” panel', () => {
   it('lists the current timeouts and says where each simulated latency figure comes from', async () => {
     const house = await renderFreePlay();
-    const card = await open(house, /Model and limits/, 'Model and limits');
+    const card = await openSettings('Model and limits');
     const settings = get.table(/Timeouts/, card);
     expect(settings).toHaveTextContent('150–300 ms');
     const delays = get.table(/Where each delay/, card);
@@ -188,7 +189,7 @@ describe('the “Model and limits” panel', () => {
     const house = await renderFreePlay();
     act(() => house.actions.setMode('tunable'));
     house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
-    const card = await open(house, /Model and limits/, 'Model and limits');
+    const card = await openSettings('Model and limits');
     expect(card).toHaveTextContent('Strict quorums');
     expect(card).not.toHaveTextContent('Sloppy quorums');
     const settings = get.table(/Timeouts/, card);
@@ -208,7 +209,7 @@ describe('the “Model and limits” panel', () => {
     press('q');
     house.untilAnswered(1);
     const { interventions } = house.state().run;
-    const card = await open(house, /Model and limits/, 'Model and limits');
+    const card = await openSettings('Model and limits');
     const table = (): HTMLElement => get.table(/^Compared with the original systems/, card);
     const heads = (): string[] => textsByRole('columnheader', table());
     const row = (name: RegExp): HTMLElement => get.row(name, table());
@@ -246,7 +247,7 @@ describe('the “Model and limits” panel', () => {
     ];
     act(() => house.actions.tune(set));
     house.until(({ scenario }) => scenario.services['main']?.raft?.reads === 'follower');
-    const card = await open(house, /Model and limits/, 'Model and limits');
+    const card = await openSettings('Model and limits');
     expect(card).toHaveTextContent('keeps them: “Election timeout; heartbeat”.');
     click('Ours again', card);
     house.until(({ scenario }) => scenario.services['main']?.raft?.reads === undefined);
@@ -255,7 +256,7 @@ describe('the “Model and limits” panel', () => {
 
   it('during the guided intro, hides the button that applies real databases’ default settings', async () => {
     const house = await renderApp();
-    const card = await house.openPanel('model', 'Model and limits');
+    const card = await openSettings('Model and limits');
     expect(get.table(/^Compared with the original systems/, card)).toBeVisible();
     expect(within(card).queryByRole('button', { name: 'As shipped' })).toBeNull();
   });

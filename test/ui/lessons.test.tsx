@@ -2,9 +2,8 @@ import { act, cleanup, fireEvent, screen, within } from '@testing-library/react'
 import { describe, expect, it } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
 import { LINK_LANGUAGES, encodeLink } from '../../src/share/link.ts';
-import { loadLessonDraft } from '../../src/store/lesson/draft-storage.ts';
+import { demoOf, readDemo } from '../../src/store/lesson/draft-storage.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
-import { lessonDraftOf } from '../../src/store/lesson/maker.ts';
 import { builtInLesson, stopsOf } from '../../src/store/lesson/talks.ts';
 import { BUILT_IN_NAMES } from '../../src/store/run/systems.ts';
 import { INTERVIEW_DEMOS } from '../../src/features/learn/interview-page.tsx';
@@ -313,8 +312,14 @@ it('a lesson authored from a run can be shared by URL and opened in another lang
   expect(await screen.findByLabelText('Title')).toHaveValue('<b>South</b> {x}');
   expect(house.state().run.interventions).toEqual(interventions);
   const { run } = house.state();
-  expect(loadLessonDraft(app.storage, run)).toEqual(lessonDraftOf(app, run).getState());
-  expect(loadLessonDraft(app.storage, { ...run, seed: run.seed + 1 })).toBeNull();
+  expect(readDemo(app.work.list()[0]!.text)).toMatchObject({
+    draft: demoOf(app, app.store.getState()).store.getState(),
+    recording: { run },
+  });
+  expect(readDemo(app.work.list()[0]!.text)).toMatchObject({
+    draft: demoOf(app, app.store.getState()).store.getState(),
+    recording: { run },
+  });
   cleanup();
 
   const pupil = await renderLessonApp({ fragment, language: 'hi' });

@@ -7,7 +7,7 @@ import { loadWords } from '../../src/i18n/load.ts';
 import type { FlightFrame } from '../../src/store/state/app.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 import type { AppHarness } from '../worker/app-harness.ts';
-import { openFromMenu, renderApp } from './render-app.tsx';
+import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { click, find, get, textsOf } from './user.ts';
 import { simulated } from './runs.ts';
@@ -22,7 +22,7 @@ const flying = (theatre: AppHarness, which: FlightFilter): FlightFrame | undefin
 async function opened(which: FlightFilter): Promise<[RenderedApp, HTMLElement]> {
   const house = await renderApp({ free: true });
   house.settle();
-  const panel = await openFromMenu(house, /^Break more/, 'Break more');
+  const panel = await house.openPanel('break', 'Faults');
   act(() => house.actions.pay('asha', 400));
   house.until(() => flying(house.theatre, which) !== undefined);
   click('A message', panel);

@@ -5,9 +5,10 @@ import { totals } from '../../src/ui/panels/export/metrics.ts';
 import { below } from '../../src/ui/panels/export/picture.ts';
 import { en as lanes } from '../../src/i18n/compare/en.ts';
 import { en as meters } from '../../src/i18n/meters/en.ts';
-import { renderApp, openMenu } from './render-app.tsx';
+import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
-import { click, find, get } from './user.ts';
+import { click, get } from './user.ts';
+import { openSettings } from './protocol-settings.ts';
 
 const NOW = 'Switch mid-run';
 
@@ -15,9 +16,7 @@ const switches = (house: RenderedApp): Intervention[] =>
   house.state().run.interventions.filter(({ kind }) => kind === 'switch');
 
 async function switchTo(house: RenderedApp, rule: string): Promise<void> {
-  openMenu(house);
-  fireEvent.click(await find.button(/^Switch mode mid-run/));
-  await find.dialog(NOW);
+  await openSettings(NOW);
   click(new RegExp(`^From now on: ${rule}`));
   house.settleAfter(({ slice }) => slice.switched !== null);
 }

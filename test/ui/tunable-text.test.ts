@@ -5,7 +5,7 @@ import {
   cutText,
   quorumOverlapText,
   allowsSplitBrain,
-} from '../../src/ui/panels/tunable/tunable-text.ts';
+} from '../../src/features/protocol-settings/quorums/tunable-text.ts';
 import { loadTunable } from '../../src/i18n/catalogues.ts';
 import { loadWords } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';

@@ -1,27 +1,23 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { HALF_DONE_WRITE } from '../../src/ui/panels/tunable/pinned.ts';
+import { HALF_DONE_WRITE } from '../../src/features/protocol-settings/quorums/pinned.ts';
 import { decodeLink } from '../../src/share/link.ts';
-import { openMenu, renderApp, renderFreePlay } from './render-app.tsx';
+import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { change, click, find, get, textsOf } from './user.ts';
+import { openSettings } from './protocol-settings.ts';
 
 const SHARES = /A write waits for 3 replicas, a read asks 3: the quorums overlap in at least one\./;
-const numberOf = (name: string): HTMLInputElement =>
-  screen.getByRole('spinbutton', { name: `${name}: How many replicas` });
-const chosen = (group: string): string[] =>
-  within(get.group(group))
-    .getAllByRole<HTMLInputElement>('radio')
-    .filter(({ checked }) => checked)
-    .map((radio) => radio.closest('label')?.textContent ?? '');
+const numberOf = (name: string) => screen.getByRole('combobox', { name });
 
 async function openTunable(house: RenderedApp): Promise<HTMLElement> {
   house.settle();
   fireEvent.click(get.radio(/^Tunable/));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
-  fireEvent.click(await find.button(/Settings$/));
-  return find.dialog('Quorum settings');
+  fireEvent.click(await find.button(/Change$/));
+  await screen.findByRole('list', { name: 'The replicas' });
+  return find.dialog('Protocol settings');
 }
 
 const settingsOf = (house: RenderedApp) =>
@@ -30,7 +26,7 @@ const settingsOf = (house: RenderedApp) =>
 describe('the quorum settings panel', () => {
   it('opens from a button that appears only in Tunable mode, and explains the quorum overlap', async () => {
     const house = await renderFreePlay();
-    expect(screen.queryByRole('button', { name: /Settings$/ })).toBeNull();
+    expect(screen.queryByRole('button', { name: /Change$/ })).toBeNull();
     const dialog = await openTunable(house);
     expect(dialog).toHaveTextContent(SHARES);
     const copies = within(within(dialog).getByRole('list', { name: 'The replicas' }));
@@ -46,27 +42,25 @@ describe('the quorum settings panel', () => {
     );
   });
 
-  it('opens from the menu in CP mode, and switches to Tunable mode when a setting is changed', async () => {
+  it('opens in CP mode, and switches to Tunable mode when a setting is changed', async () => {
     const house = await renderFreePlay();
-    openMenu(house);
-    click(/^Quorum settings/);
-    const dialog = await find.dialog('Quorum settings');
+    const dialog = await openSettings('Quorums');
     expect(dialog).toHaveTextContent('The mode now is CP.');
-    click('Write quorum (W): How many replicas: One more');
+    change(numberOf('Write quorum (W)'), '4');
     house.settle();
     expect(house.state()).toMatchObject({ mode: 'tunable' });
     expect(dialog).not.toHaveTextContent('The mode now is');
-    expect(numberOf('Write quorum (W)')).toHaveValue(4);
+    expect(numberOf('Write quorum (W)')).toHaveValue('4');
   });
 
   it('a quorum can be set either as a number of replicas or as a consistency level, such as ONE', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
-    expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
+    expect(numberOf('Write quorum (W)')).toHaveValue('QUORUM');
     change(numberOf('Write quorum (W)'), '1');
-    fireEvent.click(within(get.group('Read quorum (R)')).getByText('ONE'));
-    expect(chosen('Write quorum (W)')).toEqual([]);
-    expect(chosen('Read quorum (R)')).toEqual(['ONE']);
+    change(numberOf('Read quorum (R)'), 'ONE');
+    expect(numberOf('Write quorum (W)')).toHaveValue('1');
+    expect(numberOf('Read quorum (R)')).toHaveValue('ONE');
     expect(settingsOf(house)).toEqual({
       'services.main.write': 1,
       'services.main.read': 'ONE',
@@ -89,23 +83,23 @@ describe('the quorum settings panel', () => {
     act(() => house.actions.tune([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'));
     house.settle();
     act(() => house.actions.openPanel('tunable'));
-    const writes = within(await screen.findByRole('group', { name: 'Write quorum (W)' }));
+    const writes = await screen.findByRole('combobox', { name: 'Write quorum (W)' });
     const levels = () =>
       Object.fromEntries(
         house.state().run.settings.map(({ path, value }) => [path.split('.').at(-1), value]),
       );
-    fireEvent.click(writes.getByRole('radio', { name: 'SERIAL' }));
+    change(writes, 'SERIAL');
     house.settle();
     expect(levels()).toEqual({ write: 'SERIAL', quorum: 'strict' });
     expect(screen.getByRole('dialog').textContent).toContain('Writes go through Paxos');
     expect(screen.getByRole('dialog').textContent).not.toContain('SERIAL is linearizable');
-    const reads = within(screen.getByRole('group', { name: 'Read quorum (R)' }));
-    fireEvent.click(reads.getByRole('radio', { name: 'SERIAL' }));
+    const reads = screen.getByRole('combobox', { name: 'Read quorum (R)' });
+    change(reads, 'SERIAL');
     house.settle();
     expect(levels()).toEqual({ read: 'SERIAL', write: 'SERIAL', quorum: 'strict' });
     expect(screen.getByRole('dialog').textContent).toContain('SERIAL is linearizable');
     expect(screen.queryByRole('radio', { name: /Sloppy quorum/ })).toBeNull();
-    fireEvent.click(writes.getByRole('radio', { name: 'ONE' }));
+    change(writes, 'ONE');
     house.settle();
     expect(levels()).toEqual({ read: 'QUORUM', write: 'ONE', quorum: 'strict' });
   });
@@ -116,7 +110,7 @@ describe('the quorum settings panel', () => {
     const copies = (): HTMLElement[] =>
       within(within(dialog).getByRole('list', { name: 'The replicas' })).getAllByRole('listitem');
     change(numberOf('Write quorum (W)'), '4');
-    const n = screen.getByRole('spinbutton', { name: 'Replicas (N)' });
+    const n = screen.getByRole('combobox', { name: 'Replicas (N)' });
     change(n, '3');
     expect(settingsOf(house)).toEqual({
       'services.main.dynamo.n': 3,
@@ -144,7 +138,7 @@ describe('the quorum settings panel', () => {
     expect(dialog).not.toHaveTextContent('The real system’s default.');
     act(() => house.actions.tune([{ path: 'asShipped', value: true }]));
     expect(dialog).toHaveTextContent('The real system’s default. Ours: Every 2.0 s.');
-    expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
+    expect(numberOf('Write quorum (W)')).toHaveValue('QUORUM');
     fireEvent.click(get.radio(/^Every 2/, dialog));
     expect(dialog).not.toHaveTextContent('Ours: Every 2.0 s.');
     expect(settingsOf(house)).toMatchObject({ 'services.main.dynamo.antiEntropyInterval': 2e6 });
@@ -155,8 +149,8 @@ describe('the quorum settings panel', () => {
     act(() => house.actions.openStage('india'));
     house.until(({ scenario }) => scenario.name === 'india');
     await openTunable(house);
-    const n = screen.getByRole('spinbutton', { name: 'Replicas per region' });
-    expect(n).toHaveValue(3);
+    const n = screen.getByRole('combobox', { name: 'Replicas per region' });
+    expect(n).toHaveValue('3');
     change(n, '2');
     expect(settingsOf(house)).toEqual({ 'services.main.dynamo.perRegion': 2 });
     expect(
@@ -164,23 +158,11 @@ describe('the quorum settings panel', () => {
     ).toHaveLength(6);
   });
 
-  it('raises R by two when its “One more” button is clicked twice in quick succession', async () => {
-    const house = await renderApp({ free: true });
-    await openTunable(house);
-    const more = get.button('Read quorum (R): How many replicas: One more');
-    act(() => {
-      more.click();
-      more.click();
-    });
-    expect(settingsOf(house)).toEqual({ 'services.main.read': 5 });
-    expect(more).toBeDisabled();
-  });
-
   it('can change each advanced setting and reset them all', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     expect(get.button('Reset to the mode’s defaults')).toBeDisabled();
-    fireEvent.click(screen.getByText('Sloppy quorum, repair and timeouts'));
+    fireEvent.click(screen.getByText('Sloppy quorum, repair and clocks'));
     fireEvent.click(get.radio(/^Sloppy quorum/));
     expect(screen.getByText(/there is no fallback/)).toBeVisible();
     fireEvent.click(get.radio(/Async: answer, then repair/));
@@ -188,8 +170,10 @@ describe('the quorum settings panel', () => {
     fireEvent.click(screen.getByRole('checkbox', { name: /Hinted handoff/ }));
     fireEvent.click(get.radio('The client’s'));
     expect(screen.getByText(/a write from a slow clock can lose to an older value/)).toBeVisible();
+    await openSettings('Timeouts');
     change(screen.getByRole('combobox', { name: /^Timeout/ }), '250000');
-    click('Retries: One more');
+    change(screen.getByRole('combobox', { name: /^Retries/ }), '1');
+    await openSettings('Quorums');
     const set = {
       'services.main.quorum': 'sloppy',
       'services.main.readRepair': 'async',
@@ -258,9 +242,7 @@ describe('custom read and write quorums', () => {
       'only-checks',
       'only-checks',
     ]);
-    openMenu(house);
-    click(/^Quorum settings/);
-    const dialog = await find.dialog('Quorum settings');
+    const dialog = await openSettings('Quorums');
     expect(dialog).toHaveTextContent('Set by this service. The mode’s default: QUORUM.');
   });
 

@@ -6,7 +6,7 @@ import { TRAFFIC_KEY } from '../../src/store/persistence/saved.ts';
 import { createApp } from '../../src/store/app/create-app.ts';
 import * as workshop from '../../src/store/app/lazy-features.ts';
 import type { AppPorts } from '../../src/store/app/ports.ts';
-import type { Storage } from '../../src/store/state/storage.ts';
+import type { ListableStorage } from '../../src/store/state/storage.ts';
 import type { State } from '../../src/store/state/state.ts';
 import type { OpenChannel } from '../../src/worker/client/channel.ts';
 import type { FromWorker, ToWorker } from '../../src/worker/shared/messages.ts';
@@ -64,7 +64,12 @@ export interface AppHarnessOptions {
   readonly loadFullEngine?: () => Promise<typeof createSimulation>;
 }
 
-const storageIn = (entries: Map<string, string>): Storage => ({
+export const storageIn = (entries: Map<string, string>): ListableStorage => ({
+  get length() {
+    return entries.size;
+  },
+  key: (index) => [...entries.keys()][index] ?? null,
+  removeItem: (key) => void entries.delete(key),
   getItem: (key) => entries.get(key) ?? null,
   setItem: (key, value) => void entries.set(key, value),
 });

@@ -1,7 +1,6 @@
 import { count, rupees } from '../format.ts';
 
 export const en = {
-  title: 'Injected bugs',
   lead: 'Bugs that good teams have shipped. Inject one, and the same run is replayed with it.',
   striped: 'The page has a striped frame until the bug is removed. A shared link includes the bug.',
   protocol: (p: { name: string; rules: string }) => `${p.name}, the protocol of ${p.rules}`,

@@ -2,7 +2,6 @@ import { count, rupees } from '../format.ts';
 import type { BugMessages } from './en.ts';
 
 export const hiLatn: BugMessages = {
-  title: 'Injected bugs',
   lead: 'Yeh bugs achhi-achhi teams se hue hain. Ek chuniye: wahi run us bug ke saath phir chalega.',
   striped:
     'Jab tak bug laga hai, page ka frame dhaaridaar rehta hai. Share kiye link mein bhi bug saath jaata hai.',

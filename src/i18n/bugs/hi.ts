@@ -2,7 +2,6 @@ import { count, rupees } from '../format.ts';
 import type { BugMessages } from './en.ts';
 
 export const hi: BugMessages = {
-  title: 'Injected bugs',
   lead: 'ये bug अच्छी-अच्छी टीमों से हुए हैं। एक चुनिए: वही रन उस bug के साथ फिर चलेगा।',
   striped: 'जब तक bug लगा है, पेज का फ़्रेम धारीदार रहता है। शेयर किए लिंक में भी bug साथ जाता है।',
   protocol: (p) => `${p.name}: ${p.rules} का प्रोटोकॉल`,

@@ -2,7 +2,6 @@ import { count, plural } from '../format.ts';
 
 export const en = {
   crowd: {
-    title: 'Service time and overload',
     lead: 'Replicas take time to handle a message. Choose heavy traffic to fill their queues.',
     work: 'Service time per message',
     noTime: 'No time',

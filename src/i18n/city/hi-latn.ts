@@ -3,7 +3,6 @@ import type { CityMessages } from './en.ts';
 
 export const hiLatn: CityMessages = {
   crowd: {
-    title: 'Service time aur overload',
     lead: 'Replica ko har message par kuch time lagta hai. Queues bharni hon, toh bhaari traffic chuniye.',
     work: 'Har message ka service time',
     noTime: '0 ms',

@@ -3,7 +3,6 @@ import type { CityMessages } from './en.ts';
 
 export const hi: CityMessages = {
   crowd: {
-    title: 'Service time और overload',
     lead: 'Replica को हर मैसेज पर कुछ समय लगता है। Queue भरनी हों, तो भारी ट्रैफ़िक चुनिए।',
     work: 'हर मैसेज का service time',
     noTime: '0 ms',

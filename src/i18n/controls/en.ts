@@ -5,7 +5,6 @@ export const en = {
   sliders: {
     open: 'Settings',
     lead: 'Change something, and the run is replayed.',
-    none: 'This system has no settings of its own.',
     compare: 'Compare side by side',
     compareShort: 'Compare',
   },

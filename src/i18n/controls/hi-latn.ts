@@ -6,7 +6,6 @@ export const hiLatn: ControlMessages = {
   sliders: {
     open: 'Settings',
     lead: 'Kuch badaliye, run phir se chalega.',
-    none: 'Is system ki apni koi settings nahi hain.',
     compare: 'Aamne-saamne compare kijiye',
     compareShort: 'Compare',
   },

@@ -6,7 +6,6 @@ export const hi: ControlMessages = {
   sliders: {
     open: 'सेटिंग',
     lead: 'कुछ बदलिए, रन फिर से चलेगा।',
-    none: 'इस सिस्टम की अपनी कोई सेटिंग नहीं है।',
     compare: 'आमने-सामने तुलना कीजिए',
     compareShort: 'तुलना',
   },

@@ -22,7 +22,8 @@ function directionsText(directions: HostPairSummary): string {
 }
 
 export const en = {
-  title: 'Break more',
+  title: 'Faults',
+  crashLeader: 'Crash the leader',
   means: 'The run goes on while you inject faults. Undo = as if it never happened.',
   parts: {
     copy: 'A replica',

@@ -23,7 +23,8 @@ function messagesAlong(directions: HostPairSummary): string {
 }
 
 export const hiLatn: FaultMessages = {
-  title: 'Aur todiye',
+  title: 'Faults',
+  crashLeader: 'Leader ko crash kijiye',
   means: 'Fault daalte time bhi run chalta rehta hai. Undo = jaise hua hi na ho.',
   parts: {
     copy: 'Ek replica',

@@ -23,7 +23,8 @@ function messagesAlong(directions: HostPairSummary): string {
 }
 
 export const hi: FaultMessages = {
-  title: 'और तोड़िए',
+  title: 'गड़बड़ियाँ',
+  crashLeader: 'Leader को crash कीजिए',
   means: 'Fault डालते समय भी रन चलता रहता है। Undo = जैसे हुआ ही न हो।',
   parts: {
     copy: 'एक replica',

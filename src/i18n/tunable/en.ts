@@ -6,13 +6,20 @@ import type { Can, Where } from '../grammar/en.ts';
 export type Extent = 'every' | 'just' | 'atLeast';
 
 export const en = {
-  title: 'Quorum settings',
+  tabs: {
+    sliders: 'This system',
+    tunable: 'Quorums',
+    elections: 'Timeouts',
+    crowd: 'Service time',
+    switch: 'Switch mid-run',
+    mistakes: 'Injected bugs',
+    model: 'Model and limits',
+  },
   notOn: (p: { rule: string }) =>
     `The mode now is ${p.rule}. Change a number here and the same requests and cuts are replayed in Tunable mode.`,
   locked:
     'This system’s mode is fixed: it always uses a majority quorum, so R and W cannot be set.',
   elections: {
-    title: 'Raft elections',
     lead: 'A short election timeout replaces a lost leader sooner, but may also replace one that is only slow. Keep the heartbeat well below it.',
     timeout: 'Election timeout',
     timeoutMeans: 'how long a follower waits for the leader',
@@ -22,7 +29,6 @@ export const en = {
     replays:
       'A change replays the run from the start, so the first election may end later, or with another leader.',
     notRaft: 'This mode has no leader. These settings apply under CP.',
-    crash: 'Crash the leader',
   },
   presetsTitle: 'Presets for five replicas',
   presets: {
@@ -124,10 +130,6 @@ export const en = {
 
   write: 'Write quorum (W)',
   read: 'Read quorum (R)',
-  number: 'How many replicas',
-  fewer: 'One fewer',
-  more: 'One more',
-  of: (p: { of: number }) => `of ${p.of}`,
   stands: 'who counts when a replica is unreachable',
   quorumTerm: 'Quorum type',
   strict: 'only the key’s own replicas',
@@ -172,7 +174,7 @@ export const en = {
   on: 'on',
   off: 'off',
   reset: 'Reset to the mode’s defaults',
-  upkeep: 'Sloppy quorum, repair and timeouts',
+  upkeep: 'Sloppy quorum, repair and clocks',
 };
 
 export type TunableMessages = typeof en;

@@ -8,13 +8,20 @@ const quorums = (p: { write: string; read: string }): string =>
   `Write ${p.write} ka wait karta hai, read ${p.read} se poochta hai`;
 
 export const hiLatn: TunableMessages = {
-  title: 'Quorum settings',
+  tabs: {
+    sliders: 'Yeh system',
+    tunable: 'Quorums',
+    elections: 'Timeouts',
+    crowd: 'Service time',
+    switch: 'Beech mein mode badaliye',
+    mistakes: 'Injected bugs',
+    model: 'Model ki limits',
+  },
   notOn: (p) =>
     `Abhi mode ${p.rule} hai. Agar yahan koi number badlenge, toh wahi requests aur cuts Tunable mode mein phir chalenge.`,
   locked:
     'Is system ka mode tay hai: yeh hamesha majority quorum se chalta hai, isliye R aur W nahi badal sakte.',
   elections: {
-    title: 'Raft elections',
     lead: 'Election timeout chhota ho toh naya leader jaldi milta hai, par dheeme leader ko bhi band samjha ja sakta hai. Heartbeat ko isse kaafi kam rakhiye.',
     timeout: 'Election timeout',
     timeoutMeans: 'follower kitni der leader ka wait kare',
@@ -24,7 +31,6 @@ export const hiLatn: TunableMessages = {
     replays:
       'Badalne par run shuru se dobara chalta hai, isliye pehla election der se ho sakta hai, ya leader koi aur ban sakta hai.',
     notRaft: 'Is mode mein leader nahi hota. Yeh settings CP mein lagti hain.',
-    crash: 'Leader ko crash kijiye',
   },
   presetsTitle: 'Paanch replicas ke liye presets',
   presets: {
@@ -129,10 +135,6 @@ export const hiLatn: TunableMessages = {
 
   write: 'Write quorum (W)',
   read: 'Read quorum (R)',
-  number: 'Kitne replicas',
-  fewer: 'Ek kam',
-  more: 'Ek zyada',
-  of: (p) => `/ ${p.of}`,
   stands: 'replica offline ho, toh kaun gina jaye',
   quorumTerm: 'Quorum ka type',
   strict: 'sirf key ke apne replicas',
@@ -177,5 +179,5 @@ export const hiLatn: TunableMessages = {
   on: 'chalu',
   off: 'band',
   reset: 'Mode ke defaults lagaiye',
-  upkeep: 'Sloppy quorum, repair aur timeout',
+  upkeep: 'Sloppy quorum, repair aur clocks',
 };

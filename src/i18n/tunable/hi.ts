@@ -6,12 +6,19 @@ const quorums = (p: { write: string; read: string }): string =>
   `Write ${p.write} का इंतज़ार करता है, read ${p.read} से पूछता है`;
 
 export const hi: TunableMessages = {
-  title: 'Quorum settings',
+  tabs: {
+    sliders: 'यह सिस्टम',
+    tunable: 'Quorum',
+    elections: 'टाइम-आउट',
+    crowd: 'Service time',
+    switch: 'बीच में mode बदलिए',
+    mistakes: 'Injected bugs',
+    model: 'मॉडल की सीमाएँ',
+  },
   notOn: (p) =>
     `अभी mode ${p.rule} है। अगर यहाँ कोई नंबर बदलेंगे, तो वही रिक्वेस्ट और कट Tunable mode में फिर चलेंगे।`,
   locked: 'इस सिस्टम का mode तय है: यह हमेशा majority quorum से चलता है, इसलिए R और W नहीं बदल सकते।',
   elections: {
-    title: 'Raft के चुनाव',
     lead: 'Election timeout छोटा हो तो नया leader जल्दी मिलता है, पर धीमे leader को भी बंद समझा जा सकता है। Heartbeat को इससे काफ़ी कम रखिए।',
     timeout: 'Election timeout की अवधि',
     timeoutMeans: 'follower कितनी देर leader का इंतज़ार करे',
@@ -21,7 +28,6 @@ export const hi: TunableMessages = {
     replays:
       'बदलने पर रन शुरू से दोबारा चलता है, इसलिए पहला चुनाव देर से हो सकता है, या leader कोई और बन सकता है।',
     notRaft: 'इस mode में leader नहीं होता। ये सेटिंग CP में लगती हैं।',
-    crash: 'Leader को crash कीजिए',
   },
   presetsTitle: 'पाँच replica के लिए preset',
   presets: {
@@ -125,10 +131,6 @@ export const hi: TunableMessages = {
 
   write: 'Write quorum (W)',
   read: 'Read quorum (R)',
-  number: 'कितने replica',
-  fewer: 'एक कम',
-  more: 'एक ज़्यादा',
-  of: (p) => `/ ${p.of}`,
   stands: 'replica ऑफ़लाइन हो, तो कौन गिना जाए',
   quorumTerm: 'Quorum का प्रकार',
   strict: 'सिर्फ़ key के अपने replica',
@@ -173,5 +175,5 @@ export const hi: TunableMessages = {
   on: 'चालू',
   off: 'बंद',
   reset: 'Mode के डिफ़ॉल्ट लगाइए',
-  upkeep: 'Sloppy quorum, repair और timeout',
+  upkeep: 'Sloppy quorum, repair और घड़ियाँ',
 };

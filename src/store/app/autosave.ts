@@ -17,12 +17,16 @@ import type { Saved } from '../persistence/saved.ts';
 import type { Storage } from '../state/storage.ts';
 import type { State } from '../state/state.ts';
 import type { LazyFeatures } from './lazy-features.ts';
+import type { WorkLibrary } from '../state/work.ts';
+import { createWorkLibrary } from '../work/library.ts';
+import { importReleasedDrafts } from '../work/released-drafts.ts';
 
 export class Autosave {
   readonly saved: Saved;
   readonly isNew: boolean;
   /** Storage for runs and drafts saved as text. */
   readonly storage: Storage;
+  readonly work: WorkLibrary;
   private readonly ports: Pick<AppPorts, 'storage' | 'tab' | 'address' | 'workshop'>;
   /** The state that this tab last saved. */
   private last: Saved;
@@ -33,6 +37,8 @@ export class Autosave {
   constructor(ports: Autosave['ports']) {
     this.ports = ports;
     this.storage = ownFirst(ports.tab, ports.storage);
+    this.work = createWorkLibrary(ports.storage);
+    for (const place of [ports.storage, ports.tab]) importReleasedDrafts(this.work, place);
     const shared = readSaved(ports.storage);
     const { fragment, playhead } = readSaved(ports.tab);
     this.saved = fragment === null ? shared : { ...shared, fragment, playhead };

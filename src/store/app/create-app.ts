@@ -43,7 +43,8 @@ const IN_ADDRESS = ['run', 'comparedRuns', 'playing', 'lesson'] as const;
 class Application implements App {
   readonly store: StoreApi<State>;
   readonly actions: Actions;
-  readonly storage: AppPorts['storage'];
+  readonly storage: App['storage'];
+  readonly work: App['work'];
   private readonly ports: AppPorts;
   private readonly session: RunSession;
   private readonly director: Director;
@@ -70,6 +71,7 @@ class Application implements App {
     const { saved } = autosave;
     this.ports = ports;
     this.storage = autosave.storage;
+    this.work = autosave.work;
     this.openingSeen = saved.openingSeen;
     this.reducedMotion = ports.reducedMotion;
     this.autosave = autosave;
@@ -393,7 +395,7 @@ class Application implements App {
       openFile: (text) => this.features.with(({ openText }) => this.run(openText(text))),
       openTextFile: async (file) => {
         const features = await this.features.fetch();
-        if (features) this.run(await features.openTextFile(file));
+        if (features) this.run(await features.openAndKeep(file, this.work));
       },
       link: (choice) => this.offer(this.features.now(), choice),
       playSent: (play) => this.linkRestore.playSent(play),

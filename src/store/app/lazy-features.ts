@@ -6,10 +6,10 @@ export {
   openFragment,
   openSavedRun,
   openText,
-  openTextFile,
   replayNotice,
   runFileText,
 } from '../persistence/documents.ts';
+export { openAndKeep } from '../editor/draft-storage.ts';
 export { stepBack, stepBackTo, stepForth } from '../state/changes.ts';
 export { createPrefetcher } from '../compare/prefetch.ts';
 export { ComparisonRuns } from '../compare/comparison-runs.ts';

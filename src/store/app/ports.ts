@@ -2,14 +2,14 @@ import type { OpenChannel } from '../../worker/client/channel.ts';
 import type { Device } from '../compare/power-budget.ts';
 import type { LazyModule } from './lazy-module.ts';
 import type { Playground } from '../state/destinations.ts';
-import type { Storage } from '../state/storage.ts';
+import type { ListableStorage, Storage } from '../state/storage.ts';
 import type { State } from '../state/state.ts';
 import type { LazyFeatures } from './lazy-features.ts';
 
 export interface AppPorts {
   readonly openChannel: OpenChannel;
   /** Storage shared by all tabs. */
-  readonly storage: Storage;
+  readonly storage: ListableStorage;
   /** Per-tab storage that survives a reload. */
   readonly tab: Storage;
   /** Calls `tick` on every animation frame with the elapsed ms. Returns a function that stops it. */

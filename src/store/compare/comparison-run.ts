@@ -65,6 +65,7 @@ export class ComparisonRun implements App {
   readonly store: StoreApi<State>;
   readonly actions: Actions;
   readonly storage: App['storage'];
+  readonly work: App['work'];
   readonly start = (): void => undefined;
   readonly save: () => void;
   private readonly ports: ComparisonRunPorts;
@@ -82,6 +83,7 @@ export class ComparisonRun implements App {
     const { page } = ports;
     this.ports = ports;
     this.storage = page.storage;
+    this.work = page.work;
     this.save = page.save;
     const closed = { panel: null, feed: null, inside: null, moment: null, branches: [] };
     const here = page.store.getState();

@@ -4,13 +4,17 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario, Problem } from '../../engine/index.ts';
 import type { App } from '../state/app.ts';
 import { syncCutSides } from './cuts.ts';
-import { saveScenarioDraft, loadScenarioDraft } from './draft-storage.ts';
+import { isRunOf, itemForRun } from './draft-storage.ts';
 import { isSameEntity, applyValidNames, invalidNameProblem } from './names.ts';
 import type { DraftRevision, DraftEntity } from './names.ts';
 import { syncStrategyPaths } from './strategies.ts';
 import { LISTED, stillUnfolded, unfolding } from './unfolded.ts';
 import type { Listed, Unfolded, Unfolding } from './unfolded.ts';
-import { draftFromRun, problemsOf, smallDraft } from './draft.ts';
+import { draftFromRun, problemsOf, smallDraft, unfinishedDraft } from './draft.ts';
+import { isPlayground } from '../state/destinations.ts';
+import type { WorkDocument, WorkItem } from '../state/work.ts';
+import { scenarioContent } from '../work/scenario-content.ts';
+import { resumedItem, setResumed } from '../work/resume.ts';
 
 const UNDO_MAX = 200;
 
@@ -36,8 +40,10 @@ export interface Editor extends Omit<Unfolding, 'foldItems'> {
   readonly remove: (item: string, change: (draft: Scenario) => Scenario) => void;
   /** Ends the current undo step, on blur or at the end of a drag. */
   readonly leave: () => void;
-  /** Replaces the whole draft, as an undoable edit. */
-  readonly replace: (draft: Scenario) => void;
+  /** Replaces the whole draft, as an undoable edit. Later edits are saved to `document`, or else to a new item. */
+  readonly replace: (draft: Scenario, document?: WorkDocument) => void;
+  /** Where the current draft is saved. */
+  readonly document: () => WorkDocument;
   /** Renames an entity. An invalid name stays in its input and is reported as a problem. */
   readonly rename: (thing: DraftEntity, to: string) => void;
   readonly undo: () => void;
@@ -87,21 +93,39 @@ function renamed(now: DraftRevision, thing: DraftEntity, text: string): DraftRev
   return applyValidNames({ ...now, strays: [...others, { thing, text }] });
 }
 
-function createEditor(
-  first: DraftRevision,
-  past: readonly DraftRevision[],
-  ran: Scenario | null,
-): Editor {
+/**
+ * Saves every edit, undo and redo, but no untouched template. Each revision remembers its document, so that undoing a replacement returns to the earlier item and
+ * does not overwrite the later one.
+ */
+function saveEdits(app: App, store: StoreApi<Editing>): WeakMap<Scenario, WorkDocument> {
+  const documents = new WeakMap([[store.getState().draft, app.work.open()]]);
+  store.subscribe(({ draft, ran }, before) => {
+    if (draft === before.draft && ran === before.ran) return;
+    const previous = documents.get(before.draft)!;
+    const document = documents.get(draft) ?? previous;
+    const isEdit =
+      !documents.has(draft) ||
+      [before.past.at(-1)?.draft, before.future.at(-1)?.draft].includes(draft);
+    documents.set(draft, document);
+    if (isEdit && document === previous) document.save(scenarioContent(draft));
+    setResumed(app.storage, 'editor', draft === ran ? null : document.id());
+  });
+  return documents;
+}
+
+function createEditor(app: App, running: Scenario): Editor {
   const store = createStore<Editing>(() => ({
-    ...first,
-    past,
+    draft: running,
+    strays: [],
+    past: [],
     future: [],
     field: null,
     took: {},
-    ran,
+    ran: running,
     unfolded: new Set(['sites']),
     wanted: null,
   }));
+  const documents = saveEdits(app, store);
   const { foldItems, ...opens } = unfolding(store);
   const edit: Editor['edit'] = (field, change) =>
     store.setState((now) => {
@@ -124,7 +148,9 @@ function createEditor(
       store.setState((now) => ({ took: countRemoved(item, draft, now.draft) }));
     },
     leave: () => store.setState({ field: null }),
-    replace: (draft) => {
+    document: () => documents.get(store.getState().draft)!,
+    replace: (draft, document = app.work.open()) => {
+      documents.set(draft, document);
       store.setState((now) => commit(now, null, { draft, strays: [] }));
       foldItems();
     },
@@ -147,38 +173,46 @@ function createEditor(
         const before = [...now.past, pageOf(now)];
         return { ...withRevision(now, next), past: before, future: now.future.slice(0, -1) };
       }),
-    run: () => store.setState(({ draft }) => ({ ran: draft })),
+    run: () => {
+      const { draft } = store.getState();
+      documents.get(draft)!.save(scenarioContent(draft));
+      store.setState({ ran: draft });
+    },
   };
 }
 
 const editors = new WeakMap<App, Editor>();
 const alike = (a: Scenario, b: Scenario): boolean => JSON.stringify(a) === JSON.stringify(b);
 
+/** Shows a saved topology or system in the editor. Returns false if its text is not one. */
+export function editItem(app: App, item: WorkItem, editor = editorOf(app)): boolean {
+  const draft = unfinishedDraft(item.text);
+  if (draft) editor.replace(draft, app.work.open(item));
+  return draft !== null;
+}
+
 /**
- * Returns the app's scenario editor. Its draft is reset to the current run's scenario, unless it holds edits that the
- * user has not run yet. The reset can be undone.
+ * Returns the app's scenario editor. Its draft follows the run on screen, as an undoable change. Edits that were not run
+ * yet stay, and the playground never displaces the user's own topology.
  */
 export function editorOf(app: App): Editor {
-  const running = draftFromRun(app.store.getState().run) ?? smallDraft();
-  const known = editors.get(app);
-  if (known) {
-    const { draft, ran } = known.store.getState();
-    if (draft === ran && !alike(draft, running)) {
-      known.replace(running);
-      known.run();
-    }
-    return known;
+  const { run } = app.store.getState();
+  const running = draftFromRun(run) ?? smallDraft();
+  const editor = editors.get(app) ?? createEditor(app, running);
+  const markUnedited = () => editor.store.setState(({ draft }) => ({ ran: draft }));
+  if (!editors.has(app)) {
+    editors.set(app, editor);
+    const edited = resumedItem(app, 'editor');
+    const item = edited ?? itemForRun(app);
+    if (item) editItem(app, item, editor);
+    if (!edited) markUnedited();
   }
-  const saved = loadScenarioDraft(app.storage);
-  const page = { draft: running, strays: [] };
-  const editor =
-    saved && !alike(saved, running)
-      ? createEditor({ draft: saved, strays: [] }, [page], running)
-      : createEditor(page, [], running);
-  editor.store.subscribe((now, before) => {
-    if (now.draft === before.draft && now.ran === before.ran) return;
-    saveScenarioDraft(app.storage, now.draft === now.ran ? null : now.draft);
-  });
-  editors.set(app, editor);
+  const { draft, ran } = editor.store.getState();
+  const id = editor.document().id();
+  const item = app.work.list().find((one) => one.id === id);
+  if (draft !== ran || alike(draft, running) || (item && isPlayground(run))) return editor;
+  const isSameItem = item && isRunOf(run, unfinishedDraft(item.text));
+  editor.replace(running, isSameItem ? editor.document() : undefined);
+  markUnedited();
   return editor;
 }

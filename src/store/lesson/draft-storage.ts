@@ -1,27 +1,75 @@
-/** Persists a lesson draft across reloads, along with a key that identifies the run it was written for. */
-import { isLessonDraft } from '../../engine/index.ts';
-import type { LessonDraft, Run } from '../../engine/index.ts';
-import type { Storage } from '../state/storage.ts';
+/** Keeps a demo in the user's work: the draft of a lesson, with the run that it was written for. */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import { isLessonDraft, isSameRunPart } from '../../engine/index.ts';
+import type { LessonDraft, Micros, Run } from '../../engine/index.ts';
+import { openFragment, openText } from '../persistence/documents.ts';
+import type { App } from '../state/app.ts';
+import type { WorkItem } from '../state/work.ts';
+import { orNull } from '../work/library.ts';
+import { resumedItem, setResumed } from '../work/resume.ts';
 
-const KEY = 'cap-local-lesson';
-
-export const lessonDraftKey = ({ seed, interventions }: Run): string =>
-  `${seed} ${interventions[0]?.at}`;
-
-export function saveLessonDraft(storage: Storage, run: Run, draft: LessonDraft): void {
-  try {
-    storage.setItem(KEY, JSON.stringify({ of: lessonDraftKey(run), draft }));
-  } catch {
-    // Ignore full or blocked storage: the draft is still in the form on screen.
-  }
+interface Recording {
+  readonly run: Run;
+  readonly playhead: Micros;
 }
 
-/** Returns null if the stored draft is missing, corrupt or belongs to another run. */
-export function loadLessonDraft(storage: Storage, run: Run): LessonDraft | null {
-  try {
-    const { of, draft } = JSON.parse(storage.getItem(KEY) ?? '') as Record<string, unknown>;
-    return of === lessonDraftKey(run) && isLessonDraft(draft) ? draft : null;
-  } catch {
-    return null;
+interface Demo {
+  readonly of: string;
+  readonly draft: LessonDraft;
+  /** Null for a draft of an earlier release whose run is gone. */
+  readonly recording: Recording | null;
+}
+
+interface OpenDemo extends Pick<Demo, 'of' | 'recording'> {
+  readonly store: StoreApi<LessonDraft>;
+  readonly save: (recording: Recording, change?: Partial<LessonDraft>) => void;
+}
+
+const EMPTY: LessonDraft = { title: '', acts: {}, task: null, closing: '' };
+
+/** Identifies a run across further interventions. */
+const keyOf = ({ seed, interventions }: Run): string => `${seed} ${interventions[0]?.at}`;
+
+const isFor = (run: Run, { of, recording }: Pick<Demo, 'of' | 'recording'>): boolean =>
+  of === keyOf(run) && (!recording || isSameRunPart(recording.run.scenario, run.scenario));
+
+export function readDemo(text: string): Demo | null {
+  const { of, draft, run, playhead, fragment } =
+    orNull(() => JSON.parse(text) as Record<string, unknown>) ?? {};
+  if (typeof of !== 'string' || !isLessonDraft(draft)) return null;
+  const opened =
+    typeof fragment === 'string'
+      ? openFragment(fragment)
+      : openText(JSON.stringify({ ...(run as object), playhead }));
+  return { of, draft, recording: opened.ok && keyOf(opened.link.run) === of ? opened.link : null };
+}
+
+const openDemos = new WeakMap<App, OpenDemo>();
+
+export function openDemo(app: App, { of, draft, recording }: Demo, item?: WorkItem): OpenDemo {
+  const store = createStore(() => draft);
+  const document = app.work.open(item);
+  const save: OpenDemo['save'] = ({ run, playhead }, change = {}) => {
+    store.setState(change);
+    const file = { version: 1, kind: 'demo', of, draft: store.getState(), run, playhead };
+    document.save({ kind: 'demo', title: file.draft.title, text: JSON.stringify(file) });
+    setResumed(app.storage, 'demo', document.id());
+  };
+  if (item) setResumed(app.storage, 'demo', item.id);
+  const demo = { of, recording, store, save };
+  openDemos.set(app, demo);
+  return demo;
+}
+
+/** The demo that is being written for this run, or a new one. */
+export function demoOf(app: App, recording: Recording): OpenDemo {
+  const { run } = recording;
+  const current = openDemos.get(app);
+  if (current && isFor(run, current)) return current;
+  for (const item of [resumedItem(app, 'demo'), ...app.work.list()]) {
+    const demo = item?.kind === 'demo' && readDemo(item.text);
+    if (demo && isFor(run, demo)) return openDemo(app, demo, item);
   }
+  return openDemo(app, { of: keyOf(run), draft: EMPTY, recording });
 }

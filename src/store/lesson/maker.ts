@@ -2,8 +2,6 @@
  * Turns a run and a teacher's notes into a lesson with a quiz. The wrong answers come from replaying the run under
  * other modes and partitions.
  */
-import { createStore } from 'zustand/vanilla';
-import type { StoreApi } from 'zustand/vanilla';
 import {
   MODES,
   OUTCOMES,
@@ -30,10 +28,8 @@ import type { OpenExaminer } from '../../worker/batch/client.ts';
 import { focusOf } from '../run/focus.ts';
 import { RUN_END } from '../run/pacing.ts';
 import { switched } from '../run/tuning.ts';
-import type { App } from '../state/app.ts';
 import type { Language } from '../../engine/internal.ts';
 import type { State } from '../state/state.ts';
-import { saveLessonDraft, loadLessonDraft, lessonDraftKey } from './draft-storage.ts';
 import { readingsOf } from './questions.ts';
 
 export type LessonSourceRun = Pick<State, 'run' | 'scenario' | 'playhead'>;
@@ -77,20 +73,6 @@ const OF_RUN = [
 export const SHORTEST_END: Micros = 1_200_000;
 /** A lesson skips any idle time beyond this limit after an intervention. */
 const LONGEST_WAIT: Micros = 4_000_000;
-
-const EMPTY: LessonDraft = { title: '', acts: {}, task: null, closing: '' };
-const drafts = new WeakMap<App, { readonly of: string; readonly draft: StoreApi<LessonDraft> }>();
-
-/** The draft of a lesson based on this run. It is kept across page reloads and further interventions. */
-export function lessonDraftOf(app: App, run: Run): StoreApi<LessonDraft> {
-  const known = drafts.get(app);
-  if (known?.of === lessonDraftKey(run)) return known.draft;
-  const { storage } = app;
-  const draft = createStore<LessonDraft>(() => loadLessonDraft(storage, run) ?? EMPTY);
-  draft.subscribe((written) => saveLessonDraft(storage, run, written));
-  drafts.set(app, { of: lessonDraftKey(run), draft });
-  return draft;
-}
 
 export const interventionGroups = ({ interventions }: Run): readonly InterventionGroup[] =>
   [...new Set(interventions.map(({ at }) => at))].map((at) => ({

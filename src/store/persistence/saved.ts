@@ -2,9 +2,15 @@
 import type { Micros } from '../../engine/index.ts';
 import type { Language } from '../../engine/internal.ts';
 import type { State, Theme, TrafficLevel } from '../state/state.ts';
-import type { Storage } from '../state/storage.ts';
+import type { ListableStorage, Storage } from '../state/storage.ts';
 
-export const NO_STORAGE: Storage = { getItem: () => null, setItem: () => undefined };
+export const NO_STORAGE: ListableStorage = {
+  length: 0,
+  key: () => null,
+  removeItem: () => undefined,
+  getItem: () => null,
+  setItem: () => undefined,
+};
 
 /**
  * Combines this tab's storage (`own`) with the storage shared by all tabs. Reads try `own` first, and writes go to

@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Frame } from '../../worker/shared/frame.ts';
 import type { Storage } from './storage.ts';
 import type { Actions, State } from './state.ts';
+import type { WorkLibrary } from './work.ts';
 
 export type { FlightFrame, Frame, ReplicaFrame } from '../../worker/shared/frame.ts';
 
@@ -11,6 +12,7 @@ export interface App {
   readonly actions: Actions;
   /** Storage that survives a reload. It may be blocked or full. */
   readonly storage: Storage;
+  readonly work: WorkLibrary;
   readonly frame: () => Frame | null;
   /** Calls `listener` with each new frame, at most once per animation frame. Returns an unsubscribe function. */
   readonly onFrame: (listener: (frame: Frame) => void) => () => void;

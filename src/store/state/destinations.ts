@@ -15,6 +15,7 @@ export const PAGES = {
   tools: 'tools',
   editor: 'build',
   histories: 'check',
+  work: 'work',
 } as const;
 export type PagePanel = keyof typeof PAGES;
 
@@ -26,7 +27,14 @@ export const isPage = (panel: PanelId | null): panel is PagePanel =>
   panel !== null && panel in PAGES;
 
 export const LEARN_PAGES = ['learn', 'cap', 'glossary', 'interview'] as const;
-export const TOOL_PAGES = ['decide', 'operate', 'editor', 'histories', 'laboratory'] as const;
+export const TOOL_PAGES = [
+  'decide',
+  'operate',
+  'editor',
+  'histories',
+  'laboratory',
+  'work',
+] as const;
 
 /** The page that is on screen once `panel` has opened, if `page` was before. Null stands for the run. */
 export function pageBehind(panel: PanelId | null, page: PagePanel | null): PagePanel | null {

@@ -29,7 +29,6 @@ export const PANELS = {
   editor: { key: 'o' },
   histories: {},
   laboratory: {},
-  open: {},
   share: { overPage: true },
   settings: { overPage: true },
   keys: { overPage: true, key: '?' },
@@ -53,15 +52,16 @@ export const PANELS = {
 
   // Changing the run
   break: { freePlayOnly: true, modeless: true },
-  tunable: { ofOneRun: true },
-  elections: { freePlayOnly: true, ofOneRun: true },
-  crowd: { freePlayOnly: true, modeless: true },
-  switch: { freePlayOnly: true },
-  mistakes: { freePlayOnly: true, ofOneRun: true, modeless: true },
-  model: { ofOneRun: true },
-  sliders: { ofOneRun: true, modeless: true },
+  tunable: { ofOneRun: true, modeless: true },
+  elections: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
+  crowd: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
+  switch: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
+  mistakes: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
+  model: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
+  sliders: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
   time: { freePlayOnly: true, key: 't', modeless: true },
   speed: {},
+  work: {},
 
   // Parts of a system or lesson
   system: { ofOneRun: true, modeless: true },
@@ -81,6 +81,7 @@ const SUCCESSORS: Readonly<Record<string, PanelId>> = {
   card: 'cap',
   hall: 'teach',
   more: 'settings',
+  open: 'work',
 };
 
 /** The view that a stored id opens today, or null if there never was one. */

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import type { ValueKind } from '../../i18n/datatypes/record.ts';
 import type { Language } from '../../i18n/load.ts';
 import { useShell } from './context.ts';
+import { keepTrying } from './retry.ts';
 
 /** Loads a lazy chunk. The function itself is the cache key, so its identity must be stable. */
 export type Load<Part> = (language: Language, valueKind?: ValueKind) => Promise<Part>;
@@ -30,7 +31,8 @@ export async function preload<Part>(
 
 /**
  * Lazy-loads a part of the UI and returns it, or null until it has loaded. While it reloads after a language change,
- * the old part is returned. If loading fails, `onMissing` is called; change `attempt` to retry.
+ * the old part is returned. If loading fails, `onMissing` is called; change `attempt` to retry. Without
+ * `onMissing`, it retries by itself.
  */
 export function useLazy<Part>(
   load: Load<Part> | null,
@@ -42,15 +44,18 @@ export function useLazy<Part>(
   useEffect(() => {
     if (!load) return undefined;
     let wanted = true;
-    preload(load, language, valueKind)
-      .then((loaded) => {
+    const stop = keepTrying(async () => {
+      try {
+        const loaded = await preload(load, language, valueKind);
         if (wanted) setPart(() => loaded);
-      })
-      .catch(() => {
-        if (wanted) onMissing?.(attempt);
-      });
+      } catch (error) {
+        if (!onMissing) throw error;
+        if (wanted) onMissing(attempt);
+      }
+    });
     return () => {
       wanted = false;
+      stop();
     };
   }, [load, language, valueKind, onMissing, attempt]);
   return part;

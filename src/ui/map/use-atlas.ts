@@ -7,6 +7,7 @@ import type { SignModel } from '../../render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { lazyModule } from '../../store/app/lazy-module.ts';
 import { isAcrossIndia, isAroundMumbai, isDrawnTopology } from '../text/map-choice.ts';
+import { keepTrying } from '../base/retry.ts';
 
 export interface SignedAtlas extends MapAtlas {
   /** Converts the per-host labels into those that this map shows, e.g. by merging all labels in a city into one. */
@@ -29,14 +30,13 @@ const home = { now: () => defaultAtlasOf, load: async () => defaultAtlasOf };
 const city = lazyModule(
   async (): Promise<AtlasOf> => (await import('./scenario-atlas.ts')).atlasOf,
 );
-const country = lazyModule(async (): Promise<AtlasOf> => {
-  try {
-    return (await import('./country-atlas.ts')).countryAtlasOf;
-  } catch {
-    // If the country's outline fails to load, still draw the sites at their coordinates.
-    return (await import('./scenario-atlas.ts')).bareAtlasOf;
-  }
-});
+const country = lazyModule(
+  async (): Promise<AtlasOf> => (await import('./country-atlas.ts')).countryAtlasOf,
+);
+/** Draws the sites at their coordinates while the country's outline cannot be fetched. */
+const bare = lazyModule(
+  async (): Promise<AtlasOf> => (await import('./scenario-atlas.ts')).bareAtlasOf,
+);
 
 const mapFor = (scenario: Scenario) =>
   isAcrossIndia(scenario) && !isAroundMumbai(scenario) ? country : city;
@@ -50,20 +50,26 @@ const atlasKeyOf = ({ services, clients, ...rest }: Scenario): string =>
   ]);
 
 /** Preloads the map code for this scenario, so that `useAtlas` has a result on the first render. */
-export const fetchAtlas = (scenario: Scenario): Promise<unknown> => mapFor(scenario).load();
+export const fetchAtlas = (scenario: Scenario): Promise<unknown> =>
+  mapFor(scenario).load().catch(bare.load);
 
 export function useAtlas(scenario: Scenario): SignedAtlas {
   const map = isDrawnTopology(scenario) ? home : mapFor(scenario);
-  const atlasOf = map.now();
+  const whole = map.now();
+  const atlasOf = whole ?? (map === country ? bare.now() : null);
   const [, setFetched] = useState<AtlasOf | null>(null);
   useEffect(() => {
-    // Load the map layout code if it is missing. If that fails, the map shows only sea.
-    if (!atlasOf)
-      map
-        .load()
-        .then((loaded) => setFetched(() => loaded))
-        .catch(() => undefined);
-  }, [map, atlasOf]);
+    if (whole) return undefined;
+    const show = (loaded: AtlasOf): void => setFetched(() => loaded);
+    return keepTrying(async () => {
+      try {
+        show(await map.load());
+      } catch (error) {
+        if (map === country) show(await bare.load());
+        throw error;
+      }
+    });
+  }, [map, whole]);
   const atlasKey = useMemo(() => atlasKeyOf(scenario), [scenario]);
   // Depend on `atlasKey` instead of `scenario`, so that changing the consistency mode does not redo the layout.
   // oxlint-disable-next-line react/exhaustive-deps

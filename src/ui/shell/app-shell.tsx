@@ -32,6 +32,7 @@ import { focusOf } from '../../store/run/focus.ts';
 import { isAsShipped } from '../../engine/index.ts';
 import { isModeless } from '../../store/state/panels.ts';
 import type { OpeningStepId, State } from '../../store/state/state.ts';
+import { AppAlerts } from '../../app/alerts.tsx';
 import './shell.css';
 import './live-column.css';
 import './landscape.css';
@@ -45,6 +46,7 @@ export function AppShell(props: { readonly shell: ShellContext; readonly map: Re
     <Shell value={shell}>
       {showsRun && <BugBannerSlot />}
       <Header />
+      <AppAlerts />
       {showsRun && <SharedLinkSlot />}
       <MainArea map={map} hidden={!showsRun} />
       <PageHost />

@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../store/state/app.ts';
 import { initialState } from '../../store/run/initial.ts';
-import { NOTHING_SAVED } from '../../store/persistence/saved.ts';
+import { NOTHING_SAVED, NO_STORAGE } from '../../store/persistence/saved.ts';
 import type { Actions, State } from '../../store/state/state.ts';
 import { en } from '../../i18n/en.ts';
 import { mapModel } from '../page/map/map-model.ts';
@@ -12,6 +12,7 @@ import { AppShell } from './app-shell.tsx';
 import type { ShellContext } from '../base/context.ts';
 import { createScreen } from '../base/screen.ts';
 import { sharePaths } from './shared-paths.ts';
+import { createWorkLibrary } from '../../store/work/library.ts';
 
 /**
  * The sizes at which the map is prerendered, for viewports of 1280x720, 1440x900, 390x844 and 360x640. shell.css shows
@@ -30,7 +31,8 @@ function stillShell(): ShellContext {
     store: createStore<State>(() => state),
     // Prerendering needs no actions. Clicks made before the script loads are applied later by early-presses.ts.
     actions: {} as Actions,
-    storage: { getItem: () => null, setItem: () => undefined },
+    storage: NO_STORAGE,
+    work: createWorkLibrary(NO_STORAGE),
     frame: () => null,
     onFrame: () => () => undefined,
     comparedApps: () => [],

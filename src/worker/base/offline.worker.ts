@@ -1,4 +1,4 @@
-/** Service worker that caches the app for offline use. A new build activates once all tabs are closed. */
+/** Service worker that caches the app for offline use. A new build activates on request, or once all tabs are closed. */
 declare const self: ServiceWorkerGlobalScope;
 /** Injected by the build: the page's files, a version that changes with any of them, and the workers' CSP. */
 declare const PAGE_FILES: readonly string[];
@@ -18,7 +18,9 @@ async function precache(): Promise<void> {
 async function deleteOldCaches(): Promise<void> {
   const names = await caches.keys();
   const older = names.filter((other) => other.startsWith(ours) && other !== name);
-  await Promise.all(older.map((other) => caches.delete(other)));
+  // Tabs other than the one that reloads still run an older build, whose files the server may no longer have.
+  const tabs = await self.clients.matchAll({ type: 'window' });
+  if (tabs.length <= 1) await Promise.all(older.map((other) => caches.delete(other)));
   await self.clients.claim();
 }
 
@@ -26,7 +28,10 @@ async function fromCache(request: Request): Promise<Response | undefined> {
   const cache = await caches.open(name);
   const wanted = request.mode === 'navigate' ? self.registration.scope : request;
   // Ignore Vary, or module scripts would miss the cache: they send an Origin header that responses vary by.
-  return cache.match(wanted, { ignoreVary: true, ignoreSearch: true });
+  const options = { ignoreVary: true, ignoreSearch: true };
+  const own = await cache.match(wanted, options);
+  // Assets have their hash in their name, so one from an older cache is never stale.
+  return own ?? (request.url.includes('/assets/') ? caches.match(request, options) : undefined);
 }
 
 /** Adds the CSP header to a worker script. A worker gets its CSP only from this header, which few web hosts send. */
@@ -47,6 +52,9 @@ const isPage = ({ pathname }: URL): boolean =>
 
 self.addEventListener('install', (event) => event.waitUntil(precache()));
 self.addEventListener('activate', (event) => event.waitUntil(deleteOldCaches()));
+self.addEventListener('message', (event) => {
+  if (event.data === 'activate') event.waitUntil(self.skipWaiting());
+});
 self.addEventListener('fetch', (event) => {
   const { request } = event;
   const url = new URL(request.url);

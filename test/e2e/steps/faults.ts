@@ -1,7 +1,6 @@
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
-import { PANEL_LABELS } from '../../../src/i18n/panels/labels.ts';
 import { en as words } from '../../../src/i18n/en.ts';
 import { en as hands } from '../../../src/i18n/faults/en.ts';
 import { draw, finger, loopAround, mouse, rendered } from './strokes.ts';
@@ -85,11 +84,7 @@ export class UserDriver {
 
   async part(part: keyof typeof hands.parts): Promise<void> {
     if ((await this.panel.count()) === 0) {
-      await this.press(this.page.getByRole('button', { name: words.bar.more, exact: true }));
-      const more = this.panel.getByRole('button', {
-        name: new RegExp(`^${PANEL_LABELS.break.en.title}`),
-      });
-      await this.press(more);
+      await this.press(this.page.getByRole('button', { name: hands.title, exact: true }));
     }
     await this.press(this.button(hands.parts[part]));
   }

@@ -85,6 +85,7 @@ export const en = {
   inside: {
     look: 'Look inside',
   },
+  update: { ready: 'A newer version is ready. Your run and your work are kept.', reload: 'Reload' },
   trouble: {
     title: 'The engine could not start',
     noWorker: 'This browser does not run background workers, and the simulation needs one.',

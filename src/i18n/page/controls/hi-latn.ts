@@ -88,6 +88,10 @@ export const hiLatn: ControlMessages = {
   inside: {
     look: 'Andar dekhiye',
   },
+  update: {
+    ready: 'Naya version taiyaar hai. Aapka run aur kaam bana rahega.',
+    reload: 'Reload kijiye',
+  },
   trouble: {
     title: 'Engine start nahi hua',
     noWorker: 'Yeh browser background worker nahi chalata, aur simulation uske bina nahi chalta.',

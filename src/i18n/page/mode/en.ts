@@ -62,7 +62,7 @@ export const en = {
     askShort: 'Mode, for when the network is partitioned',
     levels: (p: { writes: QuorumShare; reads: QuorumShare }) =>
       `write ${shareOf(p.writes)}, read ${shareOf(p.reads)}`,
-    switchNow: 'Switch mid-run',
+    settings: 'Protocol settings',
     whatIsCap: 'What is CAP?',
   },
   live: {
@@ -82,12 +82,7 @@ export const en = {
     someCut: 'The network',
   },
   tunable: {
-    open: 'Settings',
-    letters: {
-      n: 'replicas of each key',
-      read: 'replicas that a read asks',
-      write: 'replicas that a write waits for',
-    },
+    open: 'Change',
     overlap: 'R + W > N: quorums overlap',
     paxos: 'Paxos: linearizable',
     paxosWrites: 'Paxos: no lost update',

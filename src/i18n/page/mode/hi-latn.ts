@@ -52,7 +52,7 @@ export const hiLatn: ModeMessages = {
     ask: 'Mode: network partition ho, toh database kya kare?',
     askShort: 'Mode: network partition ho toh kya kare',
     levels: (p) => `write: ${shareOf(p.writes)}, read: ${shareOf(p.reads)}`,
-    switchNow: 'Beech run mein badaliye',
+    settings: 'Protocol settings',
     whatIsCap: 'CAP kya hai?',
   },
   live: {
@@ -68,12 +68,7 @@ export const hiLatn: ModeMessages = {
     someCut: 'Network',
   },
   tunable: {
-    open: 'Settings',
-    letters: {
-      n: 'har key ke kitne replicas',
-      read: 'read kitne replicas se pooche',
-      write: 'write kitne replicas ka wait kare',
-    },
+    open: 'Badaliye',
     overlap: 'R + W > N: overlap pakka',
     paxos: 'Paxos: linearizable',
     paxosWrites: 'Paxos: lost update nahi hoga',

@@ -48,7 +48,7 @@ export const hi: ModeMessages = {
     ask: 'Mode: नेटवर्क कट जाए, तो डेटाबेस क्या करे?',
     askShort: 'Mode: नेटवर्क कट जाए तो क्या करे',
     levels: (p) => `लिखना: ${shareOf(p.writes)}, पढ़ना: ${shareOf(p.reads)}`,
-    switchNow: 'चलते रन में बदलिए',
+    settings: 'प्रोटोकॉल सेटिंग',
     whatIsCap: 'CAP क्या है?',
   },
   live: {
@@ -61,12 +61,7 @@ export const hi: ModeMessages = {
     someCut: NETWORK,
   },
   tunable: {
-    open: 'सेटिंग',
-    letters: {
-      n: 'हर key के कितने replica',
-      read: 'read कितने replica से पूछे',
-      write: 'write कितने replica का इंतज़ार करे',
-    },
+    open: 'बदलिए',
     overlap: 'R + W > N: overlap पक्का',
     paxos: 'Paxos: linearizable है',
     paxosWrites: 'Paxos: lost update नहीं होगा',

@@ -195,6 +195,7 @@ export const en = {
     }) =>
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'Legend',
+    faults: 'Faults',
     clients: (p: {
       place: string;
       clients: number;

@@ -130,6 +130,7 @@ export const hiLatn: PlaceMessages = {
     sign: (p) =>
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'Legend',
+    faults: 'Faults',
     clients: (p) =>
       `${p.place} par ${plural(p.clients, 'client')}. Pichhli requests: ${p.answered} ka jawab mila, ${p.refused} mana, ${p.unknown} time out`,
     queue: (p) => `${p.place} par queue: ${p.length}`,

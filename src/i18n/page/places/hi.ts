@@ -186,6 +186,7 @@ export const hi: PlaceMessages = {
     sign: (p) =>
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'निशान',
+    faults: 'गड़बड़ियाँ',
     clients: (p) =>
       `${p.place} पर ${p.clients} client। पिछली requests: ${p.answered} का जवाब मिला, ${p.refused} मना, ${p.unknown} timeout`,
     queue: (p) => `${p.place} पर queue: ${p.length}`,

@@ -174,6 +174,8 @@ export type ToolKind =
   | 'undo'
   | 'again'
   | 'repair'
+  | 'fault'
+  | 'sliders'
   | 'beside'
   | 'inspect'
   | 'together'
@@ -200,6 +202,8 @@ const TOOLS: Readonly<Record<ToolKind, ReactNode>> = {
   ),
   undo: <path d="M4 8h8.5a4 4 0 0 1 0 8H8M7.5 4.2L3.7 8l3.8 3.8" {...line} strokeWidth="2" />,
   again: <path d="M4 3v14M16.5 4.5v11L8 10z" {...line} strokeWidth="2" />,
+  fault: <path d="M11.5 2L4 11.5h5.5L8.5 18 16 8.5h-5.5z" {...line} strokeWidth="1.8" />,
+  sliders: <path d="M2 6h16M2 14h16M7 3v6M13 11v6" {...line} strokeWidth="2" />,
   repair: (
     <g {...line} strokeWidth="2">
       <path d="M1.5 10h4M14.5 10h4M10 6.5v7" />

@@ -4,10 +4,11 @@ import type { TimeMessages } from '../../../i18n/timeline/en.ts';
 import { useActions, useApp, useShell } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 
-/** The moment on screen and, if that is in the past, the way back to the present. */
+/** The moment on screen, which opens the timeline, and, if it is in the past, the way back to the present. */
 export function Clock({ says: text }: { readonly says: TimeMessages }) {
   const { store } = useShell().app;
-  const { look } = useActions();
+  const { look, openPanel } = useActions();
+  const isOpen = useApp(({ panel }) => panel === 'time');
   const [time, isPast, speed] = useApp(
     useShallow((state) => [
       wholeSeconds(state.slice.time),
@@ -17,9 +18,17 @@ export function Clock({ says: text }: { readonly says: TimeMessages }) {
   );
   return (
     <div className="time-clock">
-      <span>
-        {time} {speed !== 1 && <small className="only-phone">{factor(speed)}</small>}
-      </span>
+      <button
+        type="button"
+        className="time-open"
+        aria-expanded={isOpen}
+        onClick={() => openPanel(isOpen ? null : 'time')}
+      >
+        <span>
+          {time} {speed !== 1 && <small className="only-phone">{factor(speed)}</small>}
+        </span>{' '}
+        <u>{text.title}</u>
+      </button>
       {isPast && (
         <button
           type="button"

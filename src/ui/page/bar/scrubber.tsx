@@ -26,7 +26,12 @@ function LoadedScrubber({ catalogues }: { readonly catalogues: Catalogues }) {
   useForks(useCreateTimelineText(catalogues));
   const { says: text } = catalogues;
   const open = useApp((state) => state.panel === 'time');
-  return !open && <Edge says={text} />;
+  return (
+    <>
+      {!open && <Edge says={text} />}
+      <Clock says={text} />
+    </>
+  );
 }
 
 function Edge({ says: text }: { readonly says: TimeMessages }) {
@@ -35,22 +40,19 @@ function Edge({ says: text }: { readonly says: TimeMessages }) {
   const span = useApp((state) => timelineSpan(state.frontier));
   const scale = useMemo(() => evenScale(span), [span]);
   return (
-    <>
-      <TimeSlider says={text} scale={scale} className="time-edge" onTap={() => openPanel('time')}>
-        <Bands bands={bands} scale={scale} />
-        {bands.slice(-MOST_PINS).map(({ kind, from }) => (
-          <svg
-            key={`${kind}${from}`}
-            className="time-pin only-wide"
-            viewBox="0 0 22 22"
-            style={{ left: `${scale.x(from)}%` }}
-            aria-hidden="true"
-          >
-            <path d={kind === 'cut' ? SCISSORS : BOLT} />
-          </svg>
-        ))}
-      </TimeSlider>
-      <Clock says={text} />
-    </>
+    <TimeSlider says={text} scale={scale} className="time-edge" onTap={() => openPanel('time')}>
+      <Bands bands={bands} scale={scale} />
+      {bands.slice(-MOST_PINS).map(({ kind, from }) => (
+        <svg
+          key={`${kind}${from}`}
+          className="time-pin only-wide"
+          viewBox="0 0 22 22"
+          style={{ left: `${scale.x(from)}%` }}
+          aria-hidden="true"
+        >
+          <path d={kind === 'cut' ? SCISSORS : BOLT} />
+        </svg>
+      ))}
+    </TimeSlider>
   );
 }

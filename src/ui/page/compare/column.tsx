@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { isAsShipped } from '../../../engine/index.ts';
-import { isTuned, overridden, currentMode } from '../../../store/run/main-service.ts';
+import { overridden, currentMode } from '../../../store/run/main-service.ts';
 import type { Phone } from '../../../store/state/state.ts';
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { personInitial, personName } from '../../../i18n/names.ts';
@@ -20,6 +20,7 @@ import { Trouble } from '../trouble/trouble.tsx';
 import { ComparisonResult } from './result.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName, modeDetail } from './mode-name.tsx';
+import { settingsTabFor } from '../mode/mode.tsx';
 
 interface ColumnProps {
   readonly says: CompareMessages;
@@ -66,7 +67,6 @@ function Head({ says: text, index, of, future: branchName }: ColumnProps) {
   const scenario = useApp((state) => state.scenario);
   const shipped = useApp(({ run }) => isAsShipped(run));
   const overrides = overridden(scenario).length > 0;
-  const ownNumbers = isTuned(mode) || overrides;
   const numbers = modeDetail(words, scenario, mode);
   const { name } = useRunName();
   const n = index + 1;
@@ -81,16 +81,15 @@ function Head({ says: text, index, of, future: branchName }: ColumnProps) {
         <ToolIcon kind="down" />
         <ComparisonModeSelect says={text} n={n} />
       </div>
-      {ownNumbers && (
-        <button
-          type="button"
-          className="link"
-          aria-label={text.numbersOf({ n, numbers })}
-          onClick={() => actions.openPanel('tunable')}
-        >
-          {text.numbers}
-        </button>
-      )}
+
+      <button
+        type="button"
+        className="link"
+        aria-label={text.numbersOf({ n, numbers })}
+        onClick={() => actions.openPanel(settingsTabFor(mode))}
+      >
+        {text.numbers}
+      </button>
       {index > 0 && of > 2 && (
         <button
           type="button"

@@ -2,8 +2,9 @@ import { useCallback, useRef, useState } from 'react';
 import { focusOf } from '../../../store/run/focus.ts';
 import { loadLegendWords } from '../../../i18n/catalogues.ts';
 import type { Language } from '../../../i18n/load.ts';
-import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { useActions, useApp, useMessages, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
 import './map-notes.css';
 
 async function loadLegend(language: Language) {
@@ -11,7 +12,25 @@ async function loadLegend(language: Language) {
   return { Legend, says: await loadLegendWords(language) };
 }
 
-export function LegendButton() {
+function FaultsButton() {
+  const { app, page = app, words } = useShell();
+  const mayAct = useApp(({ lock, stopAt }) => lock === 'none' && stopAt === null);
+  return (
+    mayAct && (
+      <button
+        type="button"
+        className="faults-button"
+        aria-label={words.map.faults}
+        onClick={() => page.actions.openPanel('break')}
+      >
+        <ToolIcon kind="fault" />
+        <span>{words.map.faults}</span>
+      </button>
+    )
+  );
+}
+
+export function MapTools() {
   const words = useMessages();
   const { cannotOpen } = useActions();
   const button = useRef<HTMLButtonElement>(null);
@@ -23,18 +42,20 @@ export function LegendButton() {
   const part = useLazy(isOpen ? loadLegend : null, onMissing);
   return (
     <>
-      <button
-        ref={button}
-        type="button"
-        className="legend-button"
-        data-map-overlay=""
-        aria-label={words.map.legend}
-        title={words.map.legend}
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-      >
-        <span aria-hidden="true">?</span>
-      </button>
+      <div className="map-tools" data-map-overlay="">
+        <FaultsButton />
+        <button
+          ref={button}
+          type="button"
+          className="legend-button"
+          aria-label={words.map.legend}
+          title={words.map.legend}
+          aria-expanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        >
+          <span aria-hidden="true">?</span>
+        </button>
+      </div>
       {isOpen && part && (
         <part.Legend says={part.says} opener={button} onClose={() => setOpen(false)} />
       )}

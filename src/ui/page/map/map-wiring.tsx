@@ -16,7 +16,7 @@ import { autoResetZoom } from './auto-reset-zoom.ts';
 import { useBlocks } from './use-blocks.ts';
 import { useIdle } from './use-idle.ts';
 import { mapModel, previewGroups } from './map-model.ts';
-import { LegendButton, SignsNote } from './map-notes.tsx';
+import { MapTools, SignsNote } from './map-notes.tsx';
 import { stableMapSummary } from './stable-summary.ts';
 import { useMapSurroundings } from './use-map-surroundings.ts';
 import { tapsOn } from './taps.ts';
@@ -167,7 +167,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
       {hasPolicy && policy && <policy.RecentPolicy />}
       <OpenWaitingRoom />
       {state.openingStep === null && <SignsNote />}
-      {state.openingStep === null && <LegendButton />}
+      {state.openingStep === null && <MapTools />}
     </div>
   );
   return (

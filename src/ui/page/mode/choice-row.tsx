@@ -14,7 +14,7 @@ import {
 import { useLazy } from '../../base/lazy.ts';
 import { OptionSelect } from '../../base/option-select.tsx';
 import { fillInSettings } from '../../text/setting-text.ts';
-import { ModeLinks, ModeNumbers } from './mode.tsx';
+import { ModeNumbers, SettingsButton } from './mode.tsx';
 import './choice-row.css';
 
 const BUTTONS_MAX = 4;
@@ -56,15 +56,26 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
             {says?.sliders[sliders.length === 1 ? 'compareShort' : 'open']}
           </button>
         )}
-        {hasModes && <ModeLinks brief={hasViews || sliders.length > 0} />}
+        {hasModes && (
+          <button
+            type="button"
+            className="link only-wide"
+            onClick={() => app.actions.openPanel('cap')}
+          >
+            {words.rule.whatIsCap}
+          </button>
+        )}
       </div>
-      {choices.options.length === 0 ? (
-        <p className="choice-fixed">{gloss}</p>
-      ) : choices.options.length > BUTTONS_MAX ? (
-        <ManyChoices control={choices} label={label} />
-      ) : (
-        <Choices control={choices} label={label} />
-      )}
+      <div className="mode-choice">
+        {choices.options.length === 0 ? (
+          <p className="choice-fixed">{gloss}</p>
+        ) : choices.options.length > BUTTONS_MAX ? (
+          <ManyChoices control={choices} label={label} />
+        ) : (
+          <Choices control={choices} label={label} />
+        )}
+        <SettingsButton iconOnly />
+      </div>
       {hasModes && <ModeNumbers />}
     </div>
   );

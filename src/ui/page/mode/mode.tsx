@@ -5,7 +5,9 @@ import { focusOptions } from '../../../store/run/focus.ts';
 import { MODES } from '../../../engine/index.ts';
 import {
   OPENING_SECOND_MODE,
+  hasLevels,
   hasNumbers,
+  isVoted,
   isTuned,
   currentMode,
 } from '../../../store/run/main-service.ts';
@@ -14,6 +16,8 @@ import { useActions, useApp, useShell, useMessages } from '../../base/context.ts
 import { useLazy } from '../../base/lazy.ts';
 import type { Load } from '../../base/lazy.ts';
 import { levelsInForce } from '../../text/caption-text.ts';
+import type { PanelId } from '../../../store/state/panels.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
 import './mode.css';
 
 const loadFocusSelector: Load<ComponentType> = async () =>
@@ -31,7 +35,10 @@ export function ModeRow() {
   return (
     <div className="mode">
       {!opening && <ModeHeader />}
-      <Toggle modes={opening ? MODES.slice(0, 2) : MODES} />
+      <div className="mode-choice">
+        <Toggle modes={opening ? MODES.slice(0, 2) : MODES} />
+        {!opening && <SettingsButton />}
+      </div>
       <ModeNumbers />
     </div>
   );
@@ -70,25 +77,28 @@ function ModeHeader() {
   );
 }
 
-/** Buttons beside the mode selector that open related panels. `brief` shows only one, to save space. */
-export function ModeLinks({ brief = false }: { readonly brief?: boolean }) {
-  const { rule } = useMessages();
+/** Opens the protocol's settings at the tab that matters most in the current mode. */
+export function SettingsButton({ iconOnly = false }: { readonly iconOnly?: boolean }) {
+  const { settings } = useMessages().rule;
   const { openPanel } = useActions();
-  const isPartitioned = useApp(({ slice }) => slice.groups.length > 1);
+  const mode = useApp(currentMode);
   return (
-    <>
-      {isPartitioned && (
-        <button type="button" className="link only-wide" onClick={() => openPanel('switch')}>
-          {rule.switchNow}
-        </button>
-      )}
-      {!(brief && isPartitioned) && (
-        <button type="button" className="link only-wide" onClick={() => openPanel('cap')}>
-          {rule.whatIsCap}
-        </button>
-      )}
-    </>
+    <button
+      type="button"
+      className="mode-settings"
+      aria-label={settings}
+      title={settings}
+      onClick={() => openPanel(settingsTabFor(mode))}
+    >
+      <ToolIcon kind="sliders" />
+      {!iconOnly && <span>{settings}</span>}
+    </button>
   );
+}
+
+export function settingsTabFor(mode: Mode): PanelId {
+  if (hasLevels(mode)) return 'tunable';
+  return isVoted(mode) ? 'elections' : 'model';
 }
 
 function Toggle({ modes }: { readonly modes: readonly Mode[] }) {

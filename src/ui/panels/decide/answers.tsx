@@ -17,6 +17,7 @@ import { ToolIcon } from '../../base/icons/icons.tsx';
 import { Checkbox, Radio } from '../../base/inputs.tsx';
 import { draft } from './jobs.ts';
 import { DecisionField } from './number-field.tsx';
+import { RemovedSites } from './removed-sites.tsx';
 
 interface Props {
   readonly text: DecideMessages;
@@ -170,6 +171,7 @@ function Sites({ text, file: { sites } }: Props) {
           })}
         </tbody>
       </table>
+      <RemovedSites nameOf={(id) => siteName(text, id)} />
       {sites.length < MOST.sites && (
         <form
           className="decide-add"

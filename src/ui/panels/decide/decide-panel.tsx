@@ -59,7 +59,8 @@ function Decide(props: {
   readonly problems: ProblemMessages;
 }) {
   const { text, says, problems } = props;
-  useState(openAddressed);
+  const { app } = useShell();
+  useState(() => openAddressed(app));
   usePausedRun();
   const isWide = !useBreakpoint('narrow');
   const { file: typed, table: pasted, ticked, problem: unread } = useStore(draft.store);

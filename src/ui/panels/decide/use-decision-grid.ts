@@ -5,6 +5,8 @@ import type { DecisionFile, GridCells } from '../../../engine/internal.ts';
 import type { MeasuredGrid } from '../../../report/decision/text.ts';
 import { encodeDecision, resolveDecision } from '../../../store/jobs/decision-draft.ts';
 import type { Draft } from '../../../store/jobs/decision-draft.ts';
+import { decisionStorageOf } from '../../../store/jobs/decision-storage.ts';
+import type { App } from '../../../store/state/app.ts';
 import { PAGES } from '../../../store/state/destinations.ts';
 import { useShell } from '../../base/context.ts';
 import { draft, gridRuns } from './jobs.ts';
@@ -12,8 +14,9 @@ import { draft, gridRuns } from './jobs.ts';
 /** Debounce in ms between the last keystroke and restarting the simulations. */
 const TYPING_PAUSE = 400;
 
-/** Fills the decision form from the URL's query string, unless the form already has those values. */
-export function openAddressed(): void {
+/** Fills the decision form from the URL's query string, or else with the user's last decision. */
+export function openAddressed(app: App): void {
+  decisionStorageOf(app, draft);
   const value = new URLSearchParams(location.search).get(PAGES.decide);
   if (value && value !== encodeDecision(draft.store.getState().file)) draft.readLink(value);
 }

@@ -8,19 +8,22 @@ import { useEditor } from './context.ts';
 import { refusalText } from '../../text/problem-text.ts';
 import { QuietButton } from '../../base/buttons.tsx';
 import { FileButton } from '../../base/inputs.tsx';
+import { scenarioContent } from '../../../store/work/scenario-content.ts';
+import { useShell } from '../../base/context.ts';
 
 const fileName = (name: unknown): string =>
   `${typeof name === 'string' && /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _-]*$/u.test(name) ? name : 'scenario'}.json`;
 
 export function Documents() {
   const { editor, draft, says: text, tongue: context, problems, refuse } = useEditor();
+  const { work } = useShell().app;
   const reduced = useMemo(() => (problems.length > 0 ? [] : reducedIn(draft)), [draft, problems]);
   const save = () => {
     saveFile(fileName(draft.name), new Blob([draftText(draft)], { type: 'application/json' }));
   };
   const open = async (file: File) => {
     const read = await readDraft(file);
-    if (read.ok) editor.replace(read.draft);
+    if (read.ok) editor.replace(read.draft, work.open(work.add(scenarioContent(read.draft))));
     refuse(read.ok ? null : text.refused({ reason: refusalText(context, read.notice) }));
   };
   return (

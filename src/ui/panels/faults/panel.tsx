@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
 import { Panel } from '../../base/panel/panel.tsx';
-import { useActions, useScreen, useShell } from '../../base/context.ts';
+import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
 import type { FaultSelection } from '../../base/screen.ts';
 import type { FaultMessages } from '../../../i18n/faults/en.ts';
-import { ToggleButton } from '../../base/buttons.tsx';
+import { Button, ToggleButton } from '../../base/buttons.tsx';
 import { ActiveFaults } from './active-faults.tsx';
 import { LinkFaultsSection } from './link-section.tsx';
 import { ReplicaFaultsSection } from './replica-section.tsx';
@@ -13,6 +13,7 @@ import { PhoneFaultsSection } from './phone-section.tsx';
 import { useFaultPanelContext } from './use-fault-panel-context.ts';
 import { useFaultKit } from './use-fault-kit.ts';
 import { StormFaultsSection } from './storm-section.tsx';
+import { currentMode, isVoted } from '../../../store/run/main-service.ts';
 import '../../base/panel/inside.css';
 import './faults-panel.css';
 
@@ -42,6 +43,7 @@ function LoadedFaultsPanel({ says: text }: { readonly says: FaultMessages }) {
   const Section = SECTIONS[aim.part];
   return (
     <Panel title={text.title}>
+      <CrashLeader label={text.crashLeader} />
       <fieldset className="break-parts">
         <legend className="sr-only">{text.partsLabel}</legend>
         {PARTS.map((part) => (
@@ -58,5 +60,24 @@ function LoadedFaultsPanel({ says: text }: { readonly says: FaultMessages }) {
       <ActiveFaults breaking={breaking} />
       <p className="second">{text.means}</p>
     </Panel>
+  );
+}
+
+/** Closes the panel as well, so that the caption can narrate the election. */
+function CrashLeader({ label }: { readonly label: string }) {
+  const actions = useActions();
+  const leader = useApp(({ slice }) => slice.leader);
+  const isRaft = useApp((state) => isVoted(currentMode(state)));
+  const crash = (host: string): void => {
+    actions.openPanel(null);
+    actions.intervene({ kind: 'crash', host });
+    actions.play(true);
+  };
+  return (
+    isRaft && (
+      <Button className="crash-leader" disabled={leader === null} onClick={() => crash(leader!)}>
+        {label}
+      </Button>
+    )
   );
 }

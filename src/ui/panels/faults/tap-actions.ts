@@ -2,7 +2,7 @@
 import { SECOND } from '../../../engine/internal.ts';
 import { setIntervention } from '../../../store/run/fault-settings.ts';
 import type { RunSummary, UntimedIntervention } from '../../../store/state/state.ts';
-import { fibreName } from '../../../i18n/names.ts';
+import { fibreName, personName } from '../../../i18n/names.ts';
 import type { FaultSelection } from '../../base/screen.ts';
 import type { MapAction } from '../../map/picked-button.tsx';
 import { hostIsolation } from './connectivity.ts';
@@ -12,6 +12,7 @@ import type { HostNow } from './use-fault-panel-context.ts';
 import { allFrom, allTo } from '../../text/host-pairs.ts';
 import type { DirectedHostPair } from '../../text/host-pairs.ts';
 
+const MENU_ENTRIES = 8;
 const MILLI = 1000;
 const AHEAD = 2 * SECOND;
 const SLOW_DISK = 200 * MILLI;
@@ -100,17 +101,20 @@ export function linkActions(
 
 /** Menu actions that move a client to another host, as an alternative to dragging its pin. */
 export function clientMoveActions(
-  { tongue: context, slice, act }: TapActionContext,
+  { tongue: context, slice, act, aim }: TapActionContext,
   client: string,
 ): MapAction[] {
   const { says: text, scenario } = context;
   const who = scenario.clients.find(({ id }) => id === client);
   if (!who) return [];
   const uses = slice.faults.moved[client] ?? who.host;
-  return (scenario.services[who.service]?.hosts ?? [])
+  const moves = (scenario.services[who.service]?.hosts ?? [])
     .filter((host) => host !== uses)
     .map((host) => ({
       label: text.phone.moveTo({ place: standsAt(context, client, host).place }),
       act: () => act({ kind: 'move', client, host }),
     }));
+  if (moves.length <= MENU_ENTRIES) return moves;
+  const label = text.more({ thing: personName(context.words, client) });
+  return [...moves.slice(0, MENU_ENTRIES - 1), { label, act: () => aim({ part: 'phone' }) }];
 }

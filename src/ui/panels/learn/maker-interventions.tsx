@@ -9,6 +9,7 @@ import { offeredAmount, isReadOnlyClient } from '../../base/offered.ts';
 import { lessonActionText } from '../../text/lesson-text.ts';
 import { LinkButton, QuietButton } from '../../base/buttons.tsx';
 import type { LessonTextProps } from './kit.ts';
+import { demoOf } from '../../../store/lesson/draft-storage.ts';
 
 const CUTS = 3;
 const PHONES = 2;
@@ -48,6 +49,7 @@ export function MakerInterventions({ tongue: context, material, onChange }: Prop
     const next = { scenario, run: { ...run, interventions }, playhead: until };
     app.actions.showRun(next.run, until);
     app.actions.openPanel('maker');
+    if (interventions.length > 0) demoOf(app, next).save(next);
     onChange(next);
   };
   return (

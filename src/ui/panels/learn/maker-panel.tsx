@@ -3,12 +3,7 @@ import { useStore } from 'zustand';
 import type { Lesson, LessonDraft } from '../../../engine/index.ts';
 import { LESSON_LIMITS } from '../../../engine/index.ts';
 import { fragmentOf } from '../../../store/lesson/links.ts';
-import {
-  lessonDraftOf,
-  interventionGroups,
-  makeLesson,
-  subjectsOf,
-} from '../../../store/lesson/maker.ts';
+import { interventionGroups, makeLesson, subjectsOf } from '../../../store/lesson/maker.ts';
 import type {
   InterventionGroup,
   MadeLesson,
@@ -29,6 +24,7 @@ import { LessonLink } from './lesson-link.tsx';
 import { MakerInterventions } from './maker-interventions.tsx';
 import { MakerTask, ReadingField, MakerTextField } from './maker-fields.tsx';
 import type { LessonMakerProps } from './maker-fields.tsx';
+import { demoOf } from '../../../store/lesson/draft-storage.ts';
 import './learn.css';
 
 export function MakerPanel() {
@@ -64,8 +60,8 @@ function Form({
   const { app } = useShell();
   const { open } = usePlayer();
   const { language } = context;
-  const draftStore = lessonDraftOf(app, material.run);
-  const draft = useStore(draftStore);
+  const demo = demoOf(app, material);
+  const draft = useStore(demo.store);
   const [last, setLast] = useState<{ of: LessonDraft; made: MadeLesson | null } | null>(null);
   useEffect(() => {
     let isWanted = true;
@@ -76,7 +72,7 @@ function Form({
       isWanted = false;
     };
   }, [open, material, draft, language]);
-  const change = draftStore.setState;
+  const change = (fields: Partial<LessonDraft>): void => demo.save(material, fields);
   const makerProps = { tongue: context, material, draft, change, made: last?.made ?? null };
   return (
     <>

@@ -18,7 +18,7 @@ import {
   useCreateTimelineText,
 } from '../../text/time-kit.ts';
 import type { Catalogues } from '../../text/time-kit.ts';
-import { LinkButton } from '../../base/buttons.tsx';
+import { LinkButton, QuietButton } from '../../base/buttons.tsx';
 import { interventionTimes, evenScale, foldedScale, timelineSpan } from './scale.ts';
 import type { Scale } from './scale.ts';
 import { TimeSlider } from './slider.tsx';
@@ -75,7 +75,22 @@ function Timeline() {
       <PolicyChanges />
       <BranchComparison futures={futures} />
       <TimelineInterventions />
+      <StartAgain />
     </Panel>
+  );
+}
+
+function StartAgain() {
+  const { bar } = useMessages();
+  const { openPanel, startAgain } = useActions();
+  const restart = (): void => {
+    openPanel(null);
+    startAgain();
+  };
+  return (
+    <div className="panel-buttons">
+      <QuietButton onClick={restart}>{bar.again}</QuietButton>
+    </div>
   );
 }
 

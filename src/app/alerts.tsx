@@ -1,0 +1,33 @@
+import { useStore } from 'zustand';
+import { useScreen, useShell } from '../ui/base/context.ts';
+import { useLazy } from '../ui/base/lazy.ts';
+import { newerBuild } from './newer-build.ts';
+
+const loadWorkAlerts = () => import('../features/my-work/alerts.tsx');
+const loadBanner = () => import('../kit/banner.tsx');
+
+export function AppAlerts() {
+  const { app, words } = useShell();
+  const hasWorkAlert = useStore(
+    app.work.status,
+    ({ unsaved, conflict }) => unsaved.length > 0 || conflict !== null,
+  );
+  const { reload } = useStore(newerBuild);
+  const isPresenting = useScreen(({ room }) => room);
+  const work = useLazy(hasWorkAlert ? loadWorkAlerts : null);
+  const kit = useLazy(reload && loadBanner);
+  // A reload would lose unsaved work, or interrupt a talk.
+  if (hasWorkAlert) return work && <work.WorkAlerts />;
+  if (!reload || !kit || isPresenting) return null;
+  const run = (): void => {
+    app.save();
+    reload();
+  };
+  return (
+    <kit.Banner
+      message={words.update.ready}
+      action={{ label: words.update.reload, run }}
+      onClose={() => newerBuild.setState({ reload: null })}
+    />
+  );
+}

@@ -1,0 +1,47 @@
+/** Says when work could not be saved, or was saved as a copy. */
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { loadWork } from '../../i18n/catalogues.ts';
+import { Banner } from '../../kit/banner.tsx';
+import type { WorkItem } from '../../store/state/work.ts';
+import { useShell } from '../../ui/base/context.ts';
+import { useLazy } from '../../ui/base/lazy.ts';
+import { exportItem, nameOf } from './export.ts';
+
+const askBeforeLeaving = (event: Event): void => event.preventDefault();
+
+export function WorkAlerts() {
+  const text = useLazy(loadWork);
+  const { status } = useShell().app.work;
+  const { unsaved, conflict } = useStore(status);
+  // A further edit makes a new object, so its warning returns.
+  const [handled, setHandled] = useState<readonly WorkItem[]>([]);
+  const atRisk = unsaved.findLast((item) => !handled.includes(item));
+  useEffect(() => {
+    if (atRisk) addEventListener('beforeunload', askBeforeLeaving);
+    return () => removeEventListener('beforeunload', askBeforeLeaving);
+  }, [atRisk]);
+  if (!text) return null;
+  if (atRisk) {
+    const close = () => setHandled([...handled, atRisk]);
+    const download = (): void => {
+      exportItem(text, atRisk);
+      close();
+    };
+    return (
+      <Banner
+        message={text.full({ name: nameOf(text, atRisk) })}
+        action={{ label: text.download, run: download }}
+        onClose={close}
+      />
+    );
+  }
+  return (
+    conflict && (
+      <Banner
+        message={text.conflict({ name: nameOf(text, conflict) })}
+        onClose={() => status.setState({ conflict: null })}
+      />
+    )
+  );
+}

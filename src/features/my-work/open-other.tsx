@@ -1,0 +1,50 @@
+import { useState } from 'react';
+import { loadPanels } from '../../i18n/catalogues.ts';
+import type { WorkMessages } from '../../i18n/work/en.ts';
+import { Button } from '../../ui/base/buttons.tsx';
+import { useShell } from '../../ui/base/context.ts';
+import { FileButton } from '../../ui/base/inputs.tsx';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { openFile } from './open.ts';
+
+export function OpenOther({ text }: { readonly text: WorkMessages }) {
+  const labels = usePanelChunk(loadPanels)?.system;
+  const { app } = useShell();
+  const [pasted, setPasted] = useState('');
+  const [message, setMessage] = useState<string | null>(null);
+  if (!labels) return null;
+  const read = async (file: File) => {
+    const problem = await openFile(app, file);
+    setMessage(problem && text[problem](file));
+  };
+  return (
+    <form
+      className="work-other"
+      onSubmit={(event) => {
+        event.preventDefault();
+        app.actions.openPanel(null);
+        app.actions.openLink(pasted.trim().replace(/^[^#]*#/, ''));
+      }}
+    >
+      <h3>{text.openOther}</h3>
+      <label className="field">
+        {labels.link}
+        <input
+          type="text"
+          value={pasted}
+          spellCheck={false}
+          autoComplete="off"
+          onChange={({ target }) => setPasted(target.value)}
+        />
+      </label>
+      <Button type="submit" disabled={pasted.trim() === ''}>
+        {labels.open}
+      </Button>
+      <FileButton onFile={read}>{labels.file}</FileButton>
+      {message && <p role="alert">{message}</p>}
+      <p className="second">
+        {labels.fileMeans} {labels.stays}
+      </p>
+    </form>
+  );
+}

@@ -1,0 +1,81 @@
+import { useEffect, useRef, useState } from 'react';
+import { loadWork } from '../../i18n/catalogues.ts';
+import type { WorkItem, WorkLibrary } from '../../store/state/work.ts';
+import { LinkButton, QuietButton } from '../../ui/base/buttons.tsx';
+import { useShell } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { Panel } from '../../ui/base/panel/panel.tsx';
+import { nameOf } from './export.ts';
+import { OpenOther } from './open-other.tsx';
+import { openNew } from './open.ts';
+import { WorkRow } from './row.tsx';
+import './my-work.css';
+
+function useItems(work: WorkLibrary): readonly WorkItem[] {
+  const [items, setItems] = useState(work.list);
+  useEffect(() => {
+    const refresh = () => setItems(work.list());
+    const unsubscribe = work.status.subscribe(refresh);
+    addEventListener('storage', refresh);
+    return () => {
+      unsubscribe();
+      removeEventListener('storage', refresh);
+    };
+  }, [work]);
+  return items;
+}
+
+export function MyWork() {
+  const text = usePanelChunk(loadWork);
+  const { app, words } = useShell();
+  const items = useItems(app.work);
+  const [deleted, setDeleted] = useState<readonly WorkItem[]>([]);
+  const status = useRef<HTMLOutputElement>(null);
+  if (!text) return null;
+  const last = deleted.at(-1);
+  // The pressed button disappears in both cases, so the focus moves to the message.
+  const remove = (item: WorkItem): void => {
+    app.work.remove(item.id);
+    setDeleted([...deleted, item]);
+    status.current?.focus();
+  };
+  const restore = (item: WorkItem): void => {
+    app.work.restore(item);
+    setDeleted(deleted.slice(0, -1));
+    status.current?.focus();
+  };
+  return (
+    <Panel title={text.title}>
+      <div className="my-work">
+        <div>
+          <p className="second">{text.lead}</p>
+          <output ref={status} tabIndex={-1}>
+            {last && (
+              <>
+                {text.deleted({ name: nameOf(text, last) })}{' '}
+                <LinkButton onClick={() => restore(last)}>{words.bar.undo}</LinkButton>
+              </>
+            )}
+          </output>
+          {items.length === 0 ? (
+            <p className="work-empty">{text.empty}</p>
+          ) : (
+            <ul className="plain-list" aria-label={text.title}>
+              {items.map((item) => (
+                <WorkRow key={item.id} text={text} item={item} onDelete={() => remove(item)} />
+              ))}
+            </ul>
+          )}
+          <div className="work-new">
+            {(['topology', 'decision', 'targets'] as const).map((kind) => (
+              <QuietButton key={kind} onClick={() => openNew(app, kind)}>
+                {text.create[kind]}
+              </QuietButton>
+            ))}
+          </div>
+        </div>
+        <OpenOther text={text} />
+      </div>
+    </Panel>
+  );
+}

@@ -1,0 +1,86 @@
+import { useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import type { WorkMessages } from '../../i18n/work/en.ts';
+import type { WorkItem } from '../../store/state/work.ts';
+import { Button, LinkButton } from '../../ui/base/buttons.tsx';
+import { useShell } from '../../ui/base/context.ts';
+import { exportItem, nameOf } from './export.ts';
+import { openItem } from './open.ts';
+import type { OpenProblem } from './open.ts';
+
+const NAME_LENGTH = 80;
+
+function selectAll(input: HTMLInputElement | null): void {
+  input?.focus();
+  input?.select();
+}
+
+export function WorkRow(props: {
+  readonly text: WorkMessages;
+  readonly item: WorkItem;
+  readonly onDelete: () => void;
+}) {
+  const { text, item } = props;
+  const { app, language } = useShell();
+  const isUnsaved = useStore(app.work.status, ({ unsaved }) =>
+    unsaved.some(({ id }) => id === item.id),
+  );
+  const [typed, setTyped] = useState<string | null>(null);
+  const [problem, setProblem] = useState<OpenProblem | null>(null);
+  const renameButton = useRef<HTMLButtonElement>(null);
+  const name = nameOf(text, item);
+  const saved = new Date(item.savedAt).toLocaleString(language === 'hi' ? 'hi-IN' : 'en-IN', {
+    dateStyle: 'medium',
+    timeStyle: 'short',
+  });
+  const labelled = (action: string) => ({ 'aria-label': `${action}: ${name}`, children: action });
+  const endRename = (): void => {
+    setTyped(null);
+    renameButton.current?.focus();
+  };
+  return (
+    <li className="work-row">
+      <div className="work-name">
+        <bdi>{name}</bdi>{' '}
+        <small>
+          {text.kinds[item.kind]} · {isUnsaved ? <b>{text.notSaved}</b> : saved}
+        </small>
+      </div>
+      <div className="work-actions">
+        <Button {...labelled(text.open)} onClick={() => setProblem(openItem(app, item))} />
+        <LinkButton {...labelled(text.rename)} ref={renameButton} onClick={() => setTyped(name)} />
+        <LinkButton {...labelled(text.export)} onClick={() => exportItem(text, item)} />
+        <LinkButton {...labelled(text.delete)} onClick={props.onDelete} />
+      </div>
+      {typed !== null && (
+        <form
+          onSubmit={(event) => {
+            event.preventDefault();
+            app.work.rename(item.id, typed.trim());
+            endRename();
+          }}
+        >
+          <label className="field">
+            {text.name}
+            <input
+              ref={selectAll}
+              value={typed}
+              maxLength={NAME_LENGTH}
+              onChange={({ target }) => setTyped(target.value)}
+              onKeyDown={(event) => {
+                if (event.key !== 'Escape') return;
+                event.stopPropagation();
+                endRename();
+              }}
+            />
+          </label>
+          <div className="work-actions">
+            <Button type="submit">{text.save}</Button>
+            <LinkButton onClick={endRename}>{text.cancel}</LinkButton>
+          </div>
+        </form>
+      )}
+      {problem && <p role="alert">{text[problem]({ name })}</p>}
+    </li>
+  );
+}

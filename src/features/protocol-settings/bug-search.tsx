@@ -1,0 +1,49 @@
+/** A button that searches for a run in which the injected bug causes a failure. Unmounting stops the search. */
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { bugSearchOf } from '../../store/jobs/bug-search.ts';
+import type { InjectedBugName } from '../../store/run/bugs.ts';
+import type { BugMessages } from '../../i18n/bugs/en.ts';
+import { evidenceText } from '../../ui/text/bug-text.ts';
+import { useShell } from '../../ui/base/context.ts';
+import { QuietButton } from '../../ui/base/buttons.tsx';
+
+export function BugSearchControl(props: {
+  readonly says: BugMessages;
+  readonly mistake: InjectedBugName;
+}) {
+  const { says: text, mistake: bug } = props;
+  const { hunt: searchText, promises } = text;
+  const { app, words } = useShell();
+  const search = bugSearchOf(app);
+  const { mistake: sought, runs, broken, failed } = useStore(search.store);
+  useEffect(() => search.stop, [search]);
+  const promiseText = (promise: string): string => promises[promise as keyof typeof promises];
+  const begin = () => {
+    search.begin(bug, {
+      coming: (n, promise) => searchText.coming({ n, what: promiseText(promise) }),
+      now: ({ promise, breach: { evidence } }) =>
+        [
+          searchText.now({ what: promiseText(promise) }),
+          evidence && evidenceText(words, text, evidence),
+        ]
+          .filter(Boolean)
+          .join(' '),
+    });
+  };
+  const searching = sought === bug;
+  return (
+    <div className="mistake-show">
+      <QuietButton onClick={searching ? search.stop : begin}>
+        {searching ? searchText.stop : searchText.show}
+      </QuietButton>
+      {searching && !broken && <p className="second">{searchText.tried({ n: runs })}</p>}
+      {!searching && failed === null && <p className="second">{searchText.means}</p>}
+      {/* Only the result is in the live region, so that screen readers do not announce every attempt. */}
+      <output className="second">
+        {searching && broken && searchText.broken({ n: runs })}
+        {!searching && failed && searchText.failed[failed]}
+      </output>
+    </div>
+  );
+}

@@ -1,0 +1,88 @@
+import { Fragment, useId, useMemo } from 'react';
+import type { ReactNode } from 'react';
+import { enableBugChanges, injectedBugGroups, paxosSetupFor } from '../../store/run/bugs.ts';
+import type { InjectedBugGroup, InjectedBugName } from '../../store/run/bugs.ts';
+import { list } from '../../i18n/format.ts';
+import { loadBugMessages } from '../../i18n/catalogues.ts';
+import type { BugMessages } from '../../i18n/bugs/en.ts';
+import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { BugSearchControl } from './bug-search.tsx';
+import { linkTerms } from '../../ui/base/terms.tsx';
+import './bugs.css';
+
+export function InjectedBugs() {
+  const messages = usePanelChunk(loadBugMessages);
+  const run = useApp((state) => state.run);
+  const groups = useMemo(() => injectedBugGroups(run), [run]);
+  if (!messages) return null;
+  return linkTerms(
+    <>
+      <p>{messages.lead}</p>
+      <p className="second">{messages.striped}</p>
+      {groups.map((group) => (
+        <Group key={group.protocol} says={messages} group={group} />
+      ))}
+    </>,
+  );
+}
+
+interface GroupProps {
+  readonly says: BugMessages;
+  readonly group: InjectedBugGroup;
+}
+
+/** Lists one protocol's injectable bugs. Starts collapsed if the current mode uses another protocol. */
+function Group({ says: messages, group }: GroupProps) {
+  const words = useMessages();
+  const { modes, rule: switchToMode } = group;
+  const title = messages.protocol({
+    name: words.rules[modes[0]!].system,
+    rules: list(
+      modes.map((mode) => words.rules[mode].term),
+      words.and,
+    ),
+  });
+  if (switchToMode === null) return <BugOptions says={messages} group={group} legend={title} />;
+  return (
+    <details className="mistakes-other">
+      <summary>{title}</summary>
+      <p className="second">{messages.otherRule({ rule: words.rules[switchToMode].term })}</p>
+      <BugOptions says={messages} group={group} legend={<span className="sr-only">{title}</span>} />
+    </details>
+  );
+}
+
+function BugOptions({
+  says: messages,
+  group,
+  legend,
+}: GroupProps & { readonly legend: ReactNode }) {
+  const radios = useId();
+  const actions = useActions();
+  const run = useApp((state) => state.run);
+  const { names, on, rule: switchToMode, protocol } = group;
+  const isOn = (name: InjectedBugName | null): boolean => switchToMode === null && on === name;
+  const choose = (name: InjectedBugName | null) => () => {
+    const paxos = paxosSetupFor(run, name);
+    const changes = [...enableBugChanges(run, protocol, name), ...(paxos?.changes ?? [])];
+    actions.tune(changes, paxos?.mode ?? switchToMode ?? undefined);
+  };
+  const option = (name: InjectedBugName | null, title: string, text: string) => (
+    <Fragment key={title}>
+      <label className="mistake">
+        <input type="radio" name={radios} checked={isOn(name)} onChange={choose(name)} />
+        <b>{title}</b>
+        <small>{text}</small>
+      </label>
+      {name !== null && isOn(name) && <BugSearchControl says={messages} mistake={name} />}
+    </Fragment>
+  );
+  return (
+    <fieldset className="mistakes">
+      <legend>{legend}</legend>
+      {switchToMode === null && option(null, messages.sound, messages.soundMeans)}
+      {names.map((name) => option(name, messages.list[name].name, messages.list[name].text))}
+    </fieldset>
+  );
+}

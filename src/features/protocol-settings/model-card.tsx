@@ -1,0 +1,135 @@
+import { useMemo } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { ModelCard, OperationRecord, ServiceModel, DelayRange } from '../../engine/index.ts';
+import { scenarioModelCard } from '../../engine/index.ts';
+import { duration, span } from '../../i18n/format.ts';
+import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
+import { FactTable, TitledTable } from '../../ui/base/facts.tsx';
+import { loadInside } from '../../i18n/catalogues.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { useApp, useMessages } from '../../ui/base/context.ts';
+import { PROTOCOL_UI } from '../../ui/protocols/index.ts';
+import { UpstreamDefaultsSection } from './upstream-defaults.tsx';
+import { linkTerms } from '../../ui/base/terms.tsx';
+import '../../ui/base/panel/inside.css';
+import './model-card.css';
+
+export function ModelLimits() {
+  const inside = usePanelChunk(loadInside);
+  return inside && <Card inside={inside} />;
+}
+
+function Card({ inside }: { readonly inside: InsideMessages }) {
+  const [scenario, operations] = useApp(
+    useShallow((state) => [state.scenario, state.slice.operations]),
+  );
+  const card = useMemo(() => scenarioModelCard(scenario), [scenario]);
+  const words = inside.modelCard;
+  const left = [
+    ...(card.disk ? [] : [words.left.disk]),
+    words.left.processor,
+    words.left.queues,
+    scenario.transport === 'datagram' ? words.left.datagrams : words.left.streams,
+    words.left.clocks,
+    ...(card.fromEpisode ? [words.left.cables] : []),
+  ];
+  return linkTerms(
+    <>
+      <p>{words.lead}</p>
+      <p className="second">
+        {words.scenario}: <b>{scenario.name}</b>
+      </p>
+      <UpstreamDefaultsSection inside={inside} />
+      {card.services.map((service) => (
+        <Service key={service.id} inside={inside} service={service} />
+      ))}
+      <TitledTable
+        caption={words.delays}
+        heads={[words.delay, words.amount, words.source]}
+        rows={delayRows(inside, card, operations)}
+      />
+      {card.hasIndiaCables && <p className="second">{words.india}</p>}
+      <h3>{words.networkLeftOut}</h3>
+      <Points points={left} />
+    </>,
+  );
+}
+
+function Service({
+  inside,
+  service,
+}: {
+  readonly inside: InsideMessages;
+  readonly service: ServiceModel;
+}) {
+  const words = inside.modelCard;
+  const { rules } = useMessages();
+  const { whatRuns, facts } = PROTOCOL_UI[service.protocol]!;
+  const runs = whatRuns(inside, service);
+  return (
+    <section className="model-service">
+      <h3 className="model-name">
+        {words.service({
+          id: service.id,
+          protocol: rules[service.mode].system,
+          copies: service.copies,
+        })}{' '}
+        <small>({rules[service.mode].term})</small>
+      </h3>
+      <h4>{words.executed}</h4>
+      <Points points={runs.executed} />
+      <h4>{words.follows}</h4>
+      <p>{runs.follows}</p>
+      <h4>{words.leftOut}</h4>
+      <Points points={runs.leftOut} />
+      <h4>{words.timeOuts}</h4>
+      <FactTable caption={words.timeOuts} facts={facts(inside, service)} />
+    </section>
+  );
+}
+
+function Points({ points }: { readonly points: readonly string[] }) {
+  return (
+    <ul className="model-points">
+      {points.map((point) => (
+        <li key={point}>{point}</li>
+      ))}
+    </ul>
+  );
+}
+
+function medianLatency(operations: readonly OperationRecord[]): number | null {
+  const times = operations
+    .map(({ invokedAt, finishedAt }) => finishedAt - invokedAt)
+    .toSorted((a, b) => a - b);
+  return times[Math.floor((times.length - 1) / 2)] ?? null;
+}
+
+/** Table rows for each modelled delay and its source, then the run's median read and write latencies. */
+function delayRows(
+  { modelCard: words }: InsideMessages,
+  card: ModelCard,
+  operations: readonly OperationRecord[],
+) {
+  const { rows, sources } = words;
+  const given = card.fromEpisode ? sources.modelled : sources.scenario;
+  const spanText = (one: DelayRange | null): string =>
+    one === null ? words.none : span(one.least, one.most);
+  const answered = operations.filter(({ outcome }) => outcome === 'ok');
+  const measured = (reads: boolean): string => {
+    const middle = medianLatency(answered.filter(({ op }) => (op.f === 'read') === reads));
+    return middle === null ? words.notYet : duration(middle);
+  };
+  const table: readonly (readonly [string, string, string])[] = [
+    [rows.pairs, spanText(card.pairs), card.fromEpisode ? sources.episode : sources.scenario],
+    [rows.cables, spanText(card.cables), given],
+    [rows.access, spanText(card.access), given],
+    [rows.detection, duration(card.detectionDelay), given],
+    [rows.disk, spanText(card.disk), given],
+    [rows.deadline, spanText(card.deadline), given],
+    [rows.loss, card.loss === 0 ? words.none : `${card.loss * 100} %`, given],
+    [rows.paid, measured(false), sources.measured],
+    [rows.checked, measured(true), sources.measured],
+  ];
+  return table.map((cells) => ({ id: cells[0], cells }));
+}

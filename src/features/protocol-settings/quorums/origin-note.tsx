@@ -1,0 +1,20 @@
+/** If a setting overrides the mode's default, shows the override's source and the default value. */
+import type { Tunable } from '../../../store/run/tunable.ts';
+import type { ModeField } from '../../../store/run/tuning.ts';
+import { quorumSettingText } from './tunable-text.ts';
+import { useTunableWords } from '../words.ts';
+
+export function OriginNote({
+  tunable,
+  field,
+}: {
+  readonly tunable: Tunable;
+  readonly field: ModeField;
+}) {
+  const text = useTunableWords();
+  const origin = tunable.origin[field];
+  if (origin === 'rule') return null;
+  const own = quorumSettingText(text, field, tunable.own);
+  const sentences = { hand: text.byHand, service: text.byService, shipped: text.asShipped };
+  return <p className="origin second">{sentences[origin]({ own })}</p>;
+}

@@ -1,0 +1,135 @@
+/** Tunable mode's settings: N, R, W and their consequences. A change replays the run. */
+import { hasPolicy, isSerial } from '../../../engine/internal.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import { hasLevels } from '../../../store/run/main-service.ts';
+import type { MouseEvent } from 'react';
+import type { QuorumAnalysis } from '../../../engine/index.ts';
+import { pushRunEntry } from '../../../store/app/browser-history.ts';
+import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
+import { QuietButton } from '../../../ui/base/buttons.tsx';
+import { QuorumReplicaTiles } from './replicas.tsx';
+import { QuorumFields } from './fields.tsx';
+import { HALF_DONE_WRITE, HALF_DONE_WRITE_NAME } from './pinned.ts';
+import { QuorumPresets } from './presets.tsx';
+import { cutText, quorumOverlapText, allowsSplitBrain } from './tunable-text.ts';
+import { AdvancedQuorumSettings } from './advanced-settings.tsx';
+import { useTuner } from '../../../ui/page/mode/use-tunable.ts';
+import type { Tuner } from '../../../ui/page/mode/use-tunable.ts';
+import { useTunableWords } from '../words.ts';
+import { linkTerms } from '../../../ui/base/terms.tsx';
+import './quorums.css';
+
+export function Quorums() {
+  const text = useTunableWords();
+  const tuner = useTuner();
+  const adapts = useApp(({ scenario }) => hasPolicy(focusOf(scenario).settings));
+  if (tuner === null || !hasLevels(tuner.tunable.rule)) {
+    return <p>{text.locked}</p>;
+  }
+  const { agreement, values } = tuner.tunable;
+  const serial = isSerial(values.write) ? values.write : null;
+  return linkTerms(
+    <div className="tunable">
+      <OtherModeNote tuner={tuner} />
+      <QuorumFields tuner={tuner} />
+      <QuorumReplicaTiles copies={agreement.copies} />
+      <p className="quorum-overlap" aria-live="polite">
+        {serial && !isSerial(values.read) && `${text.serial.writes[serial]} `}
+        {isSerial(values.read) ? text.serial[values.read] : quorumOverlapText(text, agreement)}
+      </p>
+      {adapts && <p className="not-yet">{text.policy}</p>}
+
+      <p className="second">
+        {text.fewest} {text.replays}
+      </p>
+      {serial ? (
+        <p className="not-yet">{text.serial.rounds}</p>
+      ) : (
+        <CounterexampleLink shares={agreement.shared > 0} />
+      )}
+      <QuorumPresets tuner={tuner} />
+      <WhileCut agreement={agreement} />
+      <AdvancedSettings tuner={tuner} />
+    </div>,
+  );
+}
+
+function OtherModeNote({ tuner: { tunable } }: { readonly tuner: Tuner }) {
+  const words = useMessages();
+  const text = useTunableWords();
+  if (tunable.mode === tunable.rule) return null;
+  return <p className="tunable-other">{text.notOn({ rule: words.rules[tunable.mode].term })}</p>;
+}
+
+/** Links to a run showing that overlapping quorums do not guarantee linearizability. */
+function CounterexampleLink({ shares }: { readonly shares: boolean }) {
+  const text = useTunableWords();
+  const actions = useActions();
+  const here = useApp(({ scenario }) => scenario.name === HALF_DONE_WRITE_NAME);
+  const follow = (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    // If the counterexample is already open, add no history entry, so Back still leads to the previous run.
+    if (!here) pushRunEntry(`#${HALF_DONE_WRITE}`);
+    actions.openPanel(null);
+    actions.openLink(HALF_DONE_WRITE, text.watch);
+  };
+  return (
+    <p className="not-yet">
+      {shares ? text.notYet : text.notEven}{' '}
+      <a href={`#${HALF_DONE_WRITE}`} onClick={follow}>
+        {text.seeRun}
+      </a>{' '}
+      <small>{text.comeBack}</small>
+    </p>
+  );
+}
+
+function WhileCut({ agreement }: { readonly agreement: QuorumAnalysis }) {
+  const words = useMessages();
+  const text = useTunableWords();
+  const { cuts, copies, write, read } = agreement;
+  return (
+    <>
+      {' '}
+      <h3>
+        {text.whileCut} <small>({text.noticed})</small>
+      </h3>
+      {cuts.length === 0 ? (
+        <p>{text.tooFew({ write: write.need, read: read.need })}</p>
+      ) : (
+        <ul className="cut-lines">
+          {cuts.map((cut) => (
+            <li key={cut.id}>{cutText(words, text, cut, copies.length)}</li>
+          ))}
+        </ul>
+      )}
+      <p className="second">
+        {text.payNeedsBoth} {allowsSplitBrain(agreement) && text.storiesPart}
+      </p>
+    </>
+  );
+}
+
+/** Less common settings, collapsed so that the read and write quorums and their effects come first. */
+function AdvancedSettings({ tuner }: { readonly tuner: Tuner }) {
+  const text = useTunableWords();
+  const { origin, patience, copiesByHand } = tuner.tunable;
+  const untouched = !patience.byHand && !copiesByHand && !Object.values(origin).includes('hand');
+  return (
+    <>
+      {' '}
+      <details className="tunable-rest">
+        <summary>
+          <b>{text.upkeep}</b>
+        </summary>
+        <AdvancedQuorumSettings tuner={tuner} />
+      </details>
+      <div className="panel-buttons">
+        <QuietButton disabled={untouched} onClick={tuner.reset}>
+          {text.reset}
+        </QuietButton>
+      </div>
+    </>
+  );
+}

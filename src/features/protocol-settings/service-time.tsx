@@ -1,0 +1,108 @@
+import { useMemo } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { Run } from '../../engine/index.ts';
+import { mainServiceOf } from '../../store/run/main-service.ts';
+import type { CityMessages } from '../../i18n/city/en.ts';
+import { loadCity } from '../../i18n/catalogues.ts';
+import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { QuietButton } from '../../ui/base/buttons.tsx';
+import { Radio } from '../../ui/base/inputs.tsx';
+import { placeName } from '../../i18n/names.ts';
+import { linkTerms } from '../../ui/base/terms.tsx';
+
+/**
+ * Choices for a host's processing time per message, in µs. With 200 clients, a host keeps up at 300 µs and is
+ * overloaded at 1000 µs.
+ */
+const SERVICE_TIMES = [0, 300, 1000] as const;
+
+export function ServiceTime() {
+  const text = usePanelChunk(loadCity)?.crowd;
+  if (!text) return null;
+  return linkTerms(
+    <>
+      <p className="second">{text.lead}</p>
+      <ServiceTimeChoice says={text} />
+      <Overload says={text} />
+    </>,
+  );
+}
+
+type CrowdText = CityMessages['crowd'];
+
+/**
+ * The number that the user set at `path`, if any. Reads the run's settings, because the scenario is stale until the run
+ * is replayed.
+ */
+function chosen({ settings }: Run, path: string): number | undefined {
+  const value = settings.findLast((setting) => setting.path === path)?.value;
+  return typeof value === 'number' ? value : undefined;
+}
+
+function ServiceTimeChoice({ says: text }: { readonly says: CrowdText }) {
+  const actions = useActions();
+  const [service, now] = useApp(
+    useShallow(({ run, scenario }) => {
+      const { id, settings } = mainServiceOf(scenario);
+      const micros = chosen(run, `services.${id}.serviceMicros`) ?? settings.serviceMicros ?? 0;
+      return [id, micros] as const;
+    }),
+  );
+  const works = SERVICE_TIMES.some((each) => each === now)
+    ? SERVICE_TIMES
+    : [...SERVICE_TIMES, now];
+  return (
+    <fieldset className="choices">
+      <legend>{text.work}</legend>
+      {works.map((micros) => (
+        <Radio
+          key={micros}
+          name="crowd-work"
+          checked={micros === now}
+          onChange={() => actions.refit(`services.${service}.serviceMicros`, micros)}
+        >
+          {micros === 0 ? text.noTime : text.workFor({ millis: String(micros / 1000) })}
+        </Radio>
+      ))}
+      <p className="second">{text.workMeans}</p>
+    </fieldset>
+  );
+}
+
+function Overload({ says: text }: { readonly says: CrowdText }) {
+  const words = useMessages();
+  const actions = useActions();
+  const [operations, queues, hosts] = useApp(
+    useShallow(({ slice, scenario }) => [slice.operations, slice.meters.queues, scenario.hosts]),
+  );
+  const refused = useMemo(
+    () => operations.filter(({ outcome, why }) => outcome === 'failed' && why === 'overload'),
+    [operations],
+  );
+  const longest = queues.reduce((most, n, i) => (n > (queues[most] ?? 0) ? i : most), 0);
+  const waits = queues[longest] ?? 0;
+  return (
+    <section>
+      <h3>{text.soFar}</h3>
+      <p>{text.overload({ n: refused.length, of: operations.length })}</p>
+      <p className="second">
+        {waits === 0
+          ? text.noQueue
+          : text.waiting({ place: placeName(words, hosts[longest]?.site ?? ''), n: waits })}
+      </p>
+      {refused.length > 0 && (
+        <QuietButton
+          onClick={() =>
+            actions.openPanel(
+              'operations',
+              refused.map(({ id }) => id),
+            )
+          }
+        >
+          {text.show}
+        </QuietButton>
+      )}
+    </section>
+  );
+}

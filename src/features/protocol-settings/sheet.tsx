@@ -1,0 +1,62 @@
+import { useId } from 'react';
+import { loadTunable } from '../../i18n/catalogues.ts';
+import { Tabs } from '../../kit/tabs.tsx';
+import { slidersOf } from '../../store/run/choices.ts';
+import { useApp, useShell } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { Panel } from '../../ui/base/panel/panel.tsx';
+import { InjectedBugs } from './bugs.tsx';
+import { ModelLimits } from './model-card.tsx';
+import { Quorums } from './quorums/quorums.tsx';
+import { ServiceTime } from './service-time.tsx';
+import { SwitchMode } from './switch-mode.tsx';
+import { SystemSettings } from './system-settings.tsx';
+import { Timeouts } from './timeouts.tsx';
+import { TunableWords } from './words.ts';
+import './sheet.css';
+
+/** The keys are released panel ids. */
+const TABS = {
+  sliders: SystemSettings,
+  tunable: Quorums,
+  elections: Timeouts,
+  crowd: ServiceTime,
+  switch: SwitchMode,
+  mistakes: InjectedBugs,
+  model: ModelLimits,
+};
+const TAB_IDS = Object.keys(TABS) as (keyof typeof TABS)[];
+
+export function ProtocolSettings() {
+  const text = usePanelChunk(loadTunable);
+  const { app, words, system } = useShell();
+  const id = useId();
+  const panel = useApp((state) => state.panel);
+  const scenario = useApp((state) => state.scenario);
+  const isOpening = useApp((state) => state.openingStep !== null);
+  if (!text) return null;
+  const hasSliders = system !== undefined && slidersOf(system.record, scenario).length > 0;
+  // The opening is scripted, so there is nothing to set in it.
+  const tabs = TAB_IDS.filter((tab) =>
+    isOpening ? tab === 'model' : tab !== 'sliders' || hasSliders,
+  );
+  const selected = tabs.find((tab) => tab === panel) ?? tabs[0]!;
+  const View = TABS[selected];
+  return (
+    <TunableWords value={text}>
+      <Panel title={words.rule.settings}>
+        <Tabs
+          className="settings-tabs"
+          label={words.rule.settings}
+          controls={id}
+          names={tabs.map((tab) => text.tabs[tab])}
+          selected={tabs.indexOf(selected)}
+          onSelect={(index) => app.actions.openPanel(tabs[index]!)}
+        />
+        <div id={id} role="tabpanel" aria-label={text.tabs[selected]}>
+          <View />
+        </div>
+      </Panel>
+    </TunableWords>
+  );
+}

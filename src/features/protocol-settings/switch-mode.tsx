@@ -1,0 +1,51 @@
+/** Switches the consistency mode mid-run, whereas the main mode selector replays the whole run. */
+import type { Mode } from '../../engine/index.ts';
+import { fitsPolicy, serialLevelIn } from '../../engine/internal.ts';
+import { MODES } from '../../engine/index.ts';
+import { mainServiceOf, currentMode } from '../../store/run/main-service.ts';
+import { MODE_SWITCH_TEXT } from '../../i18n/protocols/mode-switch.ts';
+import { loadFaultMessages } from '../../i18n/catalogues.ts';
+import { ModeIcon } from '../../ui/base/icons/icons.tsx';
+import { useActions, useApp, useShell, useMessages } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { RowButton } from '../../ui/base/buttons.tsx';
+import { linkTerms } from '../../ui/base/terms.tsx';
+import './switch-mode.css';
+
+export function SwitchMode() {
+  const { rules } = useMessages();
+  const { language } = useShell();
+  const text = usePanelChunk(loadFaultMessages)?.switchNow;
+  const actions = useActions();
+  const now = useApp(currentMode);
+  const { id: service, settings } = mainServiceOf(useApp((state) => state.scenario));
+  if (!text) return null;
+  const obstacleTo = (mode: Mode): string | null => {
+    if (serialLevelIn(settings, mode)) return text.notSerial;
+    return fitsPolicy(settings, mode) ? null : text.notWithPolicy;
+  };
+  const choose = (mode: Mode) => {
+    actions.openPanel(null);
+    actions.intervene({ kind: 'switch', service, mode });
+  };
+  return linkTerms(
+    <>
+      <p>{text.lead}</p>
+      {MODES.filter((mode) => mode !== now).map((mode) => (
+        <RowButton
+          key={mode}
+          className="switch-to"
+          disabled={obstacleTo(mode) !== null}
+          onClick={() => choose(mode)}
+        >
+          <ModeIcon mode={mode} />
+          <span>
+            <b>{text.to({ rule: rules[mode].term })}</b>
+            <small>{obstacleTo(mode) ?? MODE_SWITCH_TEXT[mode]?.[language]}</small>
+          </span>
+        </RowButton>
+      ))}
+      <p className="second">{text.other}</p>
+    </>,
+  );
+}

@@ -1,0 +1,69 @@
+import { useId, useMemo } from 'react';
+import { slidersOf } from '../../store/run/choices.ts';
+import type { Control } from '../../store/run/choices.ts';
+import { loadControls } from '../../i18n/catalogues.ts';
+import type { ControlMessages } from '../../i18n/controls/en.ts';
+import { compareOptions } from '../../ui/base/compare-modes.ts';
+import { useApp, useShell } from '../../ui/base/context.ts';
+import { choose, labelOf, systemMessage, useOptionInForce } from '../../ui/base/controls.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { LinkButton } from '../../ui/base/buttons.tsx';
+import './system-settings.css';
+
+export function SystemSettings() {
+  const says = usePanelChunk(loadControls)?.sliders;
+  const record = useShell().system?.record;
+  const scenario = useApp((state) => state.scenario);
+  const sliders = useMemo(() => (record ? slidersOf(record, scenario) : []), [record, scenario]);
+  return (
+    says && (
+      <>
+        <p>{says.lead}</p>
+        {sliders.map((slider) => (
+          <Slider key={slider.slider} says={says} control={slider} />
+        ))}
+      </>
+    )
+  );
+}
+
+function Slider(props: { readonly says: ControlMessages['sliders']; readonly control: Control }) {
+  const { says, control } = props;
+  const shell = useShell();
+  const { app, page = app } = shell;
+  const group = useId();
+  const chosen = useOptionInForce(control);
+  const title = systemMessage(shell, `slider.${control.slider}`) ?? control.slider;
+  return (
+    <fieldset className="slider-steps">
+      <legend>{title}</legend>
+      {control.options.map((option) => {
+        const { name, gloss } = labelOf(shell, control, option);
+        return (
+          <label key={option.id}>
+            <input
+              type="radio"
+              name={group}
+              checked={option === chosen}
+              onChange={() => choose(app, control, option)}
+            />
+            <span>
+              {name} {gloss && <small>{gloss}</small>}
+            </span>
+          </label>
+        );
+      })}
+      {page === app && (
+        <LinkButton
+          aria-label={`${says.compare}: ${title}`}
+          onClick={() => {
+            app.actions.openPanel(null);
+            compareOptions(app, control);
+          }}
+        >
+          {says.compare}
+        </LinkButton>
+      )}
+    </fieldset>
+  );
+}

@@ -1,0 +1,132 @@
+/** Compares the simulator's defaults with etcd's and Cassandra's, and offers to switch to the real defaults. */
+import { useMemo } from 'react';
+import { compareDefaults, shippedChange } from '../../store/run/as-shipped.ts';
+import type { Original } from '../../engine/index.ts';
+import type { DefaultsComparison } from '../../store/run/as-shipped.ts';
+import { isAsShipped } from '../../engine/index.ts';
+import { agreesOnBlocks } from '../../engine/internal.ts';
+import { list } from '../../i18n/format.ts';
+import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
+import type { InternalsPanelProps } from '../../ui/panels/internals-panel.tsx';
+import { PROTOCOL_UI } from '../../ui/protocols/index.ts';
+import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
+import { Button } from '../../ui/base/buttons.tsx';
+
+export function UpstreamDefaultsSection({ inside }: InternalsPanelProps) {
+  const words = inside.asShipped;
+  const actions = useActions();
+  const run = useApp((state) => state.run);
+  // The guided intro's run cannot be changed, so the button is hidden during the intro.
+  const opening = useApp((state) => state.openingStep !== null);
+  const beside = useMemo(() => compareDefaults(run), [run]);
+  const on = isAsShipped(run);
+  // Hide this section for blockchain protocols, as there are no real-world defaults to compare them with.
+  if (!on && beside.every(({ ours }) => agreesOnBlocks(ours.model.mode))) return null;
+  return (
+    <section className="originals">
+      <h3>{words.title}</h3>
+      <output>{on ? <b>{words.on}</b> : words.lead}</output>
+      {!opening && (
+        <p className="originals-set">
+          <Button onClick={() => actions.tune([shippedChange(!on)])}>
+            {on ? words.back : words.set}
+          </Button>
+          <small>{words.replays}</small>
+        </p>
+      )}
+      {beside.map((each) => (
+        <Service key={each.service} inside={inside} beside={each} on={on} />
+      ))}
+    </section>
+  );
+}
+
+interface Row {
+  readonly original: Original;
+  readonly ours: string | undefined;
+  readonly shipped: string | undefined;
+}
+
+/** Lists the settings whose simulator default differs from the real system's. Omits those that the scenario sets. */
+function rowsOf(
+  inside: InsideMessages,
+  { ours, shipped, originals }: DefaultsComparison,
+): readonly Row[] {
+  const { values } = PROTOCOL_UI[ours.model.protocol]!;
+  const [here, there] = [values(inside, ours, 'ours'), values(inside, shipped, 'shipped')];
+  return originals
+    .map((original) => ({ original, ours: here[original.id], shipped: there[original.id] }))
+    .filter((row) => row.ours !== row.shipped);
+}
+
+function Service(props: {
+  readonly inside: InsideMessages;
+  readonly beside: DefaultsComparison;
+  readonly on: boolean;
+}) {
+  const { inside, beside, on } = props;
+  const { and } = useMessages();
+  const words = inside.asShipped;
+  const rows = rowsOf(inside, beside);
+  const names = beside.kept.map((id) => `“${words.names[id]}”`);
+  return (
+    <>
+      {rows.length === 0 ? (
+        <p>{words.none}</p>
+      ) : (
+        <Table words={words} of={beside.service} rows={rows} on={on} />
+      )}
+      {names.length > 0 && <p className="second">{words.kept({ names: list(names, and) })}</p>}
+    </>
+  );
+}
+
+function Table(props: {
+  readonly words: InsideMessages['asShipped'];
+  readonly of: string;
+  readonly rows: readonly Row[];
+  readonly on: boolean;
+}) {
+  const { words, of, rows, on } = props;
+  const whose = new Set(rows.map(({ original }) => original.whose));
+  const [first] = whose;
+  const head = (name: string, runs: boolean): string => (runs ? words.now({ name }) : name);
+  return (
+    <table>
+      <caption className="sr-only">{`${words.title}: ${of}`}</caption>
+      <thead>
+        <tr>
+          <th scope="col">{words.what}</th>
+          <th scope="col">{head(words.ours, !on)}</th>
+          <th scope="col">
+            {head(whose.size === 1 && first ? words.whose[first] : words.shipped, on)}
+          </th>
+        </tr>
+      </thead>
+      {(['this', 'others', 'nobody'] as const).map((who) => {
+        const flattering = rows.filter(({ original }) => original.flatters === who);
+        return (
+          flattering.length > 0 && (
+            <tbody key={who}>
+              <tr>
+                <th scope="rowgroup" colSpan={3}>
+                  {words.flatters[who]}
+                </th>
+              </tr>
+              {flattering.map(({ original, ours, shipped }) => (
+                <tr key={original.id}>
+                  <th scope="row">{words.names[original.id]}</th>
+                  <td>{ours}</td>
+                  <td>
+                    {shipped} {whose.size > 1 && <small>{words.whose[original.whose]}</small>}
+                    {original.sets === null && <small>{words.toldOnly}</small>}
+                  </td>
+                </tr>
+              ))}
+            </tbody>
+          )
+        );
+      })}
+    </table>
+  );
+}

@@ -1,0 +1,10 @@
+import { createContext, useContext } from 'react';
+import type { TunableMessages } from '../../i18n/tunable/en.ts';
+
+export const TunableWords = createContext<TunableMessages | null>(null);
+
+export function useTunableWords(): TunableMessages {
+  const text = useContext(TunableWords);
+  if (!text) throw new Error('no sentences around this part of the protocol settings');
+  return text;
+}

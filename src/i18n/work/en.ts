@@ -1,0 +1,37 @@
+export const en = {
+  title: 'My work',
+  lead: 'What you make is saved as you type, in this browser only. Export a file to keep it elsewhere.',
+  empty:
+    'Nothing yet. Your topologies, system files, decisions, targets and demos will be listed here.',
+  kinds: {
+    topology: 'Topology',
+    system: 'System file',
+    decision: 'Decision',
+    targets: 'Targets',
+    demo: 'Demo',
+  },
+  create: { topology: 'New topology', decision: 'New decision', targets: 'New targets' },
+  open: 'Open',
+  rename: 'Rename',
+  export: 'Export',
+  delete: 'Delete',
+  name: 'Name',
+  save: 'Save',
+  cancel: 'Cancel',
+  copy: (p: { name: string }) => `${p.name} (copy)`,
+  deleted: (p: { name: string }) => `Deleted “${p.name}”.`,
+  bringBack: (p: { name: string }) => `Bring back ${p.name}`,
+  notSaved: 'Not saved',
+  unreadable: (p: { name: string }) =>
+    `“${p.name}” cannot be opened: it is damaged, too large, or from a newer version.`,
+  noRun: (p: { name: string }) =>
+    `The run of “${p.name}” was not saved with it. Open that run’s link to go on, or export the texts.`,
+  full: (p: { name: string }) =>
+    `“${p.name}” is not saved: this browser’s storage is full or blocked.`,
+  download: 'Download the file',
+  conflict: (p: { name: string }) =>
+    `Another tab changed this too. Both versions are in My work; this one is “${p.name}”.`,
+  openOther: 'Open a link or a file',
+};
+
+export type WorkMessages = typeof en;

@@ -1,0 +1,36 @@
+import type { WorkMessages } from './en.ts';
+
+export const hiLatn: WorkMessages = {
+  title: 'Mera kaam',
+  lead: 'Aap jo banate hain, woh saath-saath save hota hai, sirf isi browser mein. Kahin aur rakhna ho, toh file export kijiye.',
+  empty:
+    'Abhi kuch nahi hai. Aapki topologies, system files, faisle, targets aur demos yahan dikhenge.',
+  kinds: {
+    topology: 'Topology',
+    system: 'System file',
+    decision: 'Faisla',
+    targets: 'Targets',
+    demo: 'Demo',
+  },
+  create: { topology: 'Nayi topology', decision: 'Naya faisla', targets: 'Naye targets' },
+  open: 'Kholiye',
+  rename: 'Naam badaliye',
+  export: 'Export',
+  delete: 'Hataiye',
+  name: 'Naam',
+  save: 'Save kijiye',
+  cancel: 'Rehne dijiye',
+  copy: (p) => `${p.name} (copy)`,
+  deleted: (p) => `“${p.name}” ko hata diya.`,
+  bringBack: (p) => `${p.name} ko wapas laaiye`,
+  notSaved: 'Save nahi hua',
+  unreadable: (p) =>
+    `“${p.name}” nahi khul saka: file kharab hai, bahut badi hai, ya naye version ki hai.`,
+  noRun: (p) =>
+    `“${p.name}” ke saath uska run save nahi hua tha. Aage badhne ke liye us run ka link kholiye, ya text export kijiye.`,
+  full: (p) => `“${p.name}” save nahi hua: is browser ki storage bhari hai ya band hai.`,
+  download: 'File download kijiye',
+  conflict: (p) =>
+    `Ise doosre tab mein bhi badla gaya hai. Dono version “Mera kaam” mein hain; is wale ka naam “${p.name}” hai.`,
+  openOther: 'Link ya file kholiye',
+};

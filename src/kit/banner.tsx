@@ -1,0 +1,26 @@
+import { useMessages } from '../ui/base/context.ts';
+import { ToolIcon } from '../ui/base/icons/icons.tsx';
+import './banner.css';
+
+/** A message about the app as a whole. Unlike a toast, it stays until the user answers it. */
+export function Banner(props: {
+  readonly message: string;
+  readonly action?: { readonly label: string; readonly run: () => void };
+  readonly onClose: () => void;
+}) {
+  const { buttons } = useMessages();
+  const { message, action, onClose } = props;
+  return (
+    <div className="app-banner" role="alert">
+      <p>{message}</p>
+      {action && (
+        <button type="button" className="button" onClick={action.run}>
+          {action.label}
+        </button>
+      )}
+      <button type="button" className="tool" aria-label={buttons.close} onClick={onClose}>
+        <ToolIcon kind="close" />
+      </button>
+    </div>
+  );
+}

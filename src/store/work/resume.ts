@@ -1,0 +1,16 @@
+/** The item that each form returns to. With the app's storage that is the tab's own, or else the last of any tab. */
+import type { App } from '../state/app.ts';
+import type { Storage } from '../state/storage.ts';
+import type { WorkItem } from '../state/work.ts';
+import { orNull } from './library.ts';
+
+type Form = 'editor' | 'decision' | 'targets' | 'demo';
+
+export function setResumed(storage: Storage, form: Form, id: string | null): void {
+  orNull(() => storage.setItem(`cap-local-open-${form}`, id ?? ''));
+}
+
+export function resumedItem({ storage, work }: App, form: Form): WorkItem | undefined {
+  const id = orNull(() => storage.getItem(`cap-local-open-${form}`));
+  return id ? work.list().find((item) => item.id === id) : undefined;
+}

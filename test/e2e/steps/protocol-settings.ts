@@ -1,0 +1,9 @@
+import type { Locator, Page } from '@playwright/test';
+import { en as words } from '../../../src/i18n/en.ts';
+import { en as text } from '../../../src/i18n/tunable/en.ts';
+
+export async function openSettings(page: Page, tab: keyof typeof text.tabs): Promise<Locator> {
+  await page.getByRole('button', { name: words.rule.settings }).click();
+  await page.getByRole('tab', { name: text.tabs[tab] }).click();
+  return page.getByRole('dialog', { name: words.rule.settings });
+}
