@@ -40,7 +40,7 @@ for (const [language, tag] of LANGUAGES) {
 }
 
 const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<void>])[] = [
-  ['the More menu', (page) => openMenu({ page })],
+  ['Settings', (page) => openMenu({ page })],
   ['the Open dialog', (page) => openFromMenu({ page }, 'Open a link or a file')],
   [
     'the quorum settings',
@@ -135,6 +135,7 @@ for (const [language, tag] of [
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await openRun(page, runOf('ap'), 6_000_000);
       await openMenu({ page });
+      await page.locator('.language-menu summary').click();
       await page.getByRole('button', { name: language }).click();
       await expect(page.locator('html')).not.toHaveAttribute('lang', 'en');
       const found = await axeViolations(page);

@@ -74,8 +74,7 @@ if (HAS_SECOND_LOOPBACK) {
           ).join();
         };
       });
-      await page.goto(`${own}?learn`);
-      await page.getByRole('button', { name: 'For my class' }).click();
+      await page.goto(`${own}?teach`);
       await page.getByRole('button', { name: 'Print the handout' }).click();
       await expect(page.locator('body')).toHaveAttribute('data-printed', `${network},${network}`);
     }));

@@ -126,9 +126,7 @@ test('in presenter view, the side-by-side comparison has no small text and nothi
   page,
 }) => {
   const visit = await compared(page);
-  const { more } = visit.words.bar;
-  await on.button(visit, more).click();
-  await page.getByRole('button', { name: new RegExp(`^${visit.words.doors.room}`) }).click();
+  await on.present(visit);
   await expect(page.locator('html[data-room]')).toHaveCount(1);
   await page.keyboard.press('1');
   await pay(visit, 'asha', 400).click();
@@ -156,7 +154,7 @@ test('presenter view uses large type for the site names and for the headline tha
   page,
 }) => {
   const visit = await compared(page);
-  await on.openFromMenu(visit, visit.words.doors.room);
+  await on.present(visit);
   await expect(page.locator('html[data-room]')).toHaveCount(1);
   await pay(visit, 'asha', 400).click();
   const headline = page.getByText(/Fastest: AP \([\d.]+\sms\)$/);

@@ -30,7 +30,7 @@ test('the consistency-level advisor prints a two-page report, and the CLI reprod
     () => (window.print = () => void (document.body.dataset['printed'] = '')),
   );
   await page.goto('./?playground');
-  await on.destination({ page }, CATALOGUES.en.navigation.decide).click();
+  await on.goTo({ page }, 'decide');
   await paste(page, 'Source\tPune\tSingapore\r\nPune\t\t52\r\nSingapore\t54\t\r\n');
   await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
   await expect(page.getByRole('columnheader', { name: 'Singapore cut off' })).toBeVisible();

@@ -7,7 +7,7 @@ test('a timeline event moved with its slider keeps its new time after a reload @
   page,
 }) => {
   await page.goto('./?systems');
-  await page.getByRole('dialog').getByRole('button', { name: 'Monsoon in Mumbai' }).click();
+  await page.getByRole('main').getByRole('button', { name: 'Monsoon in Mumbai' }).click();
   const open = page.getByRole('button', { name: 'Decisions' });
   await open.click();
   const slider = page.getByRole('slider', { name: 'Time: Switch orders to AP' });
@@ -36,7 +36,7 @@ test('on a small screen, clicking a cell in the network comparison table opens t
   page,
 }) => {
   await page.goto('./?systems');
-  await page.getByRole('dialog').getByRole('button', { name: 'What if the network' }).click();
+  await page.getByRole('main').getByRole('button', { name: 'What if the network' }).click();
   await page.getByRole('region').getByRole('button', { name: 'What if the network' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Compare all' }).click();
   const cell = page.getByRole('button', { name: /^4G, AP, storm\. Payment/ });

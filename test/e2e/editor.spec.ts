@@ -243,16 +243,16 @@ test('by keyboard alone, the user can move a site, remove a host and run the sce
   }).toPass();
 });
 
-test('in the editor, a half-typed name is kept when Escape closes the panel, and the draft survives a reload', async ({
+test('in the editor, a half-typed name is kept when the browser’s Back leaves the page, and the draft survives a reload', async ({
   page,
 }) => {
-  await openFreePlay(page);
+  await openFreePlay(page, './?playground');
   const editor = await openEditor(page);
   const cuts = await unfold(page, editor, 'cuts');
   await press(page, button(cuts, en.add.cut));
   const name = item(cuts, en.things.cuts({ name: 'Nariman Point' })).getByLabel(en.name);
   await name.fill('the-tip');
-  await page.keyboard.press('Escape');
+  await page.goBack();
   await expect(editor).toHaveCount(0);
   await reloadFreePlay(page);
   const again = await openEditor(page);

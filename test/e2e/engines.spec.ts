@@ -55,7 +55,7 @@ for (const name of PROVE ? Object.keys(BROWSERS) : ['Chromium']) {
         const hash = replayed(run, 6_000_000).traceHash();
         // Retry, since an early click may hit a pre-rendered button that gets replaced, and the panel loads lazily.
         await expect(async () => {
-          if ((await browser.textOf('dialog')) === '') await browser.press('More');
+          if ((await browser.textOf('dialog')) === '') await browser.press('Settings');
           await browser.press('About this run');
           expect(await browser.textOf('dialog .code')).toBe(hash);
         }).toPass({ timeout: 60_000 });

@@ -291,6 +291,8 @@ test.describe('layout at every screen and font size', () => {
       await page.goto('about:blank');
       await openRun(page, BROKEN, 6_000_000);
       for (const panel of Object.keys(PANELS) as PanelId[]) {
+        // These two open only in a lesson.
+        if (panel === 'parts' || panel === 'cells') continue;
         await openPanel(page, panel);
         found.push(...(await atEverySize(page, panel)));
         await openPanel(page, null);

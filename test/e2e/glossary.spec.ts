@@ -6,7 +6,7 @@ test('a glossary term opens its entry, from which an example run can be opened @
   page,
 }) => {
   await page.goto('/?glossary=quorum');
-  const panel = page.getByRole('dialog', { name: 'Glossary' });
+  const panel = page.getByRole('main', { name: 'Glossary' });
   await expect(page).toHaveURL(/\?glossary=quorum#1\./);
   await page.reload();
   const link = panel.getByRole('link', { name: 'partition', exact: true });

@@ -4,6 +4,7 @@ import { check as commandCheck } from '../../src/cli/check.ts';
 import type { Mode } from '../../src/engine/index.ts';
 import { runText } from '../../src/history-io/run-histories.ts';
 import type { WrittenFormat } from '../../src/history-io/write.ts';
+import { en as share } from '../../src/i18n/share/en.ts';
 import {
   expectHash,
   fragmentOf,
@@ -44,7 +45,7 @@ test('a history file dropped on the page gets a result per history, with a proof
   const run = runOf('ap');
   await openRun(page, run, MOMENT);
   await drop(page, 'three.jsonl', [line('good', 1), line('stale', 0), '{"id":"half"'].join('\n'));
-  const panel = page.getByRole('dialog', { name: says.title });
+  const panel = page.getByRole('main', { name: says.title });
   await waitForVerdicts(panel);
   await expect(panel).toContainText(says.headline({ ok: 1, violated: 1, unknown: 0, broken: 1 }));
 
@@ -149,9 +150,10 @@ for (const [mode, format] of [
       'data-grade',
       mode === 'ap' ? 'bad' : 'good',
     );
-    const panel = await openHistories(page);
+    await page.getByRole('button', { name: 'Share' }).click();
+    await page.getByText(share.keep.title).click();
     const downloads = page.waitForEvent('download');
-    await panel.getByRole('button', { name: says.save[format] }).click();
+    await page.getByRole('button', { name: share.keep[format] }).click();
     const download = await downloads;
     expect(download.suggestedFilename()).toBe(`mumbai-seed-7.${format}`);
     const path = info.outputPath(download.suggestedFilename());
@@ -161,6 +163,7 @@ for (const [mode, format] of [
 
     const found = await commandCheck([path]);
     expect(typeof found === 'string' ? null : found.code).toBe(mode === 'ap' ? 1 : 0);
+    const panel = await openHistories(page);
     await check(panel, download.suggestedFilename(), text);
     const verdict = says.verdicts[mode === 'ap' ? 'violated' : 'ok'];
     await expect(panel.getByText(verdict)).toBeVisible();

@@ -7,6 +7,7 @@ import { axeViolations, expectAccessible } from './steps/axe.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
 import { openPanel } from './steps/open-panel.ts';
+import { goTo } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
@@ -80,9 +81,9 @@ test('the lesson on pending payments can be completed using the ARIA roles and n
   const found: string[] = [];
   const look = async (): Promise<void> => void found.push(...(await axeViolations(page)));
   await page.goto('/?learn');
-  await text(page, 'All lessons').click();
+  await button(page, 'Start here').waitFor();
   await look();
-  await button(page, '5. Pending').click();
+  await button(page, '5 Pending').click();
   await button(page, 'Asha: pay ₹200').click();
   await expect(page.getByRole('region', { name: /^Asha/ }).getByRole('status')).toContainText(
     'Pending',
@@ -105,7 +106,7 @@ test('the lesson on pending payments can be completed using the ARIA roles and n
   await expect(page.getByRole('main')).toContainText('Cut once her payment has reached BKC');
   await button(page, 'Skip').click();
   await expect(page.getByRole('main')).toContainText('do not pay again');
-  for (const panel of ['parts', 'card', 'interview', 'hall'] as const) {
+  for (const panel of ['parts', 'cap', 'interview', 'teach'] as const) {
     await openPanel(page, panel);
     await look();
   }
@@ -117,8 +118,8 @@ test('a lesson authored in the page can be played from its share link on a phone
   browser,
 }) => {
   await page.goto('/?learn');
-  await button(page, 'Close').click();
-  await button(page, 'More').waitFor();
+  await goTo({ page }, 'playground');
+  await button(page, 'Side by side').waitFor();
   await page.keyboard.press('1');
   await expect(page.getByRole('button', { name: /: Refuses/ }).first()).toBeVisible();
   await page
@@ -128,8 +129,8 @@ test('a lesson authored in the page can be played from its share link on a phone
   await expect(page.getByRole('region', { name: /^Ravi/ }).getByRole('status')).toContainText(
     'Paid',
   );
-  await button(page, 'Share').click();
-  await button(page, 'Ask something with it').click();
+  await goTo({ page }, 'teach');
+  await button(page, 'Make one from this run').click();
   await page.getByLabel('Ask before this').last().check();
   await page.getByLabel('Set a task').check();
   await expect(text(page, 'Paid: right in this run')).toBeVisible();
@@ -161,11 +162,10 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     test.slow();
     const { hall, lessons } = await loadLearn(language);
     await presetLanguage(page, language, true);
-    await page.goto('/?learn');
+    await page.goto('/?teach');
     await page.evaluate(() => {
       window.print = () => document.body.setAttribute('data-printed', '');
     });
-    await button(page, hall.title).click();
     for (const n of [20, 45]) {
       await page.getByLabel(hall.minutes({ n })).check();
       for (const [name, pages] of [

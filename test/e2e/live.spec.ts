@@ -224,8 +224,7 @@ for (const { id } of LANGUAGE_CHOICES) {
   }) => {
     const visit = await on.visit(page, id);
     await partitioned(visit);
-    await on.openMenu(visit, id);
-    await on.rowOf(visit, visit.words.doors.room).click();
+    await on.present(visit);
     await expect(page.locator('html[data-room]')).toHaveCount(1);
     const look = async () => [
       ...(await axeViolations(page)),

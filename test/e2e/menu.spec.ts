@@ -2,16 +2,15 @@ import type { Page } from '@playwright/test';
 import { en as editor } from '../../src/i18n/editor/en.ts';
 import { en as lanes } from '../../src/i18n/compare/en.ts';
 import { openFreePlay, openRun, runOf, waitForFreePlay } from './run-by-link.ts';
-import { openMenu } from './steps/page.ts';
-import { unfoldBar } from './steps/page.ts';
+import { goTo, openMenu, unfoldBar } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const beside = (page: Page) => page.getByRole('region', { name: lanes.title });
-const own = (page: Page) => page.getByRole('dialog', { name: editor.title });
+const own = (page: Page) => page.getByRole('main', { name: editor.title });
 
-test('the side-by-side view opens from the bar and the editor in two clicks @touch @prove', async ({
+test('the side-by-side view opens from the bar and the editor from Tools @touch @prove', async ({
   page,
 }) => {
   await page.goto('./');
@@ -22,19 +21,15 @@ test('the side-by-side view opens from the bar and the editor in two clicks @tou
   await expect(beside(page)).toBeVisible();
   await page.goBack();
   await expect(beside(page)).toHaveCount(0);
-  await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('button', { name: /^Own system/ }).click();
+  await goTo({ page }, 'editor');
   await expect(own(page)).toBeVisible();
   await page.goBack();
   await expect(own(page)).toHaveCount(0);
-  await expect(page.getByRole('dialog')).toHaveCount(1);
-  await page.goBack();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
   await page.keyboard.press('o');
   await expect(own(page)).toBeVisible();
 });
 
-test('the More menu has no horizontal scroll on a small phone, and its last row is reachable @prove', async ({
+test('Settings has no horizontal scroll on a small phone, and its last row is reachable @prove', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
@@ -64,8 +59,7 @@ test('the editor’s error for a rejected file is visible without scrolling @pro
   page,
 }) => {
   await openFreePlay(page);
-  await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('button', { name: /^Own system/ }).click();
+  await goTo({ page }, 'editor');
   const file = { name: 'absurd.json', mimeType: 'application/json', buffer: Buffer.from('{"x":1') };
   await own(page).getByLabel(editor.open).setInputFiles(file);
   await expect(own(page).getByText(/^This file was not opened\./)).toBeInViewport({ ratio: 1 });

@@ -134,7 +134,7 @@ test.describe('on a 360x640 touch screen', () => {
   }) => {
     const visit = await on.freePlay(page);
     const { bar } = words;
-    for (const name of [bar.pause, bar.share, bar.more]) {
+    for (const name of [bar.pause, bar.share, bar.settings]) {
       await expect(on.button(visit, name)).toBeInViewport({ ratio: 1 });
     }
     await on.unfoldBar(visit);
@@ -233,6 +233,7 @@ test('presenter view enlarges the text without causing overflow @prove', async (
   const board = page.locator('.map-board-name').first();
   const before = [await sizeOf(on.caption({ page })), await sizeOf(board)];
   await page.getByRole('button', { name: words.doors.room, exact: true }).click();
+  await on.button({ page }, 'Start on the projector').click();
   await expect(page.locator('html[data-room]')).toHaveCount(1);
   await fastForwardTo(page, 'refused');
   await expect(page.locator('.map-counter')).toBeVisible();
@@ -247,13 +248,13 @@ test('presenter view enlarges the text without causing overflow @prove', async (
   const side = page.locator('.side');
   const over = () => side.evaluate((all) => all.scrollHeight - all.clientHeight);
   expect(await over()).toBeLessThan(2);
-  await on.button({ page }, words.bar.more).click();
-  const more = on.panel({ page });
-  const row = more.locator('.panel-row').first();
+  await on.button({ page }, words.bar.settings).click();
+  const settings = on.panel({ page });
+  const row = settings.locator('.panel-row').first();
   const [title, text, print] = [
-    await sizeOf(more.getByRole('heading', { level: 2 })),
+    await sizeOf(settings.getByRole('heading', { level: 2 })),
     await sizeOf(row),
-    await sizeOf(row.locator('small')),
+    await sizeOf(settings.locator('small')),
   ];
   expect(title).toBeGreaterThan(text);
   expect(text).toBeGreaterThan(print);

@@ -25,8 +25,7 @@ const go = (page: Page, name: string): Promise<void> => on.destination({ page },
 const titled = (page: Page, ...parts: string[]): Promise<void> =>
   expect(page).toHaveTitle([...parts, words.app.name].join(' · '));
 const sign = (page: Page, host: string) => page.locator(`.map-sign[data-host="${host}"]`).first();
-const startLesson = (page: Page): Promise<void> =>
-  on.panel({ page }).locator('.panel-row').first().click();
+const startLesson = (page: Page): Promise<void> => page.locator('.lessons-start button').click();
 const openTrains = (page: Page, language: Language = 'en'): Promise<void> =>
   on.rowOf({ page }, TRAINS[language].name).click();
 
@@ -43,18 +42,18 @@ for (const [language, width, height] of [
 ] as const) {
   const { navigation: names, bar, buttons } = CATALOGUES[language];
   /** How to reach each screen. All but the guided intro start from the playground. */
-  const places: Readonly<Record<string, (page: Page) => Promise<void>>> = {
+  const places: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
     'the guided intro': (page) => expect(on.button({ page }, buttons.skip)).toBeVisible(),
     'the playground': waitForFreePlay,
-    'the case study gallery': (page) => go(page, names.systems),
-    'the lesson list': (page) => go(page, names.learn),
+    'the case study gallery': (page) => on.goTo({ page }, 'systems'),
+    'the lesson list': (page) => on.goTo({ page }, 'learn'),
     'a lesson': async (page) => {
-      await go(page, names.learn);
+      await on.goTo({ page }, 'learn');
       await startLesson(page);
       await expect(page.locator('.lesson-caption')).toBeVisible();
     },
     'a case study': async (page) => {
-      await go(page, names.systems);
+      await on.goTo({ page }, 'systems');
       await openTrains(page, language);
       await titled(page, TRAINS[language].name, names.systems);
     },
@@ -63,11 +62,11 @@ for (const [language, width, height] of [
       await on.button({ page }, bar.beside).click();
       await expect(page.locator('.lanes')).toBeVisible();
     },
-    'the More menu': (page) => on.openMenu({ page }, language),
+    Settings: (page) => on.openMenu({ page }, language),
   };
 
   for (const [place, reach] of Object.entries(places)) {
-    test(`one click reaches the India map, case studies or lessons (from ${place}, ${language}, ${width} px) @prove`, async ({
+    test(`the header leads to the playground, case studies or lessons (from ${place}, ${language}, ${width} px) @prove`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
@@ -77,16 +76,17 @@ for (const [language, width, height] of [
       await expect(page).not.toHaveTitle(words.app.name);
       const header = page.getByRole('banner');
       expect(await header.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
-      for (const name of [names.systems, names.learn]) {
+      for (const target of ['systems', 'learn'] as const) {
+        const name = names[target];
         const before = await page.title();
-        await expect(on.destination({ page }, name)).toBeInViewport({ ratio: 1 });
-        await go(page, name);
-        await expect(page.getByRole('dialog', { name })).toBeVisible();
+        await on.goTo({ page }, target);
+        await expect(page.getByRole('main', { name })).toBeVisible();
         await titled(page, name);
         if (before === (await page.title())) continue;
         await page.goBack();
         await expect(page).toHaveTitle(before);
       }
+      await on.goTo({ page }, 'playground');
       const india = on.destination({ page }, names.india).first();
       await expect(india).toBeInViewport({ ratio: 1 });
       await india.click();
@@ -137,15 +137,18 @@ test('the browser’s Back button returns from a case study to the gallery @prov
 }) => {
   await page.goto('./');
   await expect(on.button({ page }, words.buttons.skip)).toBeVisible();
+  await go(page, nav.playground);
   await go(page, nav.india);
   await expect(sign(page, 'delhi')).toBeVisible();
   await go(page, nav.systems);
   await openTrains(page);
   await expect(on.button({ page }, gallery.ofSystem(trains))).toBeVisible();
   await page.goBack();
-  await expect(page.getByRole('dialog', { name: nav.systems })).toBeVisible();
+  await expect(page.getByRole('main', { name: nav.systems })).toBeVisible();
   await page.goBack();
   await expect(sign(page, 'delhi')).toBeVisible();
+  await page.goBack();
+  await titled(page, nav.mumbai, nav.playground);
   await page.goBack();
   await expect(on.button({ page }, words.buttons.skip)).toBeVisible();
 });
@@ -167,7 +170,7 @@ test('Back in a lesson goes to the previous step, even after a reload @prove', a
   await page.goBack();
   await expect(page.locator('.lesson-caption')).toHaveText(first!);
   await page.goBack();
-  await expect(page.getByRole('dialog', { name: nav.learn })).toBeVisible();
+  await expect(page.getByRole('main', { name: nav.learn })).toBeVisible();
   await expect(page.locator('.lesson')).toHaveCount(0);
 });
 
@@ -185,26 +188,13 @@ test('switching maps keeps the consistency mode and traffic level @prove', async
   expect((await readShareLink(page)).link.run).toEqual(runOf('ap', { settings }));
 });
 
-test('a gallery tile draws its case study’s map as soon as it scrolls into view, without waiting for a simulation @prove', async ({
-  page,
-}) => {
+test('the gallery jumps to a topic, and opens the scripted partitions @prove', async ({ page }) => {
   await openFreePlay(page, './?playground');
-  // Silence all workers, so that no preview ever runs.
-  await page.evaluate(() => (Worker.prototype.postMessage = () => undefined));
   await go(page, nav.systems);
-  const cards = page.locator('.gallery-card');
-  await expect(cards.first()).toBeVisible();
-  await expect(cards.first().locator('.gallery-board text').nth(2)).toBeVisible();
-  await expect(cards.last().locator('svg')).toHaveCount(0);
   const { name: topic } = gallery.topics.operations;
   await page.getByRole('navigation', { name: gallery.goToTopic }).getByText(topic).click();
   await expect(page.getByRole('heading', { name: topic })).toBeFocused();
   await expect(page.getByRole('heading', { name: topic })).toBeInViewport();
-  for (const card of await cards.all()) {
-    await card.scrollIntoViewIfNeeded();
-    await expect(card.locator('.gallery-board text').first()).toBeVisible();
-  }
-  await page.reload();
   for (const name of ['mumbai-island-cut', 'india-dc-cut']) {
     await go(page, nav.systems);
     await on.rowOf({ page }, gallery.scenarios[name]!.name).click();
@@ -212,7 +202,7 @@ test('a gallery tile draws its case study’s map as soon as it scrolls into vie
   }
 });
 
-test('opening the More menu does not move the timeline @prove', async ({ page }) => {
+test('opening Settings does not move the timeline @prove', async ({ page }) => {
   await page.goto('./?playground');
   const line = page.locator('.time-edge');
   await expect(line).toBeVisible();

@@ -34,8 +34,7 @@ test('a second visit works offline, including lazy-loaded modes and languages', 
   // Switching mode lazy-loads the rest of the engine.
   await on.modeRadioLabel(visit, 'ap').click();
   await expect(on.modeRadioLabel(visit, 'ap').getByRole('radio')).toBeChecked();
-  await on.openMenu(visit);
-  await page.getByRole('button', { name: 'हिन्दी', exact: true }).click();
+  await on.chooseLanguage(visit, 'hi');
   await expect(page.locator('html')).toHaveAttribute('lang', 'hi');
   await expect(on.button(visit, hi.bar.share)).toBeAttached();
 });

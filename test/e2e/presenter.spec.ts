@@ -2,7 +2,6 @@ import type { Locator, Page } from '@playwright/test';
 import { stopsOf } from '../../src/store/lesson/talks.ts';
 import { loadLearn } from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
-import type { Language } from '../../src/i18n/load.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import { CATALOGUES } from './steps/languages.ts';
@@ -35,6 +34,7 @@ test('a presentation remote steps forward and back through the guided intro', as
   await on.visit(page);
   await fastForwardTo(page, 'end');
   await page.getByRole('button', { name: words.doors.room, exact: true }).click();
+  await on.button({ page }, 'Start on the projector').click();
   await expect(page.locator('html[data-room]')).toHaveAttribute('data-theme', 'light');
   // Entering presenter view restarts the guided intro from its first step.
   const stage = page.locator('main.stage');
@@ -59,8 +59,7 @@ test('outside the guided intro, a presentation remote steps forward and back thr
   page,
 }) => {
   await on.freePlay(page);
-  await on.button({ page }, words.bar.more).click();
-  await page.getByRole('button', { name: new RegExp(`^${words.doors.room}`) }).click();
+  await on.present({ page });
   await expect(page.locator('html[data-room]')).toHaveCount(1);
   // No later event exists yet, so PageDown only shows a caption that says what the demo will do next.
   await page.keyboard.press('PageDown');
@@ -106,12 +105,12 @@ test('the 20-minute presentation can be run from start to end with a presentatio
   const { hall, card, bet, lesson: text } = await loadLearn('en');
   const stops = stopsOf(20);
   const intro = page.getByRole('dialog', { name: hall.intro });
-  const end = page.getByRole('dialog', { name: card.title });
+  const end = page.getByRole('main', { name: card.title });
   const isAt = (n: number) =>
     expect(page.locator('.lesson-where')).toContainText(`· ${text.where({ n, of: stops.length })}`);
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto('/?learn');
-  await page.getByRole('button', { name: hall.title }).click();
+  await page.goto('/?teach');
+  await page.getByLabel(hall.minutes({ n: 20 })).check();
   await page.getByRole('button', { name: hall.start }).click();
   for (const key of ['PageUp', null]) {
     for (const line of [...Object.values(card.letters).flat(), hall.begin])
@@ -192,14 +191,10 @@ for (const viewport of [
       page,
     }) => {
       await on.freePlay(page);
-      let language: Language = 'en';
-      for (const { id, name } of LANGUAGE_CHOICES) {
-        await on.openMenu({ page }, language);
-        await on.button({ page }, name).click();
+      for (const { id } of LANGUAGE_CHOICES) {
+        await on.chooseLanguage({ page }, id);
         await expect(page.locator('html')).toHaveAttribute('lang', id);
-        await page.keyboard.press('Escape');
-        language = id;
-        const visit = { page, words: CATALOGUES[id], language };
+        const visit = { page, words: CATALOGUES[id], language: id };
         await page.keyboard.press('PageDown');
         await expect(on.button(visit, visit.words.buttons.next)).toBeVisible();
         const bar = page.locator('footer').getByRole('button').filter({ visible: true });

@@ -50,7 +50,7 @@ test('in Chromium, the single-file build works without network requests @prove',
   await expect(page).toHaveURL(/\?systems#1\./);
   expect(asked.filter((url) => !/^(data|blob):/.test(url))).toEqual([address]);
   await page.reload();
-  await expect(page.getByRole('dialog', { name: words.navigation.systems })).toBeVisible();
+  await expect(page.getByRole('main', { name: words.navigation.systems })).toBeVisible();
 });
 
 async function throughFirefox(): Promise<void> {

@@ -89,7 +89,7 @@ for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
     const next = page.getByRole('button', { name: /^Next: / });
 
     await page.goto('./?systems');
-    await page.getByRole('dialog').getByRole('button', { name: text['name']! }).click();
+    await page.getByRole('main').getByRole('button', { name: text['name']! }).click();
     await expect(
       story.getByRole('button', { name: says.ofSystem({ name: text['name']! }) }),
     ).toBeVisible();

@@ -267,8 +267,8 @@ test('in presenter view, each caption names the compared run that it describes',
   step('1');
   step('q');
   house.until(({ slice }) => (slice.operations[0]?.outcome ?? null) !== null);
-  click('More');
-  fireEvent.click(await find.button(/^Show it to a room/));
+  fireEvent.click(get.link('Teach'));
+  fireEvent.click(await find.button('Start on the projector'));
   const leave = await find.button(room.leave);
   step('PageUp');
   await screen.findByText(/^CP: Asha’s request times out/);

@@ -61,7 +61,7 @@ it('the gallery of case studies opens by keyboard and loads the chosen one', asy
   const house = await renderApp({ free: true });
   screen.getByRole('link', { name: 'Systems' }).focus();
   await user.keyboard('{Enter}');
-  const gallery = await find.dialog(says.title);
+  const gallery = await find.page(says.title);
   get.button(new RegExp(trains['name']!), gallery).focus();
   await user.keyboard('{Enter}');
   house.untilScenario('trains');

@@ -41,7 +41,7 @@ describe('the glossary', () => {
   it('opens from the Learn panel and filters by name, alternative spelling and definition', async () => {
     const { app, run } = await openPage();
     await run(() => app.actions.openPanel('learn'));
-    await run(() => get.button(/^Glossary/).click());
+    await run(() => get.link('Glossary').click());
     expect(listed()).toHaveLength(GLOSSARY_TERMS.length);
     const filter = (value: string): string[] => {
       change(screen.getByRole('searchbox', { name: says.filter }), value);
@@ -102,7 +102,7 @@ describe('a glossary term in the UI', () => {
         expect.arrayContaining(['availability', 'consistency', 'latency']),
       );
       await run(() => app.actions.openPanel('cap'));
-      const panel = screen.getByRole('dialog');
+      const panel = screen.getByRole('main');
       const links = linksIn(panel);
       expect(links).toEqual(expect.arrayContaining(['cp', 'ap']));
       expect(links).toEqual([...new Set(links)]);
@@ -114,7 +114,7 @@ describe('a glossary term in the UI', () => {
     const { house, app, run } = await openPage();
     const { interview } = await loadLearn('en');
     await run(() => app.actions.openPanel('interview'));
-    const panel = screen.getByRole('dialog');
+    const panel = screen.getByRole('main');
     await run(() => {
       for (const button of within(panel).getAllByText(interview.ours)) button.click();
     });

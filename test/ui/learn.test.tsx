@@ -22,12 +22,12 @@ describe('the beginner’s sequence of lessons', () => {
     await start(second);
     await start(third, lastStepOf(third), 20);
     act(() => app.actions.openPanel('learn'));
-    fireEvent.click(await screen.findByText('All lessons'));
+    expect(await find.page('Learn')).toHaveTextContent('1 of 3 finished');
     const ticked = screen.getAllByRole('button', { name: /^Finished/ });
     expect(ticked.map(({ textContent }) => /\d+/.exec(textContent)?.[0])).toEqual(['1']);
     const afterReload = new Finished(app.storage);
     expect(BEGINNER_PATH.map((lesson) => afterReload.has(lesson))).toEqual([true, false, false]);
-    click(/^Start here.*1 of 3 finished/);
+    click(/^Start here/);
     await settle();
     expect(now()).toMatchObject({ lesson: second, step: 0 });
   });

@@ -98,7 +98,7 @@ describe('a lesson’s prediction question', () => {
     house.settle();
     expect(house.state().run.interventions).toHaveLength(3);
     click('Leave lesson');
-    await find.button('More');
+    await find.button('Side by side');
     expect(house.state()).toMatchObject({ lesson: null, stopAt: null });
   });
 });
@@ -361,8 +361,8 @@ it('the lesson editor adds and removes scripted actions, such as a partition or 
 
 it('PageDown visits every lesson step of the 10-minute classroom talk in order', async () => {
   const { house, now, settle } = await renderLessonApp();
-  act(() => house.actions.openPanel('hall'));
-  fireEvent.click(await screen.findByLabelText('10 min'));
+  act(() => house.actions.openPanel('teach'));
+  fireEvent.click(await screen.findByLabelText(/^10 min/));
   click('Start on the projector');
   await settle();
   await settle();
@@ -378,7 +378,7 @@ it('PageDown visits every lesson step of the 10-minute classroom talk in order',
     await settle();
   }
   expect([...seen]).toEqual(stopsOf(10).map(({ lesson, step }) => `${lesson.id} ${step}`));
-  const card = await find.dialog('C, A, P on one card');
+  const card = await find.page('CAP explained');
   const linked = [...card.querySelectorAll('.learn-chose button')];
   const named = Object.keys((await loadLearn('en')).card.chose);
   expect(linked).toHaveLength(named.filter((name) => BUILT_IN_NAMES.includes(name)).length);

@@ -310,7 +310,7 @@ describe('the guided intro’s closing screen', () => {
 
   it.each([
     ['Open the playground', async (house: RenderedApp) => expect(house.state().panel).toBeNull()],
-    ['Test my own system', () => expect(find.dialog('Own system')).resolves.toBeVisible()],
+    ['Test my own system', () => expect(find.page('Build a topology')).resolves.toBeVisible()],
   ])(
     'a button that opens another part of the app also ends the intro: “%s”',
     async (door, then) => {
@@ -324,11 +324,12 @@ describe('the guided intro’s closing screen', () => {
     },
   );
 
-  it('the “Show it to a room” button restarts the guided intro in presenter view', async () => {
+  it('the “Show it to a room” button leads to Teach, which restarts the guided intro in presenter view', async () => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');
     click('Show it to a room');
+    fireEvent.click(await find.button('Start on the projector'));
     const leave = await find.button('Stop presenting');
     expect(house.state()).toMatchObject({ openingStep: 'hello', led: true, sound: true });
     fireEvent.click(leave);

@@ -1,6 +1,6 @@
 import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { PANELS, descriptorOf } from '../../src/store/state/panels.ts';
+import { PANELS } from '../../src/store/state/panels.ts';
 import { PANEL_KEYS } from '../../src/ui/base/commands.ts';
 import { loadPanelComponent } from '../../src/app/views.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
@@ -13,9 +13,8 @@ describe('the panel registry', () => {
     expect(await loadPanelComponent(id)).toBeTypeOf('function');
   });
 
-  it('every menu item has a panel, and every panel with a keyboard shortcut has a menu item', () => {
+  it('every label has a panel, and every panel with a keyboard shortcut has a label', () => {
     expect(ids).toEqual(expect.arrayContaining(Object.keys(PANEL_LABELS)));
-    for (const id of ids) if (descriptorOf(id).place) expect(PANEL_LABELS).toHaveProperty(id);
     for (const [, panel] of PANEL_KEYS) expect(PANEL_LABELS).toHaveProperty(panel);
   });
 });

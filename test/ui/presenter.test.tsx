@@ -109,7 +109,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
   it('PageDown closes an open panel that cannot scroll any further', async () => {
     const house = await renderApp({ free: true });
     await enter(house);
-    click('More');
+    click('Settings');
     await screen.findByRole('dialog');
     press('PageDown');
     expect(house.state().panel).toBeNull();

@@ -21,7 +21,9 @@ it('a scenario with a faster-than-light network link gets a warning but still ru
   );
   house.until(({ scenario }) => scenario.name === draft.name);
   const said = await screen.findByText(/takes at least 5\.6.ms one way in fibre; is it 15.ms\?/);
-  expect(said).toHaveTextContent(/^Mumbai–Delhi, 1,1\d\d.km, .* “Own system” marks it, and 1 more/);
+  expect(said).toHaveTextContent(
+    /^Mumbai–Delhi, 1,1\d\d.km, .* “Build a topology” marks it, and 1 more/,
+  );
 
   const panel = await openEditorPanel(house);
   expect(within(panel).getByText(en.runs)).toBeVisible();

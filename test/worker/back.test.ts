@@ -4,18 +4,23 @@ import { renderHook } from '@testing-library/react';
 import { createElement } from 'react';
 import type { ReactNode } from 'react';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { isPage, pageBehind } from '../../src/store/state/destinations.ts';
+import type { PagePanel } from '../../src/store/state/destinations.ts';
 import type { PanelId } from '../../src/store/state/panels.ts';
 import type { AppPorts } from '../../src/store/app/ports.ts';
 import type { ShellContext } from '../../src/ui/base/context.ts';
 
 /** Fake app state. `shown` stands for the run and time that are saved in the URL. */
 const page = { shown: '', panel: null as string | null };
-let listeners: ((now: typeof page, before: typeof page) => void)[] = [];
+const derived = { page: null as PagePanel | null };
+const stateNow = () => ({ ...page, ...derived });
+let listeners: ((now: object, before: object) => void)[] = [];
 
 function change(next: Partial<typeof page>): void {
-  const before = { ...page };
+  const before = stateNow();
   Object.assign(page, next);
-  for (const listener of listeners) listener(page, before);
+  derived.page = pageBehind(page.panel as PanelId | null, derived.page);
+  for (const listener of listeners) listener(stateNow(), before);
 }
 const OPENING = 'opening';
 
@@ -25,7 +30,7 @@ vi.mock('../../src/store/app/create-app.ts', () => ({
     // Starts a new entry in the browser's history, as the real app does when the user opens another case study.
     turn: () => address.turn?.(),
     store: {
-      getState: () => ({ ...page, openingStep: null }),
+      getState: () => ({ ...stateNow(), openingStep: null }),
       subscribe: (listener: (typeof listeners)[0]) => listeners.push(listener),
     },
     actions: {
@@ -89,7 +94,7 @@ async function load() {
   const { useBack } = await import('../../src/ui/base/panel/use-back.ts');
   const { Shell } = await import('../../src/ui/base/context.ts');
   const { PanelStackContext } = await import('../../src/ui/base/panel/panel-stack.ts');
-  page.panel = null;
+  change({ panel: null });
   const app = createBrowserApp();
   const shell = { app } as ShellContext;
   let before: readonly PanelId[] = [];
@@ -106,8 +111,9 @@ async function load() {
       app.save();
     },
     /** Opens a panel and returns a function that closes it as the user would. */
-    open: (panel: PanelId = 'more', led: readonly PanelId[] = []) => {
+    open: (panel: PanelId = 'settings', led: readonly PanelId[] = []) => {
       change({ panel });
+      if (isPage(panel)) return () => change({ panel: null });
       before = led;
       const { unmount } = renderHook(useBack, { wrapper });
       return () => {
@@ -136,22 +142,22 @@ beforeAll(() => {
 test('the browser’s Back closes nested panels one at a time, and Forward reopens them', async () => {
   const { play, open } = await load();
   play('1');
-  open('more');
-  open('keys', ['more']);
+  open('settings');
+  open('keys', ['settings']);
   expect(at).toBe(2);
   go(-1);
-  expect(page.panel).toBe('more');
-  open('more');
+  expect(page.panel).toBe('settings');
+  open('settings');
   go(-1);
   expect([page.panel, page.shown, at]).toEqual([null, '1', 0]);
   go(1);
-  expect(page.panel).toBe('more');
-  open('more');
+  expect(page.panel).toBe('settings');
+  open('settings');
   flushNavigation();
   go(1);
   expect(page.panel).toBe('keys');
   // Closing a nested panel from the UI, instead of with Back, pops its history entry and its parent panel's.
-  open('keys', ['more'])();
+  open('keys', ['settings'])();
   flushNavigation();
   expect([at, page.panel]).toEqual([0, null]);
 });
@@ -190,7 +196,7 @@ test('with panels open over a side-by-side comparison, the browser’s Back clos
   play('1');
   enterOverlay('beside', { close });
   open('learn');
-  open('card', ['learn']);
+  open('share');
   expect(at).toBe(3);
   go(-1);
   expect(page.panel).toBe('learn');
@@ -255,7 +261,7 @@ test('when a panel opens while the previous panel’s `history.back()` is still 
   open()();
   const close = open();
   flushNavigation();
-  expect(page.panel).toBe('more');
+  expect(page.panel).toBe('settings');
   close();
   flushNavigation();
   expect([page.panel, at]).toEqual([null, 0]);

@@ -84,7 +84,7 @@ export const PICTURES: readonly Picture[] = [
     draw: (text) => (
       <>
         <CutLink x={113} y={40} />
-        <Line d="M170 40H274" />
+        <Line d="M191 40H274" />
         <Servers x={58} count={1} tone="group-1" />
         <Servers x={170} count={2} />
         <Servers x={274} count={3} />

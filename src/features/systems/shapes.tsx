@@ -105,7 +105,7 @@ export function Cross({ x, y = MIDDLE, tone = 'cut' }: Placed) {
 export function CutLink({ x, y = MIDDLE }: Placed) {
   return (
     <>
-      <Line d={`M${x - 42} ${y}h84`} tone="cut" dashed />
+      <Line d={`M${x - 38} ${y}h76`} tone="cut" dashed />
       <Cross x={x} y={y} />
     </>
   );

@@ -58,11 +58,7 @@ export function SystemsPage() {
           title={text.topics[topic].name}
           hint={text.topics[topic].gloss}
         >
-          <ul
-            className="plain-list page-cards gallery"
-            data-topic={topic}
-            aria-labelledby={headingId(topic)}
-          >
+          <ul className="page-cards gallery" data-topic={topic} aria-labelledby={headingId(topic)}>
             {names.map((name) => (
               <li key={name}>
                 <SystemCard name={name} text={text} systems={systems} />

@@ -111,7 +111,13 @@ function Notes({
       <ReachNote address={address} />
       {printed && <Handout tongue={context} talk={isTalk ? of : 0} stops={stops} asked={printed} />}
       <p className="second">{text.before}</p>
-      {isTalk && !isPresenting && <Sheet tongue={context} talk={of} />}
+      {/* Folded, because the notes hold the answers and this page may already be on the projector. */}
+      {isTalk && !isPresenting && (
+        <details className="teach-notes">
+          <summary>{text.plan}</summary>
+          <Sheet tongue={context} talk={of} />
+        </details>
+      )}
     </PageSection>
   );
 }

@@ -143,6 +143,7 @@ export const en = {
     opening: 'The introduction',
     openingHint: 'One wallet, one partition',
     talk: 'A talk with bets',
+    plan: 'The plan of the talk, with its answers',
     notes: 'Handout and notes',
     own: 'Your own lesson',
     intro: 'CAP: three terms first',

@@ -151,6 +151,7 @@ export const hiLatn: CardMessages = {
     opening: 'Intro',
     openingHint: 'Ek wallet, ek partition',
     talk: 'Sawaalon wala lecture',
+    plan: 'Lecture ka plan, jawabon ke saath',
     notes: 'Handout aur notes',
     own: 'Aapka apna lesson',
     intro: 'CAP: pehle teen terms',

@@ -136,6 +136,7 @@ export const hi: CardMessages = {
     opening: 'इंट्रो',
     openingHint: 'एक वॉलेट, एक partition',
     talk: 'सवालों वाला लेक्चर',
+    plan: 'लेक्चर का प्लान, जवाबों के साथ',
     notes: 'हैंडआउट और नोट्स',
     own: 'आपका अपना पाठ',
     intro: 'CAP: पहले तीन शब्द',

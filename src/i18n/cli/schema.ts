@@ -400,7 +400,7 @@ export const systemDescriptions = {
   variants: 'Changes to the scenario, by name, for claims and the grid.',
   grid: 'Strategies by variants; each cell shows these readings of its run.',
   teaches: 'The group of the gallery that lists a built-in system.',
-  preview: 'The run that a built-in system’s card plays.',
+  preview: 'A typical run of the system. The page does not use it.',
   claims: 'Ranges in which readings must lie.',
   text: 'Sentences by language and key. {name} stands for the value of a reading.',
 };

@@ -112,9 +112,9 @@ export const en = {
     'eventual-counter': 'a counter whose replicas only have to converge',
   },
 
-  run: 'The run on screen',
+  run: 'The run you have open',
   runMeans: (p: { at: number }) =>
-    `What its clients asked and were told up to ${exactMoment(p.at)}: checked like any other file, or saved for the command “check” and other tools.`,
+    `What its clients asked and were told up to ${exactMoment(p.at)}, checked like any other file.`,
   checkRun: 'Check it here',
   notWritten: 'The file could not be written. Try it once more.',
 

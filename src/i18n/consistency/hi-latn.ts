@@ -95,9 +95,9 @@ export const hiLatn: JudgeMessages = {
     'eventual-counter': 'counter, jiske replicas ko bas converge hona hai',
   },
 
-  run: 'Screen wala run',
+  run: 'Jo run abhi khula hai',
   runMeans: (p) =>
-    `Uske clients ne ${exactMoment(p.at)} tak kya poocha aur kya jawab mila: kisi bhi file ki tarah jaanchiye, ya “check” command aur doosre tools ke liye rakh lijiye.`,
+    `Uske clients ne ${exactMoment(p.at)} tak kya poocha aur kya jawab mila: kisi bhi file ki tarah jaanchiye.`,
   checkRun: 'Yahin jaanchiye',
   notWritten: 'File likhi nahi ja saki. Phir se kijiye.',
 

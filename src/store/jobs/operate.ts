@@ -12,13 +12,10 @@ import { keepTargets } from '../work/targets.ts';
 
 export { linkTo } from '../../share/link-to.ts';
 
-export const OPERATE_VIEWS = ['monitor', 'incident', 'battery', 'break'] as const;
-
 /** One incident report per run: undefined until the run is measured, null if the run is invalid. */
 type Incidents = readonly (Incident | null | undefined)[];
 
 export interface OperateState {
-  readonly view: (typeof OPERATE_VIEWS)[number];
   readonly thresholds: Thresholds;
   readonly targets: Targets;
   readonly showsTruth: boolean;
@@ -123,7 +120,6 @@ function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): (
 
 function createOperate(app: App) {
   const store = createStore<OperateState>(() => ({
-    view: 'monitor',
     thresholds: THRESHOLDS,
     targets: TARGETS.fintech,
     showsTruth: false,

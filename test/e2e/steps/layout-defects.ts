@@ -147,7 +147,8 @@ function findDefects(): string[] {
   };
 
   // If a panel is open, check only the panel; the page behind it is checked separately.
-  const scope = document.querySelector('dialog[open]') ?? document.body;
+  const scope =
+    document.querySelector('dialog[open]') ?? document.querySelector('.page') ?? document.body;
 
   /** Returns a box for each line of visible text, trimmed of the font's space above and below. */
   const texts = (): Text[] => {

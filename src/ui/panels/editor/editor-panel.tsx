@@ -67,17 +67,23 @@ function LoadedEditor({
     <EditorContext value={contextValue}>
       <Panel title={strings.title}>
         <div className="edit-body">
-          <p className="second">{strings.lead}</p>
-          <DraftTemplatePicker />
-          <GeneralSection />
-          <Sites />
-          <Fibres />
-          <Hosts />
-          <Services />
-          <ClientsSection />
-          <Timeline />
-          <NamedCuts />
-          <Documents />
+          <div>
+            <p className="second">{strings.lead}</p>
+            <DraftTemplatePicker />
+            <GeneralSection />
+          </div>
+          <div className="edit-places">
+            <Sites />
+          </div>
+          <div>
+            <Fibres />
+            <Hosts />
+            <Services />
+            <ClientsSection />
+            <Timeline />
+            <NamedCuts />
+            <Documents />
+          </div>
         </div>
         <Footer refusal={refusal?.of === draft ? refusal.reason : null} />
         <FocusRequestedField />

@@ -30,7 +30,8 @@ function useSaving() {
     const end = `at-${exactSeconds(slice.time)}s.${ending}`;
     make()
       .then((content) => {
-        if (content instanceof Blob) saveFile(`${scenario.name}-${end}`, content);
+        if (content instanceof File) saveFile(content.name, content);
+        else if (content instanceof Blob) saveFile(`${scenario.name}-${end}`, content);
         else content.forEach((one, i) => saveFile(`${scenario.name}-system-${i + 1}-${end}`, one));
       })
       .catch(() => setFailed(true));

@@ -3,6 +3,7 @@ import type { BatteryPlan, BatteryRun } from '../../../engine/internal.ts';
 import { moment } from '../../../i18n/format.ts';
 import { answerText, batteryRunText, worstAnswerOf } from '../../../report/operate/wording.ts';
 import { TargetPresets } from './monitor-view.tsx';
+import { useActions } from '../../base/context.ts';
 import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 
@@ -30,9 +31,10 @@ function Mark({ of, text }: { readonly of: keyof typeof MARKS; readonly text: st
  * found a violation, the run opens at its end instead.
  */
 function Open(props: ViewProps & { plan: BatteryPlan; one: BatteryRun; what: string }) {
-  const { w, operate, plan, one, what } = props;
+  const { w, plan, one, what } = props;
+  const { openPanel } = useActions();
   const at = one.verdict === 'broken' || one.test === 'restart' ? one.until : plan.to - 1;
-  const onOpen = () => operate.store.setState({ view: 'incident' });
+  const onOpen = () => openPanel('incident');
   return <OpenButton w={w} what={what} run={one.run} at={at} onOpen={onOpen} />;
 }
 
