@@ -15,12 +15,6 @@ const SLOW = { timeout: 90_000 };
 const press = (page: Page, name: string): Promise<void> =>
   on.panel({ page }).getByRole('button', { name, exact: true }).click();
 
-async function openOperate(page: Page, view?: keyof typeof says.views): Promise<void> {
-  await on.openMenu({ page });
-  await on.rowOf({ page }, says.title).click();
-  if (view) await press(page, says.views[view]);
-}
-
 test('the monitoring panel shows the alerts raised by a partition, and prints an incident report with advice', async ({
   page,
 }) => {
@@ -82,7 +76,7 @@ test('clicking a failed test in the list of fault injection tests opens that tes
     2_000_000,
   );
   await injectAxe(page);
-  await openOperate(page, 'battery');
+  await on.goTo({ page }, 'operate');
   await press(page, says.battery.start);
   const panel = on.panel({ page });
   await expect(panel).toContainText(says.checklist.worst.no, SLOW);
@@ -90,7 +84,7 @@ test('clicking a failed test in the list of fault injection tests opens that tes
   const broken = says.report.broken({ names: says.guarantees['money-conserved'] });
   await panel.getByRole('listitem').filter({ hasText: broken }).getByRole('button').click();
   await expect(panel.locator('.lead')).toContainText(broken, SLOW);
-  await press(page, says.views.battery);
+  await on.goTo({ page }, 'operate');
   await expect(panel).toContainText(says.checklist.worst.no);
 });
 
@@ -99,11 +93,10 @@ test('the automatic search for violations finds a race between two payments unde
 }) => {
   const settings = [{ path: 'crowd.size', value: 10 }];
   await openRun(page, runOf('tunable', { interventions: [], settings }), 2_000_000);
-  await openOperate(page, 'battery');
+  await on.goTo({ page }, 'operate');
   await press(page, says.battery.start);
   const panel = on.panel({ page });
   await expect(panel).toContainText(says.checklist.title, SLOW);
-  await press(page, says.views.break);
   await press(page, says.break.start);
   await expect(panel).toContainText(says.break.race({ who: 'Asha and Ravi' }), SLOW);
   await panel.getByRole('button', { name: says.break.goals.violation }).click();
@@ -112,6 +105,6 @@ test('the automatic search for violations finds a race between two payments unde
   const { run, playhead } = (await readShareLink(page)).link;
   expect(run.interventions.map(({ kind }) => kind)).toEqual(['invoke', 'invoke']);
   expect(replayed(run, playhead).measures().violations).toMatchObject([{ kind: 'fork' }]);
-  await openOperate(page, 'battery');
+  await on.goTo({ page }, 'operate');
   await expect(panel).toContainText(says.checklist.title);
 });

@@ -14,7 +14,7 @@ import { click, find, press } from './user.ts';
 const MERGED = {
   inspect:
     'why ladder operations inspector feed space-time measures series incident cases bill payments',
-  tunable: 'tunable crowd switch mistakes model',
+  tunable: 'tunable crowd switch mistakes model sliders',
   cap: 'cap card',
   teach: 'hall',
   settings: 'more',
@@ -22,7 +22,7 @@ const MERGED = {
 } satisfies Partial<Record<PanelId, string>>;
 const UNCHANGED =
   `systems learn decide operate laboratory glossary interview editor histories share keys about
-  break time speed maker intro recap parts cells system sliders decisions grid`.split(/\s+/);
+  break time speed maker intro recap parts cells system decisions grid`.split(/\s+/);
 
 const RELEASED = new Map([
   ...Object.entries(MERGED).flatMap(([view, ids]) =>

@@ -1,0 +1,89 @@
+import type { Page } from '@playwright/test';
+import { PAGES } from '../../src/store/state/destinations.ts';
+import type { PagePanel } from '../../src/store/state/destinations.ts';
+import { released } from '../released/fixture.ts';
+import { axeViolations } from './steps/axe.ts';
+import { CATALOGUES, presetLanguage } from './steps/languages.ts';
+import * as on from './steps/page.ts';
+import { expect, test } from './steps/test.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+/** The tests start at `?tools`, to which only a phone's menu leads. */
+const OTHERS = (Object.keys(PAGES) as PagePanel[]).filter((id) => id !== 'tools');
+
+async function expectPage(page: Page, id: PagePanel): Promise<void> {
+  await expect(on.fullPage({ page })).toHaveAttribute('data-page', id);
+  await expect(page).toHaveTitle(`${CATALOGUES.en.navigation[id]} · CAP Local`);
+  await expect(page).toHaveURL(new RegExp(`\\?${PAGES[id]}\\b`));
+  await expect(page.locator('.stage')).toBeHidden();
+}
+
+test('every page has its address and title, and survives a reload and Back @prove', async ({
+  page,
+}) => {
+  test.slow();
+  await page.goto('./?tools');
+  await expectPage(page, 'tools');
+  for (const id of OTHERS) {
+    await on.goTo({ page }, id);
+    await page.reload();
+    await expectPage(page, id);
+    await on.goTo({ page }, id === 'teach' ? 'learn' : 'teach');
+    await page.goBack();
+    await expectPage(page, id);
+  }
+});
+
+test('Back closes a sheet above a page, then returns to the page before', async ({ page }) => {
+  await page.goto('./?tools');
+  await expectPage(page, 'tools');
+  await on.goTo({ page }, 'teach');
+  await on.openMenu({ page });
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await page.goBack();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expectPage(page, 'teach');
+  await page.goBack();
+  await expectPage(page, 'tools');
+});
+
+test('in Decide, Share gives the decision on screen', async ({ page }) => {
+  await page.goto(`./?${new URLSearchParams(released('decision.link'))}`);
+  const deadline = page.getByLabel(/^Deadline/);
+  await deadline.fill('777');
+  await on.button({ page }, 'Share').click();
+  const link = await page.getByRole('dialog').getByRole('textbox').inputValue();
+  expect(link).toMatch(/\?decide=[^#]+$/);
+  await page.keyboard.press('Escape');
+  await deadline.fill('555');
+  await page.goto(link);
+  await expect(deadline).toHaveValue('777');
+});
+
+for (const [language, width, height] of [
+  ['en', 1280, 720],
+  ['hi', 360, 640],
+  ['hi-Latn', 320, 568],
+] as const) {
+  test(`every page passes axe and fits the width in ${language} at ${width} px @prove`, async ({
+    page,
+  }) => {
+    test.slow();
+    await page.setViewportSize({ width, height });
+    await presetLanguage(page, language, true);
+    await page.goto('./?tools');
+    await on.fullPage({ page }).waitFor();
+    const found: string[] = [];
+    for (const id of ['tools', ...OTHERS] as const) {
+      if (id !== 'tools') await on.goTo({ page }, id);
+      const tooWide = await page
+        .locator('.page, .site-header')
+        .evaluateAll((all) =>
+          all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.className),
+        );
+      found.push(...[...tooWide, ...(await axeViolations(page))].map((one) => `${id}: ${one}`));
+    }
+    expect(found).toEqual([]);
+  });
+}
