@@ -2,7 +2,6 @@ import type { Locator, Page } from '@playwright/test';
 import { CONSISTENCY_MODELS, createSimulation } from '../../src/engine/index.ts';
 import type { ConsistencyModel, Run } from '../../src/engine/index.ts';
 import { writeHistories } from '../../src/history-io/write.ts';
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { PINNED_HISTORIES, PINNED_RUNS } from '../pinned/ladder.ts';
 import { fragmentOf, openFreePlay, openRun, runOf } from './run-by-link.ts';
@@ -14,8 +13,10 @@ import {
   waitForVerdicts,
   openHistories,
 } from './steps/histories.ts';
-import { CATALOGUES, presetLanguage } from './steps/languages.ts';
+import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
+import { inspect } from './steps/inspect.ts';
+import { loadInspect } from '../../src/i18n/catalogues.ts';
 
 const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
   CONSISTENCY_MODELS.filter((model) => models.includes(model));
@@ -28,12 +29,8 @@ async function openModelsAtEnd(page: Page, run: Run, language: Language = 'en'):
 }
 
 async function openModels(page: Page, language: Language = 'en'): Promise<Locator> {
-  const { says } = CHECKER_CATALOGUES[language];
-  await page.getByRole('button', { name: CATALOGUES[language].verdict.seeWhy }).click();
-  await page
-    .getByRole('button', { name: new RegExp(`^${PANEL_LABELS.ladder[language].title}`) })
-    .click();
-  const panel = page.getByRole('dialog', { name: says.ladder.title });
+  const { why } = await loadInspect(language);
+  const panel = await inspect(page, why.name, why.models);
   await expect(panel.locator('.ladder')).toBeVisible();
   return panel;
 }

@@ -145,13 +145,13 @@ test('clicking a number on the dashboard lists exactly the operations that it co
     await named(visit, '0/1', south).click();
     await expectRows(visit, [[asha, pays({ amount: 400 })]]);
     await named(visit, '2/2', north).click();
-    await expectRows(visit, [RAVI_CHECKS, RAVI_300]);
+    await expectRows(visit, [RAVI_300, RAVI_CHECKS]);
   });
   await test.step('clicking the number of answers or a balance lists the operations behind it', async () => {
     await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
     await expect(finding(visit)).toHaveText(live.consistency.explained({ answers: 2 }));
     await finding(visit).getByRole('button').click();
-    await expectRows(visit, [RAVI_CHECKS, RAVI_300]);
+    await expectRows(visit, [RAVI_300, RAVI_CHECKS]);
     await on.balance(visit, 'asha', 550).click();
     await expectRows(visit, [ASHA_50]);
     await on.balance(visit, 'ravi', 250).click();

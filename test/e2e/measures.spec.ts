@@ -2,13 +2,13 @@ import type { Page } from '@playwright/test';
 import { en as words } from '../../src/i18n/en.ts';
 import { en as meters } from '../../src/i18n/meters/en.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { openRun, pay, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { consistency } from './steps/dashboard.ts';
-import { button, openFromMenu, rowOf } from './steps/page.ts';
+import { button } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { dialog } from './steps/elements.ts';
+import { inspect } from './steps/inspect.ts';
 
 const SETTLED = 6_000_000;
 
@@ -23,8 +23,8 @@ async function atMoment(page: Page, run: Run): Promise<void> {
 
 async function openNumbers(page: Page, mode: 'ap' | 'cp'): Promise<void> {
   await atMoment(page, runOf(mode));
-  await openFromMenu({ page }, meters.title);
-  await expect(dialog(page)).toHaveAccessibleName(meters.title);
+  await inspect(page, 'Metrics');
+  await expect(dialog(page).getByRole('figure')).toHaveCount(2);
 }
 
 test('clicking an availability count lists its operations @touch @prove', async ({ page }) => {
@@ -33,8 +33,7 @@ test('clicking an availability count lists its operations @touch @prove', async 
     .getByRole('button', { name: meters.holds({ answered: 2, of: 2 }) })
     .click();
   await expect(dialog(page).locator('tbody tr')).toHaveCount(2);
-  await dialog(page).getByRole('button', { name: words.buttons.back }).click();
-  await expect(dialog(page)).toHaveAccessibleName(meters.title);
+  await inspect(page, 'Metrics');
   await dialog(page)
     .getByRole('button', { name: meters.holds({ answered: 2, of: 3 }) })
     .first()
@@ -46,10 +45,11 @@ test('clicking an availability count lists its operations @touch @prove', async 
 
 test('the metrics panel and its charts work by keyboard @prove', async ({ page }) => {
   await atMoment(page, runOf('ap'));
-  const more = button({ page }, words.bar.more);
-  await more.press('Enter');
-  await rowOf({ page }, meters.title).press('Enter');
-  await expect(dialog(page)).toHaveAccessibleName(meters.title);
+  const opener = button({ page }, words.bar.inspect);
+  await opener.press('Enter');
+  await expect(page.getByRole('tab', { name: 'Why' })).toBeFocused();
+  await page.keyboard.press('End');
+  await page.keyboard.press('ArrowLeft');
   const moment = dialog(page).getByRole('slider', { name: meters.charts.messages });
   await moment.press('Home');
   await page.keyboard.press('ArrowRight');
@@ -63,7 +63,7 @@ test('the metrics panel and its charts work by keyboard @prove', async ({ page }
   await expect(rows.nth(3)).toContainText(meters.charts.bands.cut);
   await page.keyboard.press('Escape');
   await expect(dialog(page)).toHaveCount(0);
-  await expect(more).toBeFocused();
+  await expect(opener).toBeFocused();
 });
 
 test('clicking a point on a metrics chart selects that second of the run @touch @prove', async ({
@@ -107,8 +107,6 @@ test('a client whose read-your-writes guarantee is violated shows a button that 
     .getByRole('button', { name: meters.show({ n: 2 }) })
     .click();
   await expect(dialog(page).locator('tbody tr')).toHaveCount(2);
-  await dialog(page).getByRole('button', { name: words.buttons.back }).click();
-  await expect(dialog(page)).toHaveAccessibleName(PANEL_LABELS.ladder.en.title);
 });
 
 for (const mode of ['ap', 'cp'] as const) {
@@ -125,10 +123,13 @@ for (const mode of ['ap', 'cp'] as const) {
       await expect(tableButtons).toHaveCount(left - 1);
     }
     await expectAccessible(page);
-    const overflow = await dialog(page).evaluate(
-      (panel) =>
-        document.documentElement.scrollWidth > innerWidth || panel.scrollWidth > panel.clientWidth,
-    );
+    const overflow = await page
+      .getByRole('tabpanel')
+      .evaluate(
+        (panel) =>
+          document.documentElement.scrollWidth > innerWidth ||
+          panel.scrollWidth > panel.clientWidth,
+      );
     expect(overflow).toBe(false);
   });
 }

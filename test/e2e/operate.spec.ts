@@ -8,6 +8,7 @@ import { axeViolations, injectAxe } from './steps/axe.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { outcomeSum } from '../../src/report/outcomes.ts';
+import { inspect } from './steps/inspect.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -23,7 +24,7 @@ test('the monitoring panel shows the alerts raised by a partition, and prints an
   const { wrong: n, requests: of } = incidentIn({ run, until: 7_000_000 })!;
   await openRun(page, run, 7_000_000);
   await injectAxe(page);
-  await openOperate(page);
+  await inspect(page, 'Incident');
   const panel = on.panel({ page });
   const errors = panel.getByRole('row', { name: says.alerts.errors });
   await expect(errors).toContainText('raised at 3.');
@@ -36,7 +37,7 @@ test('the monitoring panel shows the alerts raised by a partition, and prints an
   await expect(panel).toContainText('True: fault at 3.0');
   expect(await axeViolations(page)).toEqual([]);
 
-  await press(page, says.views.incident);
+  await press(page, 'Report');
   await expect(panel).toContainText(says.report.wrong({ n, of }));
   await press(page, says.advice.find);
   const advice = `AP: ${says.advice.unanswered({ from: n, to: 0 })}`;
@@ -63,7 +64,7 @@ test('the report opened from the dashboard shows the run’s anomaly counts, and
   const n = Number(await count.textContent());
   expect(n).toBe(wholeRun.anomalies);
   await count.click();
-  await expect(panel).toContainText(words.operations.of({ n }));
+  await expect(panel).toContainText(words.outcomes.count.requests({ n }));
 });
 
 test('clicking a failed test in the list of fault injection tests opens that test’s run @prove', async ({

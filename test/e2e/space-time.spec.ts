@@ -1,18 +1,15 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
-import { feed } from '../../src/i18n/inspector/en/feed.ts';
 import { en as says } from '../../src/i18n/space-time/en.ts';
 import { breachesOf } from '../history-io/trace-format.ts';
 import { openRun, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
-import { openFromMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { inspect } from './steps/inspect.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const dialog = (page: Page): Locator =>
-  page.getByRole('dialog', { name: PANEL_LABELS['space-time'].en.title });
+const dialog = (page: Page): Locator => page.getByRole('dialog', { name: 'Inspect' });
 const press = (page: Page, name: string): Promise<void> =>
   dialog(page).getByRole('button', { name, exact: true }).click();
 
@@ -20,11 +17,7 @@ test('the space-time diagram explains why a selected message was sent @touch @pr
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
-  await openFromMenu({ page }, PANEL_LABELS.feed.en.title);
-  await page
-    .getByRole('dialog', { name: feed.title })
-    .getByRole('button', { name: feed.views['space-time'] })
-    .click();
+  await inspect(page, 'Messages', 'Space-time diagram');
   const steps = dialog(page).getByRole('slider', { name: says.label });
   await expect(steps).toHaveAttribute('aria-valuetext', /^\d+ marks/);
   await expectAccessible(page);

@@ -141,13 +141,12 @@ describe('the window', () => {
     });
   });
 
-  test('quotes and lists the user’s own payment before the background’s anomalies', () => {
+  test('quotes and points to the user’s own payment before the background’s anomalies', () => {
     const { outcomes, simulation } = at(12, 'ap', [...CUT, ...BOTH_PAY], { settings: LIGHT });
     expect(outcomes.anomalies).toBeGreaterThan(5);
     expect(outcomes.example?.record).toMatchObject({ byHand: true, op: { f: 'update' } });
-    expect(listRequests(simulation, { figure: 'anomalies', limit: 1 }).requests).toEqual([
-      outcomes.example,
-    ]);
+    const { requests, latestByHand } = listRequests(simulation, { figure: 'anomalies' });
+    expect(requests[latestByHand]).toMatchObject(outcomes.example!);
   });
 
   test('can be named by the scenario, unless it would end before it begins', () => {

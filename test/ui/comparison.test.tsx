@@ -160,7 +160,8 @@ test('each run in a side-by-side comparison has its own mode selector and dialog
   const numbers = await find.dialog(/^Protocol settings.*System 2 of 3/);
   click(buttons.close, numbers);
   fireEvent.click(system(3).getByRole('button', { name: /No answers yet/ }));
-  const why = await find.dialog(new RegExp(`${verdict.seeWhy}.*System 3 of 3`));
+  const why = await find.dialog('Inspect');
+  await within(why).findByRole('heading', { name: /System 3 of 3/ });
   expect(second?.store.getState().panel).toBe('why');
   click(buttons.close, why);
   expect(screen.queryByRole('dialog')).toBeNull();

@@ -24,10 +24,8 @@ it('the overload panel counts the requests refused for overload and lists them o
     `${count(load)} of ${count(operations.length)} requests refused for overload.`,
   );
   click('Show the refused ones', panel);
-  await find.dialog('The operations behind it');
+  await find.dialog('Inspect');
   expect(house.state().listed).toHaveLength(load);
-  click('Back');
-  await find.dialog('Protocol settings');
 });
 
 it('the background traffic control shows the chosen level at once, before the run has been replayed with it', async () => {

@@ -19,6 +19,7 @@ import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
 import { change, click, find, get } from './user.ts';
 import { openSettings } from './protocol-settings.ts';
+import { findInspect } from './inspect.ts';
 
 const TRAFFIC = [{ path: 'crowd.size', value: 12 }];
 const DELHI = builtIn('india')!.cuts[0]!.fibres;
@@ -330,8 +331,8 @@ test('after the repair, “See why” begins with the user’s own lost payment'
     record: { byHand: true },
   });
   click('See why');
-  const why = await find.dialog('See why');
-  expect(within(why).getAllByRole('paragraph')[0]).toHaveTextContent(/Asha|Ravi/);
+  const why = await findInspect();
+  expect(why.querySelector('p:not(.proof-others)')).toHaveTextContent(/Asha|Ravi/);
 });
 
 test('“See why” explains the violation that the user caused, even if background traffic caused an earlier one', async () => {
@@ -339,7 +340,7 @@ test('“See why” explains the violation that the user caused, even if backgro
   const house = await pausedAt(6000, { mode: 'ap', interventions });
   expect(house.state().slice.violations[0]!.time).toBeLessThan(ms(4000));
   click('See why');
-  const why = await find.dialog('See why');
+  const why = await findInspect();
   expect(why.querySelector('.panel-lead')).toHaveTextContent('₹700 was paid from ₹600.');
 });
 
@@ -373,7 +374,7 @@ test('in CP mode, unticking “Same run under AP” hides the dashboard’s comp
   const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
   openOptions();
   click('The charts as a table');
-  const panel = await find.dialog('The charts as a table');
+  const panel = await findInspect();
   const third = (): string[] => [...get.row(/^3\ss/, panel).children].map(plain);
   const { series, outcomes } = house.state().slice;
   const [south, north] = outcomes.sides.map(

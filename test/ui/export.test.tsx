@@ -7,7 +7,8 @@ import { textWidth } from '../../src/render/text-width.ts';
 import { renderPlayed } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { DOUBLE_SPEND, ISLAND, check, ms, pay, runOf } from './runs.ts';
-import { click, download, find, get, textsOf } from './user.ts';
+import { click, download, get, textsOf } from './user.ts';
+import { findInspect } from './inspect.ts';
 
 function readCsv(text: string): string[][] {
   const cells = /(?:^|,|\r\n)(?:"((?:[^"]|"")*)"|([^",\r\n]*))/g;
@@ -52,7 +53,7 @@ it('the totals exported as CSV match the numbers on the page', async () => {
   expect([ratio('rule.write'), ratio('rule.read')]).toEqual(['1/5', '1/5']);
 
   house.actions.openPanel('measures');
-  const drawer = await find.dialog('Metrics');
+  const drawer = await findInspect();
   for (const [place, { id }] of house.state().scenario.sites.entries()) {
     const { answered, closed } = house.state().slice.meters.byPlace[place]!;
     if (closed > 0) expect(ratio(`answered.${id}`)).toBe(`${answered}/${closed}`);

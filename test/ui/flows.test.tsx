@@ -10,6 +10,7 @@ import { loadFlowWords } from '../../src/i18n/catalogues.ts';
 import { renderStage } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { find, get, press } from './user.ts';
+import { findInspect } from './inspect.ts';
 
 async function open(stage: string | Scenario, language: Language = 'en'): Promise<RenderedApp> {
   const house = await renderStage(stage, { language, map: <LiveMap /> });
@@ -92,7 +93,7 @@ it('the payment view shows that money was created if the payer is refunded altho
   ]);
   await tag(/: ₹300 from nowhere$/);
   await user.click(get.button('All calls', trail()));
-  const panel = await find.dialog('Where the money is');
+  const panel = await findInspect();
   const row = await within(panel).findByRole('row', { name: /Bengaluru bank: credit ₹300/ });
   expect(row).toHaveTextContent('none yet');
   expect(panel).toHaveTextContent('may pay the same rupees twice');

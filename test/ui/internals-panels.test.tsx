@@ -1,17 +1,12 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { State } from '../../src/store/state/state.ts';
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
-import { openFromMenu, openMenu, renderApp, renderFreePlay } from './render-app.tsx';
+import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { change, click, find, get, press, textsByRole, textsOf } from './user.ts';
 import { openSettings } from './protocol-settings.ts';
-
-async function open(house: RenderedApp, row: RegExp, title: string | RegExp): Promise<HTMLElement> {
-  const panel = await openFromMenu(house, row, title);
-  house.settle();
-  return panel;
-}
+import { loadInspect } from '../../src/i18n/catalogues.ts';
+import { inspect } from './inspect.ts';
 
 const lines = (panel: HTMLElement): string[] => textsOf(within(panel).queryAllByRole('listitem'));
 
@@ -35,7 +30,7 @@ describe('the event log panel', () => {
   it('lists events newest first, each with a timestamp', async () => {
     const house = await renderApp({ free: true });
     crisis(house);
-    const panel = await open(house, /^Event log/, 'Event log');
+    const panel = await inspect(house, 'Messages');
     const events = lines(panel);
     const at = (part: string): number => events.findIndex((line) => line.includes(part));
     expect(at('Ravi is told: Paid, ₹300 left.')).toBeGreaterThanOrEqual(0);
@@ -49,7 +44,7 @@ describe('the event log panel', () => {
     const house = await renderApp({ free: true });
     crisis(house);
     const { run, branches, playhead } = house.state();
-    const panel = await open(house, /^Event log/, 'Event log');
+    const panel = await inspect(house, 'Messages');
     const before = lines(panel);
     click(/Cut: the Mahim causeway cable/, panel);
     house.settle();
@@ -71,7 +66,7 @@ describe('the event log panel', () => {
   it('filters by event kind and by site', async () => {
     const house = await renderApp({ free: true });
     crisis(house);
-    const panel = await open(house, /^Event log/, 'Event log');
+    const panel = await inspect(house, 'Messages');
     const all = lines(panel).length;
     const votes = get.button('Elections', panel);
     fireEvent.click(votes);
@@ -91,8 +86,8 @@ describe('the event log panel', () => {
 
   it('updates live while the run continues', async () => {
     const house = await renderFreePlay();
-    const panel = await open(house, /^Event log/, 'Event log');
-    expect(panel.matches('[data-modeless]')).toBe(true);
+    const panel = await inspect(house, 'Messages');
+    expect(get.dialog('Inspect').matches('[data-modeless]')).toBe(true);
     press('1');
     house.settleAfter(({ slice }) => slice.groups.length === 2);
     expect(lines(panel).some((line) => line.includes('Cut: '))).toBe(true);
@@ -106,7 +101,7 @@ describe('the event log panel', () => {
 
   it('freezes while hovered during playback and offers to show the newer events', async () => {
     const house = await renderFreePlay();
-    const panel = await open(house, /^Event log/, 'Event log');
+    const panel = await inspect(house, 'Messages');
     fireEvent.pointerMove(within(panel).getByRole('list'), { pointerType: 'mouse' });
     const before = lines(panel);
     press('1');
@@ -119,10 +114,7 @@ describe('the event log panel', () => {
   it.each(['hi-Latn', 'hi'] as const)('is translated into %s', async (language) => {
     const house = await renderApp({ free: true, language });
     crisis(house);
-    openMenu(house);
-    click(new RegExp(PANEL_LABELS.feed[language].title));
-    const panel = await screen.findByRole('dialog');
-    house.settle();
+    const panel = await inspect(house, (await loadInspect(language)).messages.name);
     expect(lines(panel).length).toBeGreaterThan(10);
     for (const line of lines(panel)) expect(line).not.toMatch(/undefined| was lost | votes for /);
   });
@@ -132,7 +124,7 @@ describe('the replica inspector', () => {
   it('shows Raft logs side by side, with the minority missing the majority’s committed entry', async () => {
     const house = await renderApp({ free: true });
     crisis(house);
-    const panel = await open(house, /Replica inspector/, /^Replica inspector: /);
+    const panel = await inspect(house, 'Replicas');
     click('Nariman Point', panel);
     house.settle();
     const logs = get.table('All logs, side by side', panel);
@@ -151,7 +143,7 @@ describe('the replica inspector', () => {
     fireEvent.click(get.radio(/^AP/));
     house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     crisis(house);
-    const panel = await open(house, /Replica inspector/, /^Replica inspector: Nariman Point/);
+    const panel = await inspect(house, 'Replicas');
     const versions = get.table('Stored versions', panel);
     expect(versions).toHaveTextContent('wallet₹200Asha’s payment of ₹400');
     const notes = get.table('Hints for unreachable replicas', panel);
@@ -163,7 +155,7 @@ describe('the replica inspector', () => {
 
   it('replaces the Raft tables with Dynamo tables after a mode change', async () => {
     const house = await renderFreePlay();
-    const panel = await open(house, /Replica inspector/, /^Replica inspector: /);
+    const panel = await inspect(house, 'Replicas');
     expect(get.table(/All logs/, panel)).toBeVisible();
     act(() => house.actions.setMode('ap'));
     house.settleAfter(({ mode, rewinding }) => mode === 'ap' && !rewinding);

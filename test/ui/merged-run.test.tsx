@@ -4,6 +4,7 @@ import type { Change } from '../../src/engine/index.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { click } from './user.ts';
+import { findInspect, inspect, listedRequests } from './inspect.ts';
 
 async function openFocusedOn(service: string, key: string): Promise<RenderedApp> {
   const house = await renderApp({ free: true });
@@ -14,7 +15,8 @@ async function openFocusedOn(service: string, key: string): Promise<RenderedApp>
 }
 
 async function panel(house: RenderedApp, id: 'why' | 'ladder' | 'measures') {
-  return house.openPanel(id);
+  await house.openPanel(id);
+  return findInspect();
 }
 
 test('for a CRDT list, the panels report convergence instead of linearizability', async () => {
@@ -38,7 +40,6 @@ test('for a CRDT list, the panels report convergence instead of linearizability'
   const why = await panel(house, 'why');
   expect(await within(why).findByText('Meera added milk')).toBeVisible();
   expect(within(why).getByText('Kabir took milk off')).toBeVisible();
-  expect(within(why).getByText('take milk off')).toBeVisible();
   const { operations, meters } = house.state().slice;
   expect(meters.compared).toBeGreaterThan(3);
   expect(why).toHaveTextContent(
@@ -49,6 +50,8 @@ test('for a CRDT list, the panels report convergence instead of linearizability'
   const ladder = await panel(house, 'ladder');
   expect(await within(ladder).findByText(/linearizability is not checked/)).toBeVisible();
   expect(ladder).not.toHaveTextContent(/0 answers|0 of/);
+  await inspect(house, 'Requests');
+  expect((await listedRequests(house)).join()).toContain('take milk off');
 });
 
 test('the dashboard, the “See why” panel and the metrics all report that seats were oversold during a partition', async () => {

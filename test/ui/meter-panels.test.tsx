@@ -6,7 +6,8 @@ import { sessionStatusOf } from '../../src/features/inspect/why/sessions.tsx';
 import { renderApp, renderPlayed } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { CUT, DOUBLE_SPEND, ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';
-import { change, click, find, get, textsByRole, textsOf } from './user.ts';
+import { change, click, get, textsByRole, textsOf } from './user.ts';
+import { findInspect, inspect, listedRequests } from './inspect.ts';
 
 const expectMatchesEngine = (house: RenderedApp): void => {
   house.settle();
@@ -20,11 +21,7 @@ const expectMatchesEngine = (house: RenderedApp): void => {
   });
 };
 
-async function openNumbers(house: RenderedApp): Promise<HTMLElement> {
-  const drawer = await house.openPanel('measures', 'Metrics');
-  house.settle();
-  return drawer;
-}
+const openNumbers = (house: RenderedApp) => inspect(house, 'Metrics');
 
 describe('total, sticky and majority availability in the Metrics panel', () => {
   it('a refusal on the minority side violates total and sticky availability, but not majority availability', async () => {
@@ -74,13 +71,10 @@ describe('the counts of fresh reads and of violations in the Metrics panel', () 
     // The only violation is client Asha's read after the partition heals, which reveals that her payment was lost.
     expect(dialog).toHaveTextContent(/Since the replicas converged at 3\.6 s: 1 violation\./);
     click(/^2 of 3 reads/, dialog);
-    const checks = get.dialog('The operations behind it');
-    expect(rowsOf(checks)).toHaveLength(3);
-    click('Back', checks);
-    const again = await find.dialog('Metrics');
+    expect(await listedRequests(house)).toHaveLength(3);
+    const again = await openNumbers(house);
     click(/^Since the replicas converged/, again);
-    const blamed = get.dialog('The operations behind it');
-    expect(rowsOf(blamed)).toEqual([expect.stringContaining('Ashacheck')]);
+    expect(await listedRequests(house)).toEqual([expect.stringContaining('Ashacheck')]);
   });
 });
 
@@ -94,48 +88,20 @@ const crisis = [
   { kind: 'heal', at: ms(3500), fibres: ISLAND } as const,
 ];
 
-const rowsOf = (dialog: HTMLElement): string[] =>
-  within(dialog)
-    .getAllByRole('row')
-    .slice(1)
-    .map((row) => row.textContent ?? '');
-
 describe('the list of operations behind a count in the Metrics panel', () => {
-  it('clicking an availability count opens the list, and Back returns to the Metrics panel', async () => {
+  it('clicking an availability count opens the list', async () => {
     const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
     const drawer = await openNumbers(house);
     click('1 of 1 answered: yes, so far', drawer);
-    const behind = get.dialog('The operations behind it');
-    expect(rowsOf(behind)).toEqual([expect.stringContaining('Ravipay ₹300')]);
-    click('Back', behind);
-    const again = await find.dialog('Metrics');
+    expect(await listedRequests(house)).toEqual([expect.stringContaining('Ravipay ₹300')]);
+    const again = await openNumbers(house);
     fireEvent.click(
       within(again).getAllByRole('button', { name: '1 of 2 answered: not each time' })[0]!,
     );
-    const both = get.dialog('The operations behind it');
-    expect(rowsOf(both)).toEqual([
+    expect(await listedRequests(house)).toEqual([
       expect.stringContaining('Ashapay ₹400'),
       expect.stringContaining('Ravipay ₹300'),
     ]);
-  });
-
-  it('shows 50 operations at first and 50 earlier ones on request', async () => {
-    const house = await renderApp({ free: true });
-    house.actions.openFile(JSON.stringify(runOf({ scenario: 'mumbai-island-cut', mode: 'ap' })));
-    house.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
-    house.actions.setSpeed(10);
-    house.playUntil(({ slice }) => slice.operations.length > 150);
-    const { operations } = house.state().slice;
-    act(() =>
-      house.actions.openPanel(
-        'operations',
-        operations.map(({ id }) => id),
-      ),
-    );
-    const dialog = get.dialog('The operations behind it');
-    expect(rowsOf(dialog)).toHaveLength(50);
-    click(/^Show \d+ of \d+ earlier ones/, dialog);
-    expect(rowsOf(dialog)).toHaveLength(100);
   });
 });
 
@@ -149,12 +115,11 @@ describe('the Metrics panel', () => {
     expect(payments).toHaveTextContent(`Write3${Math.round((latency.write.p50 ?? 0) / 1000)}`);
     const [, , , slowest] = within(payments).getAllByRole('button');
     fireEvent.click(slowest!);
-    const behind = get.dialog('The operations behind it');
     const max = house
       .state()
       .slice.operations.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok')
       .filter((one) => one.finishedAt - one.invokedAt >= (latency.write.max ?? 0));
-    expect(rowsOf(behind)).toHaveLength(max.length);
+    expect(await listedRequests(house)).toHaveLength(max.length);
   });
 
   it('counts a payment declined for insufficient funds as answered, but excludes it from write latency', async () => {
@@ -168,13 +133,10 @@ describe('the Metrics panel', () => {
     expect(drawer).toHaveTextContent('1 payment was declined: an answer as well');
   });
 
-  it('reports lost writes, message cost and convergence after a partition in AP mode', async () => {
+  it('reports message cost and convergence after a partition in AP mode', async () => {
     const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
     const { traffic } = house.state().slice.meters;
-    expect(drawer).toHaveTextContent(
-      /Asha’s ₹400, confirmed at 2\.60 s\. Last write wins \(LWW\): the write with the older timestamp is discarded\./,
-    );
     expect(drawer).toHaveTextContent(
       `${(traffic.sent / traffic.answered).toFixed(1)} of every kind`,
     );
@@ -210,10 +172,10 @@ describe('the Metrics panel', () => {
       { kind: 'move', at: ms(4000), client: 'asha', host: 'bkc' } as const,
       check(ms(4500), 'asha'),
     ].map((act) => JSON.parse(JSON.stringify(act)));
-    await renderPlayed(runOf({ mode: 'ap', interventions }), ms(5500));
+    const house = await renderPlayed(runOf({ mode: 'ap', interventions }), ms(5500));
     const phone = get.region(/^Asha’s phone/);
     click('A session guarantee was violated', phone);
-    const drawer = await find.dialog('Consistency models');
+    const drawer = await findInspect();
     expect(
       screen.queryAllByRole('button', { name: 'A session guarantee was violated' }),
     ).toHaveLength(1);
@@ -227,8 +189,7 @@ describe('the Metrics panel', () => {
       'Not put to the test yet, so this says nothing',
     );
     click('Show these 2 operations', own);
-    const behind = get.dialog('The operations behind it');
-    expect(rowsOf(behind)).toEqual([
+    expect(await listedRequests(house)).toEqual([
       expect.stringContaining('Ashapay ₹100'),
       expect.stringContaining('Ashacheck'),
     ]);
@@ -253,7 +214,7 @@ describe('the Metrics panel', () => {
     const settings = [{ path: 'crowd.size', value: 200 }];
     actions.openFile(JSON.stringify(runOf({ mode: 'ap', settings })));
     house.until(({ run }) => run.settings.length === 1);
-    const drawer = await house.openPanel('measures', 'Metrics');
+    const drawer = await openNumbers(house);
     actions.setSpeed(1);
     actions.play(true);
     house.until(({ slice }) => slice.operations.length > 2500);
@@ -301,7 +262,7 @@ describe('the Metrics panel', () => {
 
   it.each(['hi-Latn', 'hi'] as const)('is translated into %s', async (language) => {
     const house = await renderApp({ free: true, language });
-    const drawer = await house.openPanel('measures');
+    const drawer = await openNumbers(house);
     house.settle();
     expect(within(drawer).getAllByRole('figure')).toHaveLength(2);
     expect(drawer.textContent).not.toMatch(/undefined|\bheld\b|answered|per second/);

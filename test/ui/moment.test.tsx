@@ -6,6 +6,7 @@ import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { DOUBLE_SPEND, runOf } from './runs.ts';
 import { click, get } from './user.ts';
+import { findInspect } from './inspect.ts';
 
 /** Plays a double spend, then jumps back to the moment that caused it. `left` is the playback time before the jump. */
 async function shown(): Promise<RenderedApp & { readonly left: number }> {
@@ -15,6 +16,7 @@ async function shown(): Promise<RenderedApp & { readonly left: number }> {
   house.actions.play(true);
   house.settleAfter(({ slice }) => slice.violations.length === 1);
   click(/^See why/);
+  await findInspect();
   const left = house.state().playhead;
   click('Show the moment');
   await act(async () => void (await preload(loadMoment, 'en')));

@@ -5,6 +5,7 @@ import { openMenu, playThrough, renderApp, renderFreePlay } from './render-app.t
 import type { RenderedApp } from './render-app.tsx';
 import { change, click, find, get, press, textsOf } from './user.ts';
 import { simulated } from './runs.ts';
+import { findInspect, listedRequests } from './inspect.ts';
 
 const openAbout = ({ theatre }: RenderedApp): void =>
   act(() => theatre.app.actions.openPanel('about'));
@@ -81,9 +82,8 @@ describe('the app outside the guided intro', () => {
     await house.eventually(() =>
       expect(within(screen.getByRole('dialog')).getAllByRole('row')).toHaveLength(2),
     );
-    press('Escape');
-    fireEvent.click(screen.getAllByRole('button', { name: 'See why' })[0]!);
-    const why = get.dialog('See why');
+    click('See why', get.region('Selected request'));
+    const why = await findInspect();
     expect(why).toHaveTextContent('₹700 was paid from ₹600.');
     expect(why).toHaveTextContent(
       /was lost in the cut [\w -]+ cable, so the replica in Andheri answered/,
@@ -127,7 +127,7 @@ describe('the app outside the guided intro', () => {
     const asha = get.region(/Asha/);
     expect(asha).toHaveTextContent('₹550 left');
     click('Asha was told ₹550. Show the operations behind it.');
-    expect(screen.getByRole('dialog')).toHaveTextContent('pay ₹50');
+    expect(await listedRequests(house)).toEqual([expect.stringContaining('pay ₹50')]);
   });
 
   it('shows when a client last learned its balance: “at start”, “just now” or some seconds ago', async () => {

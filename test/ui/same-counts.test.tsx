@@ -1,5 +1,5 @@
 import { act, render, screen, within } from '@testing-library/react';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { LESSONS } from '../../src/engine/index.ts';
@@ -16,7 +16,8 @@ import { renderLessonApp } from './render-lesson.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, SECOND, check, ms, outage, partition, pay, runOf, simulated } from './runs.ts';
-import { click, find, get, textsByRole } from './user.ts';
+import { click, find, get } from './user.ts';
+import { listedRequests } from './inspect.ts';
 
 const [CUT, HEAL] = partition(ISLAND, ms(2200), ms(8000));
 const UNTIL = 12 * SECOND;
@@ -112,16 +113,10 @@ test('a number opens its requests, each with what was wrong and what was expecte
   const acts = [pay(ms(3000), 'asha', 400), check(ms(3500), 'ravi'), pay(ms(4000), 'ravi', 300)];
   const house = await paused({ mode: 'ap', interventions: [CUT!, ...acts, HEAL!] });
   click(/^\d anomalies/);
-  const panel = await find.dialog('The requests behind it');
-  const rows = await vi.waitFor(() => {
-    house.settle();
-    return textsByRole('row', panel).slice(1);
-  });
+  const rows = await listedRequests(house);
   expect(rows).toHaveLength(house.state().slice.outcomes.anomalies);
-  expect(rows.at(-2)).toMatch(
-    /^Ravi .*check.*₹600.*Stale read .* Expected to see ₹200, which Asha wrote at 3.00/,
-  );
-  expect(rows.at(-1)).toMatch(/^Asha .*pay ₹400.*Lost write .* Ravi’s write at 4.00.s replaced it/);
+  expect(rows[1]).toMatch(/Ravicheck₹600Stale read Expected to see ₹200, which Asha wrote at 3.00/);
+  expect(rows[0]).toMatch(/Ashapay ₹400.*Lost write .* Ravi’s write at 4.00.s replaced it/);
 });
 
 test('a lesson’s own window counts the payment made just before the cut, and ends with the lesson', async () => {

@@ -1,11 +1,12 @@
-import { act, fireEvent, waitFor, within } from '@testing-library/react';
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { diagramStoreOf } from '../../src/store/jobs/diagram-store.ts';
 import { openDiagramHarness } from '../worker/diagram-harness.ts';
 import type { DiagramHarness } from '../worker/diagram-harness.ts';
-import { openMenu, renderFreePlay } from './render-app.tsx';
+import { renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { change, click, find, get, textsOf } from './user.ts';
+import { findInspect, inspect } from './inspect.ts';
 
 /** Flushes microtasks until the diagram worker has answered all requests. */
 const flushDiagram = (): Promise<void> =>
@@ -31,9 +32,7 @@ async function opened(): Promise<Opened> {
   house.settle();
   const harness = openDiagramHarness();
   diagramStoreOf(house.theatre.app, harness.open, () => 0);
-  openMenu(house);
-  click(/^Event log/);
-  const panel = await find.dialog('Event log');
+  const panel = await inspect(house, 'Messages');
   click('Space-time diagram', panel);
   await within(panel).findByRole('slider');
   await flushDiagram();
@@ -178,8 +177,8 @@ describe('the space-time diagram', () => {
     house.settleAfter(({ slice }) => slice.violations.length > 0);
     diagramStoreOf(house.theatre.app, openDiagramHarness().open, () => 0);
     act(() => house.actions.openPanel('why'));
-    fireEvent.click(await find.button(/^Space-time diagram/));
-    const panel = await find.dialog('Space-time diagram');
+    fireEvent.click(await find.button('Show its messages'));
+    const panel = await findInspect();
     await within(panel).findByRole('slider');
     await flushDiagram();
     expect(scrolled).not.toHaveBeenCalled();
@@ -192,9 +191,7 @@ describe('the space-time diagram', () => {
     const fork = panel.querySelector('path.st-clash')!.getAttribute('d')!;
     expect(fork).toMatch(/^(M[\d.]+ [\d.]+H[\d.]+V[\d.]+){2}$/);
     expect(panel.querySelector('.st-untold > path')).not.toBeNull();
-    click('Back', panel);
-    expect(await find.dialog('See why')).toBeVisible();
-    expect(get.button(/^Space-time diagram/)).toHaveFocus();
+    expect(screen.getByRole('tab', { name: 'Messages' })).toHaveFocus();
   });
 
   it('restarts its worker after a crash and gives up after the fourth crash', async () => {

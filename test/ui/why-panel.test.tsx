@@ -1,11 +1,12 @@
-import { fireEvent, within } from '@testing-library/react';
+import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Intervention, Mode } from '../../src/engine/index.ts';
 import type { RunSummary } from '../../src/store/state/state.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { CUT, DOUBLE_SPEND, ISLAND, check, ms, pay, runOf } from './runs.ts';
-import { click, get, textsOf } from './user.ts';
+import { click, press } from './user.ts';
+import { findInspect, listedRequests } from './inspect.ts';
 
 /** Plays background traffic under AP, without a partition, until there are `violationCount` violations. */
 async function crowd(violationCount: number): Promise<RenderedApp> {
@@ -30,53 +31,50 @@ async function seeWhy(
   house.actions.play(true);
   house.settleAfter(({ slice }) => done(slice));
   click(/^See why/);
-  return get.dialog('See why');
+  return findInspect();
 }
 
 const isViolated = ({ violations }: RunSummary): boolean => violations.length === 1;
 const EARLIER = pay(ms(1200), 'asha', 100);
 
 describe('the “See why” panel, which explains a run’s linearizability verdict', () => {
-  it('lists every violation with its cause and shows the proof of the selected one', async () => {
+  it('shows the proof and the cause of each anomaly that is chosen in Requests', async () => {
     const house = await crowd(3);
-    const { violations } = house.state().slice;
-    click('See why');
-    const dialog = get.dialog('See why');
-    const list = within(dialog).getAllByRole('list').at(-1)!;
-    const entries = within(list).getAllByRole('button');
-    expect(entries.length).toBe(violations.length);
-    // `toHaveTextContent` turns non-breaking spaces into plain ones, so do the same to the expected text.
-    const lead = (): string =>
-      (dialog.querySelector('.panel-lead')?.textContent ?? '').replaceAll('\u00a0', ' ');
-    const rows = (): number => within(dialog).getAllByRole('row').length - 1;
-    for (const entry of entries) {
-      expect(entry).toHaveTextContent(
-        /Replication lag, not a partition: the message about Customer \d+’s ₹\d+ had not yet reached/,
+    const headlines = new Set<string>();
+    const { anomalies } = house.state().slice.outcomes;
+    for (let row = 1; row <= anomalies; row++) {
+      act(() => house.actions.openRequests({ figure: 'anomalies' }));
+      await listedRequests(house);
+      const chosen = screen.getAllByRole('row')[row]!;
+      fireEvent.click(chosen);
+      press('Enter', chosen);
+      const why = await findInspect();
+      expect(why).toHaveTextContent(chosen.children[1]!.textContent);
+      expect(why).toHaveTextContent(
+        /Cause: Replication lag, not a partition: the message about Customer \d+’s ₹\d+ had not yet reached/,
       );
-      fireEvent.click(entry);
-      expect(entry).toHaveAttribute('aria-current', 'true');
-      expect(entry).toHaveTextContent(lead());
-      expect(dialog).not.toHaveTextContent('split brain');
-      expect(dialog.querySelectorAll('.proof-bar')).toHaveLength(rows());
+      expect(why).not.toHaveTextContent('split brain');
+      expect(why.querySelectorAll('.proof-bar')).toHaveLength(
+        within(why).getAllByRole('row').length - 1,
+      );
+      headlines.add(why.querySelector('.panel-lead')!.textContent);
     }
-    expect(new Set(textsOf(entries)).size).toBe(entries.length);
+    expect(headlines.size).toBeGreaterThanOrEqual(3);
   });
 
-  it('lists at most 20 violations, and gives no second total beside the dashboard’s', async () => {
-    const house = await crowd(21);
-    const of = house.state().slice.violations.length;
-    click('See why');
-    const dialog = get.dialog('See why');
-    expect(within(dialog).getAllByRole('button', { name: /Certain since/ })).toHaveLength(20);
-    expect(of).toBeGreaterThan(20);
-    expect(dialog).toHaveTextContent('Violations, each with its proof');
-    expect(dialog).not.toHaveTextContent(`${of} violations`);
+  it('blames a race, not replication lag, for two concurrent payments under QUORUM', async () => {
+    const why = await seeWhy(
+      'tunable',
+      [pay(ms(2000), 'asha', 400), pay(ms(2000), 'ravi', 300)],
+      isViolated,
+    );
+    expect(why).toHaveTextContent(/A race, not a partition: .* A quorum is not a lock/);
+    expect(why).not.toHaveTextContent('Replication lag');
   });
 
-  it('does not show a list of violations when there is only one', async () => {
+  it('offers no other anomaly when there is only one', async () => {
     const dialog = await seeWhy('ap', DOUBLE_SPEND, isViolated);
-    expect(dialog).not.toHaveTextContent(/violations/i);
-    expect(within(dialog).queryByRole('button', { name: /Certain since/ })).toBeNull();
+    expect(dialog).not.toHaveTextContent('Explain another');
   });
 
   it('marks the two conflicting payments as the cause, and an earlier payment as not at fault', async () => {

@@ -206,7 +206,7 @@ test('after the guided intro, the caption reports each kind of fault and whether
 
 test.each([
   ['local-serial', [], /^LOCAL_SERIAL, not a partition: each region runs its own Paxos/],
-  ['quorum', [], /^(A race|Replication lag), not a partition/],
+  ['quorum', [], /^A race, not a partition/],
   [
     'local-serial',
     [{ kind: 'switch', at: ms(500), service: 'main', mode: 'ap' }],

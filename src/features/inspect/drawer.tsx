@@ -1,4 +1,4 @@
-import { createElement, useEffect, useId, useRef } from 'react';
+import { createElement, useEffect, useId, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { loadInspect } from '../../i18n/catalogues.ts';
 import { ToggleButton, ToolButton } from '../../ui/base/buttons.tsx';
@@ -25,6 +25,7 @@ function Drawer({ text }: ViewProps) {
   const { tabs, tab, views, view, viewKey, chooseTab, chooseView } = useViews();
   const selectedTab = useRef<HTMLButtonElement>(null);
   const at = tabs.indexOf(tab);
+  const [isExpanded, setExpanded] = useState(false);
   useBack();
   // Also after a link in one tab has led to another, and has gone with its view.
   useEffect(() => {
@@ -44,6 +45,7 @@ function Drawer({ text }: ViewProps) {
       open
       className="panel inspect"
       data-modeless=""
+      data-expanded={isExpanded || undefined}
       aria-label={words.bar.inspect}
       onKeyDown={({ key, defaultPrevented }) => {
         if (key === 'Escape' && !defaultPrevented) close();
@@ -67,6 +69,14 @@ function Drawer({ text }: ViewProps) {
           </button>
         ))}
       </div>
+      <ToolButton
+        className="inspect-expand only-phone"
+        aria-label={text.expand}
+        aria-pressed={isExpanded}
+        onClick={() => setExpanded(!isExpanded)}
+      >
+        <ToolIcon kind="down" />
+      </ToolButton>
       <ToolButton className="inspect-close" aria-label={words.buttons.close} onClick={close}>
         <ToolIcon kind="close" />
       </ToolButton>

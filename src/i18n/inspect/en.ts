@@ -3,6 +3,7 @@ import { count, plural } from '../format.ts';
 export const en = {
   figures: 'Headline figures',
   views: 'Views',
+  expand: 'Use the whole screen',
   why: {
     name: 'Why',
     proof: 'Proof',

@@ -4,6 +4,7 @@ import type { InspectMessages } from './en.ts';
 export const hiLatn: InspectMessages = {
   figures: 'Khaas numbers',
   views: 'Kaise dekhna hai',
+  expand: 'Poori screen par dekhiye',
   why: {
     name: 'Kyun',
     proof: 'Saboot',

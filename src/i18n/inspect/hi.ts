@@ -4,6 +4,7 @@ import type { InspectMessages } from './en.ts';
 export const hi: InspectMessages = {
   figures: 'मुख्य आँकड़े',
   views: 'कैसे देखना है',
+  expand: 'पूरी स्क्रीन पर देखिए',
   why: {
     name: 'क्यों',
     proof: 'सबूत',

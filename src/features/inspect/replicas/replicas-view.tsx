@@ -44,7 +44,7 @@ function Replicas({ inside }: InternalsPanelProps) {
   return (
     <>
       <ReplicaPicker tongue={context} replicas={replicas} self={self} />
-      <h3>{inside.inspector.title({ place })}</h3>
+      <h3 className="sr-only">{inside.inspector.title({ place })}</h3>
       {inspection && (
         <p className="second inside-means">{inside.inspector.means({ at: inspection.time })}</p>
       )}

@@ -40,7 +40,7 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
       lanes: lanesOf(requests),
       from: start,
       to: end,
-      x: scaleLinear([start, end], [1, 97]),
+      x: scaleLinear([start, end], [1, 96]),
     };
   }, [requests]);
   // Bars are too small for a finger, so a press takes the nearest in its lane.

@@ -111,6 +111,9 @@ function Proof({
         {proof.headline}
       </p>
       {proof.detail !== null && <p>{proof.detail}</p>}
+      <p>
+        <b>{strings.cause.label}:</b> {proof.cause}
+      </p>
       <ProofPicture picture={proof.picture} label={strings.picture} />
       {proof.must && (
         <ul className="proof-must">
@@ -122,8 +125,6 @@ function Proof({
           ))}
         </ul>
       )}
-      <h3>{strings.cause.label}</h3>
-      <p>{proof.cause}</p>
       {isSplitBrain(evidence, violation) && <p>{strings.cause.splitBrain}</p>}
       {proof.fine !== null && <p>{proof.fine}</p>}
       <Button className="proof-show" onClick={() => showMoment(app, screen, violation)}>

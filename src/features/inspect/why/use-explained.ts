@@ -11,13 +11,16 @@ import { inspectStoreOf } from '../state.ts';
 /** The checker starts afresh after a violation, so not every anomaly has its own. One about the same write is next best. */
 function violationOf(
   { violations }: RunSummary,
-  { violation, lost, missed }: JudgedRequest,
+  { violation, lost, missed, record }: JudgedRequest,
 ): FoundViolation | undefined {
   const write = lost?.version ?? missed?.id;
   if (violation || write === undefined) return violation;
   return (
     violations.find(({ cause }) => cause.missed === write) ??
-    violations.find(({ operations }) => operations.includes(write))
+    violations.find(({ operations }) => operations.includes(write)) ??
+    violations.find(
+      ({ operations }) => !lost && record?.seen && operations.includes(record.seen.id),
+    )
   );
 }
 

@@ -26,7 +26,6 @@ interface Others extends At {
 
 const written = (it: ValueNounsEn) => ({
   lostCause,
-  title: 'Event log',
   means:
     'Newest first, up to the moment on screen. Press a line to go there. Looking changes nothing.',
   onScreen: 'On screen',

@@ -7,7 +7,6 @@ import type { ValueNounsHi } from '../../datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): FeedWords => ({
   lostCause,
-  title: 'Event log',
   means:
     'Sabse naya upar, screen wale pal tak. Us pal par jaane ke liye line dabaiye. Dekhne se kuch nahi badalta.',
   onScreen: 'Screen par',

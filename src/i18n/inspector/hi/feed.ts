@@ -7,7 +7,6 @@ import type { ValueNounsHi } from '../../datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): FeedWords => ({
   lostCause,
-  title: 'Event log',
   means: 'सबसे नया ऊपर, स्क्रीन वाले पल तक। उस पल पर जाने के लिए लाइन दबाइए। देखने से कुछ नहीं बदलता।',
   onScreen: 'स्क्रीन पर',
   backTo: (p) => `${fineMoment(p.at)} पर वापस`,
