@@ -4,7 +4,9 @@ import { en as words } from '../../src/i18n/en.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { openRun, runOf, readShareLink } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
-import { openFromMenu, openMenu } from './steps/page.ts';
+import { openMenu } from './steps/page.ts';
+import { inspect } from './steps/inspect.ts';
+import { openPanel } from './steps/open-panel.ts';
 import { expect, test } from './steps/test.ts';
 import { dialog } from './steps/elements.ts';
 
@@ -17,11 +19,6 @@ const lines = (page: Page): Locator => dialog(page).getByRole('listitem');
 
 type Kind = 'feed' | 'inspector' | 'model';
 
-async function openFromMore(page: Page, kind: Kind): Promise<void> {
-  await openFromMenu({ page }, PANEL_LABELS[kind].en.title);
-  await expect(dialog(page).getByRole('heading', { level: 2 })).not.toHaveText(words.bar.more);
-}
-
 async function pause(page: Page): Promise<void> {
   const tool = page.locator('footer.bar').getByRole('button', { name: words.bar.pause });
   if ((await tool.count()) > 0) await tool.click();
@@ -33,7 +30,7 @@ test('clicking an event log entry seeks to its time without changing the run @to
   await openRun(page, runOf('ap'), SETTLED);
   const before = await readShareLink(page);
   await pause(page);
-  await openFromMore(page, 'feed');
+  await inspect(page, 'Messages');
   await expect(lines(page).filter({ hasText: '₹700 was paid from ₹500.' })).toHaveCount(1);
   await expect(lines(page).filter({ hasText: 'Asha’s ₹400 was confirmed' })).toHaveCount(1);
   await expect(lines(page).filter({ hasText: 'All replicas have converged.' })).toHaveCount(1);
@@ -51,7 +48,7 @@ test('clicking an event log entry seeks to its time without changing the run @to
 
 test('the event log filters by kind and site while it updates live @prove', async ({ page }) => {
   await openRun(page, runOf('cp', { interventions: [] }), 1_000_000);
-  await openFromMore(page, 'feed');
+  await inspect(page, 'Messages');
   // A run opened from a share link stays paused until Play is pressed.
   await page.locator('footer.bar').getByRole('button', { name: words.bar.play }).click();
   await page.keyboard.press('1');
@@ -79,20 +76,20 @@ test('a replica’s value label on the map opens that replica in the inspector @
   const sign = (host: string): Locator => page.locator(`.map-sign[data-host=${host}]`);
   await sign('andheri').locator('.map-board').click();
   await page.getByRole('button', { name: words.inside.look }).click();
-  await expect(dialog(page)).toHaveAccessibleName('Replica inspector: Andheri');
+  await expect(dialog(page)).toContainText('Replica inspector: Andheri');
   const logs = dialog(page).getByRole('table', { name: inside.inspector.logs });
   await expect(logs.getByRole('row', { name: /^Worli/ })).toContainText(
     inside.inspector.states.missing,
   );
   await sign('bkc').locator('.map-board').click();
-  await expect(dialog(page)).toHaveAccessibleName('Replica inspector: BKC');
+  await expect(dialog(page)).toContainText('Replica inspector: BKC');
   await dialog(page).getByRole('button', { name: words.buttons.close }).click();
   await expect(dialog(page)).toHaveCount(0);
   if (isMobile) return;
   await sign('worli').press('Enter');
   await expect(page.getByRole('button', { name: words.inside.look })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(dialog(page)).toHaveAccessibleName('Replica inspector: Worli');
+  await expect(dialog(page)).toContainText('Replica inspector: Worli');
   await page.keyboard.press('Escape');
   await expect(dialog(page)).toHaveCount(0);
   await expect(sign('worli')).toBeFocused();
@@ -126,42 +123,8 @@ for (const [kind, mode] of PANELS) {
   }) => {
     await openRun(page, runOf(mode), CUT);
     await pause(page);
-    await openFromMore(page, kind);
+    await openPanel(page, kind);
+    await expect(dialog(page).locator('li, table').first()).toBeVisible();
     await expectAccessible(page);
-  });
-}
-
-for (const language of ['Hinglish', 'हिन्दी'] as const) {
-  const what = 'pass axe and fit the width at 360 x 640';
-  test(`on a phone, the event log and four other panels ${what} (${language}) @prove`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width: 360, height: 640 });
-    await openRun(page, runOf('ap'), CUT);
-    await pause(page);
-    await openMenu({ page });
-    await page.getByRole('button', { name: language }).click();
-    await expect(page.locator('html')).not.toHaveAttribute('lang', 'en');
-    const looksWhole = async (): Promise<void> => {
-      await expectAccessible(page);
-      const overflow = await dialog(page).evaluate(
-        (panel) =>
-          document.documentElement.scrollWidth > innerWidth ||
-          panel.scrollWidth > panel.clientWidth,
-      );
-      expect(overflow).toBe(false);
-    };
-    for (const kind of ['feed', 'inspector', 'measures', 'ladder', 'model']) {
-      await dialog(page).locator(`[data-panel=${kind}]`).click();
-      await expect(dialog(page).locator(`[data-panel=${kind}]`)).toHaveCount(0);
-      await expect(dialog(page)).toBeVisible();
-      await looksWhole();
-      if (kind === 'feed') {
-        await dialog(page).locator('.panel-views button').last().click();
-        await expect(dialog(page).getByRole('slider')).toBeVisible();
-        await looksWhole();
-      }
-      await dialog(page).locator('header .link').click();
-    }
   });
 }

@@ -55,8 +55,10 @@ test('the list of requests follows the keyboard, the scrollbar and the chart', a
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   test(`every view of Inspect fits its width and passes axe, in ${language} @touch @prove`, async ({
     page,
+    isMobile,
   }) => {
     test.slow();
+    if (isMobile) await page.setViewportSize({ width: 360, height: 640 });
     const { why, requests, replicas, messages, metrics, incident } = await loadInspect(language);
     await presetLanguage(page, language, true);
     await openRun(page, RUN, 12_000_000);
