@@ -6,7 +6,7 @@ import { hi } from '../../src/i18n/decide/hi.ts';
 import { en as grid } from '../../src/i18n/grid/en.ts';
 import { encodeDecision } from '../../src/share/decision.ts';
 import { axeViolations } from './steps/axe.ts';
-import { CATALOGUES, presetLanguage } from './steps/languages.ts';
+import { presetLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';

@@ -46,6 +46,11 @@ export function LessonsPage() {
       ))}
     </div>
   );
+  // The opening replaces the run, so Back must be able to restore that.
+  const inNewEntry = (start: () => void) => () => {
+    actions.beginEntry();
+    start();
+  };
   const further = NUMBERED.slice(BEGINNER_PATH.length);
   const next = unfinished(BEGINNER_PATH)[0] ?? NUMBERED[0]!;
   return (
@@ -62,8 +67,8 @@ export function LessonsPage() {
       </PageSection>
       <PageSection title={menu.opening}>
         <div className="panel-buttons learn-buttons">
-          <QuietButton onClick={actions.startOpening}>{menu.replay}</QuietButton>
-          <QuietButton onClick={actions.learnOpening}>{menu.hops}</QuietButton>
+          <QuietButton onClick={inNewEntry(actions.startOpening)}>{menu.replay}</QuietButton>
+          <QuietButton onClick={inNewEntry(actions.learnOpening)}>{menu.hops}</QuietButton>
         </div>
       </PageSection>
     </LearnPage>

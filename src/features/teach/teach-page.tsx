@@ -50,8 +50,10 @@ export function TeachPage() {
   const present = (): void => {
     const isTalk = typeof subject === 'number';
     if (isTalk) player.start(stopsOf(subject)[0]!, subject);
-    else if (subject === 'opening') actions.startOpening();
-    else if (lesson) player.start({ lesson, step: 0 });
+    else if (subject === 'opening') {
+      actions.beginEntry();
+      actions.startOpening();
+    } else if (lesson) player.start({ lesson, step: 0 });
     else actions.openPanel(null);
     enterPresenterView(shell, () => isTalk && actions.openPanel('intro'));
   };

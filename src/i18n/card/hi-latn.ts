@@ -152,7 +152,7 @@ export const hiLatn: CardMessages = {
     openingHint: 'Ek wallet, ek partition',
     talk: 'Sawaalon wala lecture',
     plan: 'Lecture ka plan, jawabon ke saath',
-    notes: 'Handout aur notes',
+    notes: 'Handout aur plan',
     own: 'Aapka apna lesson',
     intro: 'CAP: pehle teen terms',
     replicas:

@@ -137,7 +137,7 @@ export const hi: CardMessages = {
     openingHint: 'एक वॉलेट, एक partition',
     talk: 'सवालों वाला लेक्चर',
     plan: 'लेक्चर का प्लान, जवाबों के साथ',
-    notes: 'हैंडआउट और नोट्स',
+    notes: 'हैंडआउट और प्लान',
     own: 'आपका अपना पाठ',
     intro: 'CAP: पहले तीन शब्द',
     replicas: 'डेटाबेस कई मशीनों पर चलता है। हर मशीन पर एक replica है: डेटा की एक कॉपी।',

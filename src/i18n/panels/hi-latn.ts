@@ -24,7 +24,7 @@ const written = (it: ValueNounsHi): PanelMessages => ({
     },
     {
       task: 'Save aur share kijiye',
-      how: 'Jo screen par hai, uska link, picture aur file Share mein milte hain. Aap jo banate hain, woh isi device par Tools ke “Mera kaam” mein rehta hai.',
+      how: 'Jo screen par hai, uska link, picture aur file Share mein milte hain. Aapki banayi har cheez isi device par Tools ke “Mera kaam” mein rehti hai.',
     },
   ],
   tested: {
