@@ -69,6 +69,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   'space-time': inspect,
   measures: inspect,
   series: inspect,
+  alerts: inspect,
   incident: inspect,
 
   // Changing the run

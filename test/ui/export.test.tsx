@@ -8,7 +8,7 @@ import { renderPlayed } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { DOUBLE_SPEND, ISLAND, check, ms, pay, runOf } from './runs.ts';
 import { click, download, get, textsOf } from './user.ts';
-import { findInspect } from './inspect.ts';
+import { findInspect, listedRequests } from './inspect.ts';
 
 function readCsv(text: string): string[][] {
   const cells = /(?:^|,|\r\n)(?:"((?:[^"]|"")*)"|([^",\r\n]*))/g;
@@ -78,7 +78,11 @@ it('the totals exported as CSV match the numbers on the page', async () => {
   expect(value('messages')).toBe(traffic.sent);
   expect(value('stale')).toBe(stale.reads);
   expect(value('lost')).toBe(1);
-  expect(drawer).toHaveTextContent(`₹${value('lost.amount')}, confirmed at`);
+  house.actions.openRequests({ figure: 'lostWrite' });
+  await screen.findByRole('tabpanel', { name: 'Requests' });
+  expect(await listedRequests(house)).toEqual([
+    expect.stringContaining(`pay ₹${value('lost.amount')}`),
+  ]);
   expect(value('convergedAfterMs')).toBeGreaterThan(0);
 });
 

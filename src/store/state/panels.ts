@@ -48,6 +48,7 @@ export const PANELS = {
   'space-time': INSPECT_VIEW,
   measures: INSPECT_VIEW,
   series: INSPECT_VIEW,
+  alerts: INSPECT_VIEW,
   incident: INSPECT_VIEW,
 
   // Changing the run

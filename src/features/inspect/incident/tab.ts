@@ -5,6 +5,7 @@ export const incident: InspectTab = {
   views: [
     {
       name: (text) => text.incident.alerts,
+      panels: ['alerts'],
       load: async () => (await import('./views.tsx')).AlertsView,
     },
     {
