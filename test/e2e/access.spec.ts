@@ -3,7 +3,7 @@ import { fragmentOf, openFreePlay, openRun, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
 import { row } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
-import { openFromMenu, openMenu, unfoldBar } from './steps/page.ts';
+import { goTo, openFromMenu, openMenu, unfoldBar } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { openSettings } from './steps/protocol-settings.ts';
 
@@ -39,14 +39,13 @@ for (const [language, tag] of LANGUAGES) {
   );
 }
 
-const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<void>])[] = [
+const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<unknown>])[] = [
   ['Settings', (page) => openMenu({ page })],
-  ['the Open dialog', (page) => openFromMenu({ page }, 'Open a link or a file')],
+  ['My work', (page) => goTo({ page }, 'work')],
   [
     'the quorum settings',
     async (page) => {
-      await openMenu({ page });
-      await page.locator('[data-panel=tunable]').click();
+      await openSettings(page, 'tunable');
       await page.getByText('Sloppy quorum, repair and clocks').click();
     },
   ],

@@ -230,7 +230,7 @@ test('Undo, Redo, Repair all and Start again update the run’s list of user act
     expect((await about(visit)).acts).toHaveLength(2);
   });
   await test.step('Start again clears all actions and can be undone', async () => {
-    await on.openMenu(visit);
+    await page.getByRole('button', { name: /Timeline$/ }).click();
     await on.button(visit, words.bar.again).click();
     await expect(on.button(visit, words.bar.repairAll)).toBeDisabled();
     expect((await about(visit)).acts).toEqual([]);

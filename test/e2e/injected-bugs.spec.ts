@@ -16,11 +16,6 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const frame = (page: Page): Locator => page.getByRole('complementary', { name: says.frame });
 const more = (page: Page): Locator => on.button({ page }, words.bar.more);
 
-async function openFromMore(page: Page, name: string): Promise<void> {
-  await on.openFromMenu({ page }, name);
-  await expect(dialog(page)).toHaveAccessibleName(name);
-}
-
 test('an injected bug can be enabled, shown to cause a violation, and removed @prove', async ({
   page,
 }) => {

@@ -18,7 +18,7 @@ import {
   replayed,
   runOf,
 } from './run-by-link.ts';
-import { openFromMenu } from './steps/page.ts';
+import { goTo, openFromMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 const balances = (page: Page): Promise<string[]> => page.locator('.row-balance').allInnerTexts();
@@ -198,9 +198,9 @@ test('an invalid share link on a first visit shows an error and starts the guide
 test('a share link pasted into the Open dialog loads its run @prove', async ({ page }) => {
   await openFreePlay(page);
   const run = runOf('cp', { interventions: [pay(1_200_001, 'asha', 50)] });
-  await openFromMenu({ page }, 'Open a link or a file');
+  await goTo({ page }, 'work');
   await page.getByRole('textbox').fill(`https://example.test/a/#${fragmentOf(run, 2_000_000)}`);
-  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  await page.getByRole('button', { name: 'Open', exact: true }).click();
   await expectHash(page, replayed(run, 2_000_000).traceHash());
 });
 
@@ -249,8 +249,8 @@ test('opening a scenario file loads it if valid, and otherwise names the bad fie
   page.on('pageerror', (error) => errors.push(String(error)));
   await openFreePlay(page);
   const open = async (text: string): Promise<void> => {
-    await openFromMenu({ page }, 'Open a link or a file');
-    const chooser = page.getByRole('dialog').locator('input[type=file]');
+    await goTo({ page }, 'work');
+    const chooser = page.locator('input[type=file]');
     await chooser.setInputFiles({
       name: 'scenario.json',
       mimeType: 'application/json',

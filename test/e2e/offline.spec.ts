@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { preview } from 'vite';
+import type { Plugin } from 'vite';
 import { hi } from '../../src/i18n/hi.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -8,9 +10,12 @@ const root = fileURLToPath(new URL('../../', import.meta.url));
 
 test.use({ serviceWorkers: 'allow' });
 
-async function served(): Promise<{ address: string; close: () => Promise<void> }> {
+async function served(
+  plugins: Plugin[] = [],
+): Promise<{ address: string; close: () => Promise<void> }> {
   const server = await preview({
     root,
+    plugins,
     logLevel: 'silent',
     preview: { host: '127.0.0.1', port: 0, strictPort: false },
   });
@@ -51,4 +56,28 @@ test('a second visit works offline even if the user did nothing during the first
   await on.skip(visit);
   await on.button(visit, visit.words.bar.share).click();
   await expect(page.getByRole('textbox', { name: 'Link' })).toBeVisible();
+});
+
+test('a newer build is offered, and takes over when the user reloads @prove', async ({ page }) => {
+  let worker = readFileSync(`${root}dist/sw.js`, 'utf8');
+  const { address, close } = await served([
+    {
+      name: 'changing-worker',
+      configurePreviewServer: ({ middlewares }) =>
+        void middlewares.use('/sw.js', (_, response) =>
+          response.setHeader('Content-Type', 'text/javascript').end(worker),
+        ),
+    },
+  ]);
+  await page.goto(`${address}?work`);
+  await page.getByRole('heading', { name: 'My work' }).click();
+  await page.waitForFunction(() => navigator.serviceWorker.controller, null, { polling: 500 });
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  worker = worker.replace(/\b[0-9a-f]{16}\b/, 'newer');
+  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  await Promise.all([page.waitForEvent('load'), on.button({ page }, 'Reload').click()]);
+  await expect(page.getByRole('heading', { name: 'My work' })).toBeVisible();
+  expect(await page.evaluate(() => caches.keys())).toEqual([expect.stringMatching(/newer$/)]);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await close();
 });

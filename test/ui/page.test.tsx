@@ -157,9 +157,8 @@ describe('the app outside the guided intro', () => {
 
   it('ignores shortcuts typed into a text field', async () => {
     const house = await renderFreePlay();
-    openMenu(house);
-    click(/^Open a link or a file/);
-    press('1', screen.getByLabelText('Paste a link somebody shared'));
+    await house.openPanel('work');
+    press('1', await screen.findByLabelText('Paste a link somebody shared'));
     house.settle();
     expect(house.state().slice.cuts).toEqual({});
   });
@@ -167,9 +166,11 @@ describe('the app outside the guided intro', () => {
   it('reports an invalid share link and keeps the current run', async () => {
     const house = await renderFreePlay();
     const before = house.state().run;
-    openMenu(house);
-    click(/^Open a link or a file/);
-    change(screen.getByLabelText('Paste a link somebody shared'), 'https://example.org/#1.!!!');
+    await house.openPanel('work');
+    change(
+      await screen.findByLabelText('Paste a link somebody shared'),
+      'https://example.org/#1.!!!',
+    );
     click('Open');
     house.settle();
     const said = await screen.findByText(/This link cannot be opened\. .+ Your run stays\./);

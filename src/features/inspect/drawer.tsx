@@ -1,5 +1,5 @@
-import { createElement, useEffect, useId, useRef, useState } from 'react';
-import type { KeyboardEvent } from 'react';
+import { createElement, useEffect, useId, useState } from 'react';
+import { Tabs } from '../../kit/tabs.tsx';
 import { loadInspect } from '../../i18n/catalogues.ts';
 import { ToggleButton, ToolButton } from '../../ui/base/buttons.tsx';
 import { useShell } from '../../ui/base/context.ts';
@@ -23,22 +23,11 @@ function Drawer({ text }: ViewProps) {
   const { app, words } = useShell();
   const id = useId();
   const { tabs, tab, views, view, viewKey, chooseTab, chooseView } = useViews();
-  const selectedTab = useRef<HTMLButtonElement>(null);
   const at = tabs.indexOf(tab);
   const [isExpanded, setExpanded] = useState(false);
   useBack();
-  // Also after a link in one tab has led to another, and has gone with its view.
-  useEffect(() => {
-    if (at >= 0) selectedTab.current?.focus({ preventScroll: true });
-  }, [at]);
   useEffect(() => () => inspectStoreOf(app).setState({ explained: null }), [app]);
   const close = () => app.actions.openPanel(null);
-  const onTabKey = (event: KeyboardEvent): void => {
-    const next = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: -1 }[event.key];
-    if (next === undefined || event.altKey) return;
-    event.preventDefault();
-    chooseTab(tabs.at(next % tabs.length)!);
-  };
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <dialog
@@ -51,24 +40,15 @@ function Drawer({ text }: ViewProps) {
         if (key === 'Escape' && !defaultPrevented) close();
       }}
     >
-      <Headline text={text} />
-      <div className="inspect-tabs" role="tablist" aria-label={words.bar.inspect}>
-        {tabs.map((one, index) => (
-          <button
-            key={index}
-            ref={one === tab ? selectedTab : null}
-            type="button"
-            role="tab"
-            aria-selected={one === tab}
-            aria-controls={id}
-            tabIndex={one === tab ? 0 : -1}
-            onClick={() => chooseTab(one)}
-            onKeyDown={onTabKey}
-          >
-            {one.name(text)}
-          </button>
-        ))}
-      </div>
+      <Headline />
+      <Tabs
+        className="inspect-tabs"
+        label={words.bar.inspect}
+        controls={id}
+        names={tabs.map((one) => one.name(text))}
+        selected={at}
+        onSelect={(index) => chooseTab(tabs[index]!)}
+      />
       <ToolButton
         className="inspect-expand only-phone"
         aria-label={text.expand}

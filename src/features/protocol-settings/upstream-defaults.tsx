@@ -7,12 +7,11 @@ import { isAsShipped } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
 import { list } from '../../i18n/format.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
-import type { InternalsPanelProps } from '../../ui/panels/internals-panel.tsx';
 import { PROTOCOL_UI } from '../../ui/protocols/index.ts';
 import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
 import { Button } from '../../ui/base/buttons.tsx';
 
-export function UpstreamDefaultsSection({ inside }: InternalsPanelProps) {
+export function UpstreamDefaultsSection({ inside }: { readonly inside: InsideMessages }) {
   const words = inside.asShipped;
   const actions = useActions();
   const run = useApp((state) => state.run);

@@ -2,6 +2,7 @@ import { count } from '../format.ts';
 
 export const en = {
   label: 'Live metrics',
+  headline: 'Headline figures',
   availability: {
     term: 'Availability',
     gloss: 'requests answered',

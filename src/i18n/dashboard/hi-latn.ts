@@ -3,6 +3,7 @@ import type { DashboardMessages } from './en.ts';
 
 export const hiLatn: DashboardMessages = {
   label: 'Live metrics',
+  headline: 'Khaas numbers',
   availability: {
     term: 'Availability',
     gloss: 'kitne jawab mile',

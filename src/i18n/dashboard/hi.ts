@@ -3,6 +3,7 @@ import type { DashboardMessages } from './en.ts';
 
 export const hi: DashboardMessages = {
   label: 'लाइव आँकड़े',
+  headline: 'मुख्य आँकड़े',
   availability: {
     term: 'Availability',
     gloss: 'कितने जवाब मिले',

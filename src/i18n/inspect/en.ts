@@ -1,7 +1,6 @@
 import { count, plural } from '../format.ts';
 
 export const en = {
-  figures: 'Headline figures',
   views: 'Views',
   expand: 'Use the whole screen',
   why: {

@@ -2,7 +2,6 @@ import { count, plural } from '../format.ts';
 import type { InspectMessages } from './en.ts';
 
 export const hiLatn: InspectMessages = {
-  figures: 'Khaas numbers',
   views: 'Kaise dekhna hai',
   expand: 'Poori screen par dekhiye',
   why: {

@@ -2,7 +2,6 @@ import { count } from '../format.ts';
 import type { InspectMessages } from './en.ts';
 
 export const hi: InspectMessages = {
-  figures: 'मुख्य आँकड़े',
   views: 'कैसे देखना है',
   expand: 'पूरी स्क्रीन पर देखिए',
   why: {

@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/shallow';
 import type { InspectedReplica } from '../../../store/state/state.ts';
 import type { TextContext } from '../../../ui/text/parts.ts';
 import { placesOf } from '../../../ui/text/places.ts';
-import type { InternalsPanelProps } from '../../../ui/panels/internals-panel.tsx';
+import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import { useActions, useApp, useMessages, useShell } from '../../../ui/base/context.ts';
 import { PROTOCOL_UI } from '../../../ui/protocols/index.ts';
 import type { InspectorContext } from '../../../ui/protocols/inspector-context.ts';
@@ -18,7 +18,7 @@ export function ReplicasView() {
   return inside && <Replicas inside={inside} />;
 }
 
-function Replicas({ inside }: InternalsPanelProps) {
+function Replicas({ inside }: { readonly inside: InsideMessages }) {
   const words = useMessages();
   const [scenario, inspection, inspected] = useApp(
     useShallow((state) => [state.scenario, state.inside, state.inspected]),

@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/shallow';
 import type { LogEvent } from '../../../../engine/index.ts';
 import type { Feed } from '../../../../store/state/state.ts';
 import { count, fineMoment } from '../../../../i18n/format.ts';
-import type { InternalsPanelProps } from '../../../../ui/panels/internals-panel.tsx';
+import type { InsideMessages } from '../../../../i18n/inspector/en/index.ts';
 import { useActions, useApp, useMessages } from '../../../../ui/base/context.ts';
 import { linkTerms } from '../../../../ui/base/terms.tsx';
 import { FocusNote } from '../../../../ui/panels/focus-notes.tsx';
@@ -27,7 +27,7 @@ export function LogView() {
   return inside && <Log inside={inside} />;
 }
 
-function Log({ inside }: InternalsPanelProps) {
+function Log({ inside }: { readonly inside: InsideMessages }) {
   const words = useMessages();
   const [scenario, feed, playing] = useApp(
     useShallow((state) => [state.scenario, state.feed ?? EMPTY, state.playing]),

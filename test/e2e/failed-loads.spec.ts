@@ -1,0 +1,31 @@
+import type { Page } from '@playwright/test';
+import { expect, test } from './steps/test.ts';
+
+/** Fails the first request for each matching file, and returns those files. */
+async function failOnce(page: Page, files: RegExp): Promise<ReadonlySet<string>> {
+  const failed = new Set<string>();
+  await page.route(files, (route, request) => {
+    if (failed.has(request.url())) return route.continue();
+    failed.add(request.url());
+    return route.abort();
+  });
+  return failed;
+}
+
+test('stylesheets that failed to load are fetched again', async ({ page }) => {
+  const failed = await failOnce(page, /\.css$/);
+  await page.goto('./?work');
+  await expect(page.locator('.my-work')).toHaveCSS('display', 'grid');
+  await expect(page.getByRole('banner')).toHaveCSS('display', 'flex');
+  expect(failed.size).toBeGreaterThan(0);
+});
+
+test('India is drawn without its outline until the outline can be fetched', async ({ page }) => {
+  const outline = /country-atlas-.*\.js$/;
+  await page.route(outline, (route) => route.abort());
+  await page.goto('./?india');
+  await expect(page.locator('.map-sign[data-host^=delhi]').first()).toBeVisible();
+  await expect(page.locator('.map-land')).toHaveCount(0);
+  await page.unroute(outline);
+  await expect(page.locator('.map-land').first()).toBeAttached();
+});
