@@ -18,7 +18,7 @@ import {
   replayed,
   runOf,
 } from './run-by-link.ts';
-import { goTo, openFromMenu } from './steps/page.ts';
+import { goTo } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 const balances = (page: Page): Promise<string[]> => page.locator('.row-balance').allInnerTexts();

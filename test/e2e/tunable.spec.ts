@@ -140,3 +140,17 @@ test('the quorum panel’s example run shows a consistency violation even though
     fibres: MUMBAI_CUTS[0]!.fibres,
   });
 });
+
+test('the election timeout, the leader’s crash and the timeline are each two presses away @touch', async ({
+  page,
+}) => {
+  await openRun(page, runOf('cp', { interventions: [] }), 4_000_000);
+  await on.button({ page }, words.rule.settings).click();
+  await page.getByLabel(text.elections.timeout).selectOption('400000');
+  await page.keyboard.press('Escape');
+  await expect(on.button({ page }, words.rule.settings)).toBeFocused();
+  await on.button({ page }, words.map.faults).click();
+  await on.button({ page }, 'Crash the leader').click();
+  await page.getByRole('button', { name: /Timeline$/ }).click();
+  await expect(page.getByRole('dialog', { name: 'Timeline' })).toContainText(/crash/i);
+});

@@ -15,18 +15,21 @@ export function WorkAlerts() {
   const { status } = useShell().app.work;
   const { unsaved, conflict } = useStore(status);
   // A further edit makes a new object, so its warning returns.
-  const [handled, setHandled] = useState<readonly WorkItem[]>([]);
-  const atRisk = unsaved.findLast((item) => !handled.includes(item));
+  const [downloaded, setDownloaded] = useState<readonly WorkItem[]>([]);
+  const [dismissed, setDismissed] = useState<readonly string[]>([]);
+  const onlyHere = unsaved.filter((item) => !downloaded.includes(item));
+  const atRisk = onlyHere.findLast(({ id }) => !dismissed.includes(id));
+  const wouldLoseWork = onlyHere.length > 0;
   useEffect(() => {
-    if (atRisk) addEventListener('beforeunload', askBeforeLeaving);
+    if (wouldLoseWork) addEventListener('beforeunload', askBeforeLeaving);
     return () => removeEventListener('beforeunload', askBeforeLeaving);
-  }, [atRisk]);
+  }, [wouldLoseWork]);
   if (!text) return null;
   if (atRisk) {
-    const close = () => setHandled([...handled, atRisk]);
+    const close = () => setDismissed([...dismissed, atRisk.id]);
     const download = (): void => {
       exportItem(text, atRisk);
-      close();
+      setDownloaded([...downloaded, atRisk]);
     };
     return (
       <Banner

@@ -80,8 +80,8 @@ const written = (it: ValueNounsEn) => ({
   system: {
     link: 'Paste a link somebody shared',
     open: 'Open',
-    file: 'Open a scenario or a run as a file',
-    fileMeans: 'A JSON file, as the command “simulate” reads it. It never leaves this device.',
+    file: 'Open a file',
+    fileMeans: 'A run, a scenario, or any file exported here. It never leaves this device.',
     stays: 'What runs now stays until the new one has been read without errors.',
   },
   keys: {

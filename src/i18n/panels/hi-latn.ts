@@ -80,8 +80,9 @@ const written = (it: ValueNounsHi): PanelMessages => ({
   system: {
     link: 'Kisi ka share kiya link paste kijiye',
     open: 'Kholiye',
-    file: 'Scenario ya run ki file kholiye',
-    fileMeans: 'JSON file, jaise “simulate” command padhti hai. Yeh is device se bahar nahi jaati.',
+    file: 'File kholiye',
+    fileMeans:
+      'Run, scenario, ya yahan se export ki hui koi bhi file. Yeh is device se bahar nahi jaati.',
     stays: 'Jab tak nayi file theek na ho, purana chalta rahega.',
   },
   keys: {

@@ -29,7 +29,7 @@ export const dynamoNames = {
       choice: 'Tunable (Dynamo)',
     },
     'hi-Latn': {
-      name: 'R aur W aap chuniye',
+      name: 'R, W chuniye',
       term: 'Tunable',
       system: 'Dynamo-style',
       choice: 'Tunable (Dynamo)',
