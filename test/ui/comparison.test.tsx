@@ -151,7 +151,7 @@ test('with background traffic, a comparison of three runs re-renders at most fiv
 test('each run in a side-by-side comparison has its own mode selector and dialogs', async () => {
   const house = await compared();
   const [first, second] = house.theatre.app.comparedApps();
-  const { buttons, verdict } = house.words;
+  const { buttons } = house.words;
   change(system(2).getByRole('combobox', { name: says.rule({ n: 2 }) }), 'tunable');
   house.settle();
   expect(first?.store.getState().mode).toBe('tunable');

@@ -1,4 +1,4 @@
-import { useLayoutEffect } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import type { RefObject, UIEvent } from 'react';
 import { useMeasured } from '../../../ui/base/use-measured.ts';
 
@@ -35,11 +35,17 @@ export function useVirtualRows(
   const top = Math.max(0, Math.min(position.row ?? lastTop, lastTop));
   const first = Math.max(0, Math.floor(top) - OVERSCAN);
   const end = Math.min(total, Math.ceil(top + visible) + OVERSCAN);
+  const lastStep = useRef(step);
   useLayoutEffect(() => {
-    if (!position.isScrolled) table.current?.scrollTo({ top: top * step });
+    // Rows change their height when a phone is turned.
+    const isRescaled = Math.abs(step - lastStep.current) * top >= 1;
+    if (position.isScrolled && !isRescaled) return;
+    lastStep.current = step;
+    table.current?.scrollTo({ top: top * step });
   }, [table, position, top, step]);
   return {
     rows: Array.from({ length: end - first }, (_, index) => first + index),
+    top,
     height,
     perPage: Math.max(1, Math.floor(visible)),
     offsetOf: (row: number): number => Math.round(row * size.row + top * (step - size.row)),
@@ -47,9 +53,15 @@ export function useVirtualRows(
     showing: (row: number): ScrollPosition => ({
       row: Math.min(row, Math.max(top, row + 1 - visible)),
     }),
-    scrolled: ({ currentTarget: { scrollTop } }: UIEvent): ScrollPosition =>
-      Math.abs(scrollTop - top * step) < 1.5
+    scrolled: ({
+      currentTarget: { scrollTop, scrollHeight, clientHeight },
+    }: UIEvent): ScrollPosition => {
+      const expected = position.row === null ? scrollHeight - clientHeight : top * step;
+      return Math.abs(scrollTop - expected) < 2
         ? position
-        : { row: scrollTop / step, isScrolled: true },
+        : { row: scrollTop / step, isScrolled: true };
+    },
   };
 }
+
+export type VirtualRows = ReturnType<typeof useVirtualRows>;
