@@ -21,8 +21,8 @@ async function buildTopology(app: RenderedApp, name: string): Promise<void> {
 it('no menu of the header has more than eight entries, and the keyboard reaches them', async () => {
   await renderFreePlay();
   for (const [name, first] of [
-    ['Menu: Playground', 'Playground'],
-    ['Tools', 'Decide'],
+    ['Menu: Playground', /^Playground/],
+    ['Tools', /^Decide/],
   ] as const) {
     const button = get.button(name);
     act(() => button.focus());
@@ -41,7 +41,7 @@ it('without a header, Settings has at most eight entries and leads to pages that
     8,
   );
   click(/^Menu/);
-  fireEvent.click(get.link('Tools'));
+  fireEvent.click(get.link(/^Tools/));
   click('Close', await find.page('Tools'));
   expect(app.state().page).toBeNull();
 });

@@ -155,7 +155,8 @@ export async function goTo(on: On, target: PagePanel | 'playground'): Promise<Lo
   await expect(page.locator('.still, .returning')).toHaveCount(0);
   const language = (await page.locator('html').getAttribute('lang')) as Language;
   const { navigation } = CATALOGUES[language];
-  const follow = (name: string) => page.getByRole('link', { name, exact: true }).first().click();
+  const follow = (name: string) =>
+    page.getByRole('link').getByText(name, { exact: true }).first().click();
   if ((await page.locator('.site-header').count()) === 0) {
     await openMenu(on, language);
     await page.locator('.settings').waitFor();

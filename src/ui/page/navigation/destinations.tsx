@@ -1,4 +1,3 @@
-import { useId } from 'react';
 import { PAGES, PLAYGROUNDS, TOOL_PAGES } from '../../../store/state/destinations.ts';
 import type { PagePanel } from '../../../store/state/destinations.ts';
 import type { Messages } from '../../../i18n/en.ts';
@@ -38,15 +37,9 @@ export function DescribedLink(props: {
 }) {
   const { to, className } = props;
   const { navigation } = useMessages();
-  const hint = useId();
   return (
-    <NavigationLink
-      {...useLinkTo(to)}
-      className={className}
-      aria-label={navigation[to]}
-      aria-describedby={hint}
-    >
-      <b>{navigation[to]}</b> <small id={hint}>{navigation.hints[to]}</small>
+    <NavigationLink {...useLinkTo(to)} className={className}>
+      <b>{navigation[to]}</b> <small>{navigation.hints[to]}</small>
     </NavigationLink>
   );
 }

@@ -5,8 +5,6 @@ export function NavigationLink(props: {
   readonly to: string;
   readonly current: 'page' | 'true' | false;
   readonly className?: string | undefined;
-  readonly 'aria-label'?: string;
-  readonly 'aria-describedby'?: string;
   readonly go: () => void;
   readonly children: ReactNode;
 }) {
@@ -14,8 +12,6 @@ export function NavigationLink(props: {
     <a
       href={`?${props.to}`}
       className={props.className}
-      aria-label={props['aria-label']}
-      aria-describedby={props['aria-describedby']}
       aria-current={props.current || undefined}
       onClick={(event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
