@@ -20,7 +20,9 @@ test('stylesheets that failed to load are fetched again', async ({ page }) => {
   expect(failed.size).toBeGreaterThan(0);
 });
 
-test('India is drawn without its outline until the outline can be fetched', async ({ page }) => {
+test('India is drawn without its outline until the outline can be fetched @prove', async ({
+  page,
+}) => {
   const outline = /country-atlas-.*\.js$/;
   await page.route(outline, (route) => route.abort());
   await page.goto('./?india');

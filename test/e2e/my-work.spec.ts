@@ -26,13 +26,11 @@ async function open(page: Page, name: string): Promise<void> {
 
 async function importFile(page: Page, content: string): Promise<void> {
   await goTo({ page }, 'work');
-  await page
-    .locator('input[type=file]')
-    .setInputFiles({
-      name: 'work.json',
-      mimeType: 'application/json',
-      buffer: Buffer.from(content),
-    });
+  await page.locator('input[type=file]').setInputFiles({
+    name: 'work.json',
+    mimeType: 'application/json',
+    buffer: Buffer.from(content),
+  });
 }
 
 function fillStorage(): void {
@@ -120,7 +118,7 @@ test('each kind of work survives navigation, a reload, a second tab and full sto
   });
 });
 
-test('released drafts are listed, and can be renamed, exported, deleted and opened again @touch', async ({
+test('released drafts are listed, and can be renamed, exported, deleted and opened again @touch @prove', async ({
   page,
 }) => {
   await page.addInitScript((entries) => {

@@ -277,7 +277,7 @@ describe('the translation catalogues', () => {
         !isOnlyTerms(rendered),
     )) {
       expect(path).toMatch(
-        /^(bar\.(un|re)do|app\.name|places\.bkc|rules\.[\w-]+\.(term|system|choice)|keys\.names|tunablePanel\.of|opening\.letters\.\d\.(term|letter)|meters\.(ratio|\w+Term)|outcome\.sees|map\.(answer|brief|leader|groupCount|statements\.none)|operations\.at|keys\.list\.(un|re)do|about\.(seed|rule|replicas|act\.fault))/,
+        /^(bar\.(un|re)do|app\.name|places\.bkc|rules\.[\w-]+\.(term|system|choice)|keys\.names|opening\.letters\.\d\.(term|letter)|meters\.(ratio|\w+Term)|outcome\.sees|map\.(answer|brief|leader|groupCount|statements\.none)|operations\.at|keys\.list\.(un|re)do|about\.(seed|rule|replicas|act\.fault))/,
       );
     }
   });

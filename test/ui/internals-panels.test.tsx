@@ -192,8 +192,8 @@ describe('the “Model and limits” panel', () => {
     expect(card).toHaveTextContent('The client timestamps a write by its wall clock alone');
     expect(card).toHaveTextContent('A client has no clock of its own here');
     expect(card).not.toHaveTextContent('The coordinator timestamps a write by its clock');
-    click('Back', card);
-    expect(get.dialog('More')).toBeVisible();
+    click('Close', card);
+    expect(house.state().panel).toBeNull();
   });
 
   it('applies the default settings of the real databases (etcd, Dynamo) as one undoable step', async () => {
@@ -248,8 +248,10 @@ describe('the “Model and limits” panel', () => {
 
   it('during the guided intro, hides the button that applies real databases’ default settings', async () => {
     const house = await renderApp();
-    const card = await openSettings('Model and limits');
-    expect(get.table(/^Compared with the original systems/, card)).toBeVisible();
+    const card = await house.openPanel('model', 'Protocol settings');
+    expect(
+      await within(card).findByRole('table', { name: /^Compared with the original systems/ }),
+    ).toBeVisible();
     expect(within(card).queryByRole('button', { name: 'As shipped' })).toBeNull();
   });
 });

@@ -10,9 +10,9 @@ export const hi: TunableMessages = {
     sliders: 'यह सिस्टम',
     tunable: 'Quorum',
     elections: 'टाइम-आउट',
-    crowd: 'Service time',
-    switch: 'बीच में mode बदलिए',
-    mistakes: 'Injected bugs',
+    crowd: 'सर्विस टाइम',
+    switch: 'बीच में बदलिए',
+    mistakes: 'बग डालिए',
     model: 'मॉडल की सीमाएँ',
   },
   notOn: (p) =>

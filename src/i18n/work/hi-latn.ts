@@ -2,7 +2,7 @@ import type { WorkMessages } from './en.ts';
 
 export const hiLatn: WorkMessages = {
   title: 'Mera kaam',
-  lead: 'Aap jo banate hain, woh saath-saath save hota hai, sirf isi browser mein. Kahin aur rakhna ho, toh file export kijiye.',
+  lead: 'Aapka kaam turant save hota hai, sirf isi browser mein. Kahin aur rakhna ho, toh file export kijiye.',
   empty:
     'Abhi kuch nahi hai. Aapki topologies, system files, faisle, targets aur demos yahan dikhenge.',
   kinds: {
@@ -22,7 +22,7 @@ export const hiLatn: WorkMessages = {
   cancel: 'Rehne dijiye',
   copy: (p) => `${p.name} (copy)`,
   deleted: (p) => `“${p.name}” ko hata diya.`,
-  bringBack: (p) => `${p.name} ko wapas laaiye`,
+  bringBack: (p) => `${p.name} ko wapas jodiye`,
   notSaved: 'Save nahi hua',
   unreadable: (p) =>
     `“${p.name}” nahi khul saka: file kharab hai, bahut badi hai, ya naye version ki hai.`,
@@ -31,6 +31,6 @@ export const hiLatn: WorkMessages = {
   full: (p) => `“${p.name}” save nahi hua: is browser ki storage bhari hai ya band hai.`,
   download: 'File download kijiye',
   conflict: (p) =>
-    `Ise doosre tab mein bhi badla gaya hai. Dono version “Mera kaam” mein hain; is wale ka naam “${p.name}” hai.`,
+    `Isko doosre tab mein bhi badla gaya hai. Dono version “Mera kaam” mein hain; is wale ka naam “${p.name}” hai.`,
   openOther: 'Link ya file kholiye',
 };

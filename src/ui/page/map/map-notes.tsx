@@ -21,6 +21,7 @@ function FaultsButton() {
         type="button"
         className="faults-button"
         aria-label={words.map.faults}
+        title={words.map.faults}
         onClick={() => page.actions.openPanel('break')}
       >
         <ToolIcon kind="fault" />

@@ -3,7 +3,7 @@ import type { SystemRecord } from '../../../engine/internal.ts';
 import { choicesInView, slidersOf, viewIn } from '../../../store/run/choices.ts';
 import type { Control } from '../../../store/run/choices.ts';
 import { loadControls } from '../../../i18n/catalogues.ts';
-import { useActions, useApp, useShell } from '../../base/context.ts';
+import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
 import {
   choose,
   labelOf,
@@ -36,6 +36,8 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
   const label = question ?? words.rule.ask;
   const hasViews = (record.views?.length ?? 0) > 1;
   const hasModes = choices.options.some(({ mode }) => mode);
+  // The link above opens the same sheet. Presenter view hides it.
+  const hasSettingsLink = !useScreen(({ room }) => room) && sliders.length > 1;
   const inline = sliders.length === 1 ? sliders[0] : sliders.find(({ ordered }) => ordered);
   return (
     <div className="mode choice-row">
@@ -74,7 +76,7 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
         ) : (
           <Choices control={choices} label={label} />
         )}
-        <SettingsButton iconOnly />
+        {!hasSettingsLink && <SettingsButton iconOnly />}
       </div>
       {hasModes && <ModeNumbers />}
     </div>
