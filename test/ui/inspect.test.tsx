@@ -84,7 +84,7 @@ test('the keyboard reaches both ends of a long list, of which few rows are drawn
   const { operations } = house.state().slice;
   for (const ids of [[], operations.map(({ id }) => id)]) {
     act(() => house.actions.openPanel('operations', ids));
-    expect((await listedRequests(house)).length).toBeLessThan(25);
+    expect((await listedRequests(house)).length).toBeLessThan(30);
     expect(total()).toBeGreaterThan(200);
     const second = operations.filter(({ invokedAt }) => ids.length > 0 || invokedAt >= CUT!.at)[1]!;
     press('Home', grid());

@@ -213,6 +213,8 @@ function findDefects(): string[] {
       const isLeftOut = wide(rest.box) < 1 || high(rest.box) < 1;
       // A fully clipped aria-hidden label is not a defect: its content also appears elsewhere.
       if (isLeftOut && of.closest('[aria-hidden="true"]')) continue;
+      // A row of requests may end in an ellipsis: selecting it shows all its text.
+      if (rest.by?.matches('.request-table td')) continue;
       if (rest.by) found.add(`text cut off: "${words}" by ${nameOf(rest.by)}`);
       if (wide(rest.box) < 2 || high(rest.box) < 2) continue;
       const plate = plateOf(text)?.getBoundingClientRect();

@@ -14,6 +14,8 @@ import { useSideColours } from './side-colours.ts';
 
 /** The clients of a shared lane are spread over at most this many lines. */
 const MOST_LINES = 3;
+/** In percent of the width. A label beyond this would stick out. */
+const LAST_TICK = 90;
 const LEAST_SPAN = SECOND / 10;
 
 const endOf = ({ record, dueAt }: ListedRequest): number =>
@@ -91,9 +93,12 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
         })}
       </div>
       <div className="request-axis" aria-hidden="true">
-        {x.ticks(isCompact ? 3 : 5).map((at) => (
-          <span key={at} style={{ left: `${x(at)}%` }}>{`${exactSeconds(at)}\u00a0s`}</span>
-        ))}
+        {x
+          .ticks(isCompact ? 3 : 5)
+          .filter((at) => x(at) < LAST_TICK)
+          .map((at) => (
+            <span key={at} style={{ left: `${x(at)}%` }}>{`${exactSeconds(at)}\u00a0s`}</span>
+          ))}
       </div>
     </figure>
   );

@@ -33,8 +33,10 @@ export function useVirtualRows(
   const lastTop = Math.max(0, total - visible);
   const step = lastTop > 0 ? (height - size.view) / lastTop : size.row;
   const top = Math.max(0, Math.min(position.row ?? lastTop, lastTop));
-  const first = Math.max(0, Math.floor(top) - OVERSCAN);
-  const end = Math.min(total, Math.ceil(top + visible) + OVERSCAN);
+  // Rows are added in batches, because each insertion has the browser match the page's `:has()` rules again.
+  const batch = Math.floor(top / OVERSCAN) * OVERSCAN;
+  const first = Math.max(0, batch - OVERSCAN);
+  const end = Math.min(total, batch + Math.ceil(visible) + 2 * OVERSCAN);
   const lastStep = useRef(step);
   useLayoutEffect(() => {
     // Rows change their height when a phone is turned.
