@@ -83,7 +83,7 @@ it('after payments on both sides of a partition, the dashboard reports an overdr
   await house.eventually(() =>
     expect(rowsOf('Reconciliation')[0]).toBe('Below zero: owed to the wallet (1)'),
   );
-  await user.click(get.radio(/^CP/));
+  await user.click(get.radio(/^CP/, get.dialog('Inspect')));
   await house.eventually(() => expect(row()).toHaveTextContent('writes in one order'));
   await house.eventually(() => expect(row()).not.toHaveTextContent('Overdrawn'));
 });
@@ -132,7 +132,7 @@ it('the amounts in the Reconciliation panel add up to the total in its last row'
   const [key] = screen.getAllByRole('button', { name: /^Show wallet-\d+ on the map/ });
   await user.click(key!);
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe(key!.textContent));
-  await user.click(get.radio('Wallet'));
+  await user.click(get.radio('Wallet', get.dialog('Inspect')));
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
 });
 

@@ -19,7 +19,7 @@ import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
 import { change, click, find, get } from './user.ts';
 import { openSettings } from './protocol-settings.ts';
-import { findInspect } from './inspect.ts';
+import { findInspect, listedRequests } from './inspect.ts';
 
 const TRAFFIC = [{ path: 'crowd.size', value: 12 }];
 const DELHI = builtIn('india')!.cuts[0]!.fibres;
@@ -292,20 +292,13 @@ test('latency matches the CLI’s p50 and p99, and opens exactly the answers tha
   expect(availability.answered).toBeLessThan(availability.closed);
   expect(figures('Latency')).toEqual([`${millis(latencyMs.p50)} p99 ${millis(latencyMs.p99)}`]);
   fireEvent.click(get.button(/p99/, row('Latency')));
-  let asked = 0;
-  const listed = (): string[] => [...document.querySelectorAll('dialog td:last-child')].map(plain);
-  await house.eventually(() => {
-    const more = document.querySelector('dialog .table-place + button');
-    if (more && listed().length > asked) {
-      asked = listed().length;
-      fireEvent.click(more);
-    }
-    expect(listed()).toHaveLength(availability.answered);
-  });
-  expect(screen.getByRole('dialog')).toHaveTextContent(`${availability.answered} requests`);
-  const times = listed()
-    .map((text) => Number(/^No anomaly found · ([\d.]+) ms/.exec(text)![1]))
-    .toSorted((a, b) => a - b);
+  await listedRequests(house);
+  const [list, details] = [screen.getByRole('grid'), get.region('Selected request')];
+  expect(list).toHaveAttribute('aria-rowcount', String(availability.answered + 1));
+  const times = Array.from({ length: availability.answered }, (_, index) => {
+    fireEvent.keyDown(list, { key: index === 0 ? 'Home' : 'ArrowDown' });
+    return Number(/took ([\d.]+) ms · No anomaly found/.exec(plain(details))![1]);
+  }).toSorted((a, b) => a - b);
   const percentile = (share: number): string => millis(times[Math.ceil(share * times.length) - 1]!);
   expect([0.5, 0.99].map(percentile)).toEqual([latencyMs.p50, latencyMs.p99].map(millis));
 });

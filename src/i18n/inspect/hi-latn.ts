@@ -22,7 +22,7 @@ export const hiLatn: InspectMessages = {
       `Chart: ${p.from} se ${p.to} tak har request ka ek bar, client ke hisaab se. List mein bhi yahi requests hain.`,
     clients: (p) => `${count(p.n)} clients`,
     columns: {
-      time: 'Samay',
+      time: 'Time',
       client: 'Client',
       request: 'Request',
       answer: 'Jawab',

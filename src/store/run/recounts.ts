@@ -39,7 +39,7 @@ export const userOperations = (operations: Operations): Operations =>
   recountOf(operations).hands.map((position) => operations[position]!);
 
 /** The violations that were found in the window, or all if it has none. */
-export function violationsIn(
+function violationsIn(
   { violations }: RunSummary,
   { window }: RunSummary['outcomes'],
 ): readonly FoundViolation[] {

@@ -1,5 +1,5 @@
 /** The chart, the list and the details of one filter's requests. They share a position and a selection. */
-import { useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import type { RequestFilter, RequestList } from '../../../engine/internal.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useShell } from '../../../ui/base/context.ts';
@@ -34,6 +34,10 @@ export function RequestBrowser({
   const table = useRef<HTMLTableElement>(null);
   const layout = useVirtualRows(table, list.total, position);
   const { row: selected, request, select } = useSelection(list, initialRow);
+  // The button that changed the filter may have gone with the old list.
+  useEffect(() => {
+    if (document.activeElement === document.body) table.current?.focus({ preventScroll: true });
+  }, []);
   const choose = (wanted: number): void => {
     const row = Math.max(0, Math.min(wanted, list.total - 1));
     select(row);
