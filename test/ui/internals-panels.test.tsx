@@ -166,7 +166,7 @@ describe('the replica inspector', () => {
 
 describe('the “Model and limits” panel', () => {
   it('lists the current timeouts and says where each simulated latency figure comes from', async () => {
-    const house = await renderFreePlay();
+    await renderFreePlay();
     const card = await openSettings('Model and limits');
     const settings = get.table(/Timeouts/, card);
     expect(settings).toHaveTextContent('150–300 ms');
