@@ -156,7 +156,7 @@ it('in the UPI payments case study, the injected bug “Refund on timeout” cre
   await house.eventually(() => expect(screen.getByText('1 × ₹35 = ₹35')).toBeVisible());
   await user.keyboard('{Escape}');
 
-  await user.click(get.button('Settings'));
+  await user.click(get.button('Protocol settings'));
   await user.click(await screen.findByRole('radio', { name: /^Refund on timeout/ }));
   await house.eventually(() => expect(scores()[0]).toBe('Rupees created ₹300, failed'));
   await user.click(get.button('Compare side by side: Injected bug'));
@@ -169,7 +169,7 @@ it('in the UPI payments case study, the injected bug “Refund on timeout” cre
 it('the user can change a case study’s setting and compare its options side by side', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
-  await user.click(get.button('Settings'));
+  await user.click(get.button('Protocol settings'));
   await user.click(await screen.findByRole('radio', { name: /^Retry storm/ }));
   await house.eventually(() => expect(get.radio(/^Retry storm/)).toBeChecked());
   await user.click(get.button('Compare side by side: Circuit breaker'));

@@ -54,7 +54,12 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
         )}
         {!hasViews && !inline && <p>{question ?? words.rule.askShort}</p>}
         {sliders.length > 0 && (
-          <button type="button" className="link" onClick={() => app.actions.openPanel('sliders')}>
+          <button
+            type="button"
+            className="link"
+            aria-label={hasSettingsLink ? words.rule.settings : undefined}
+            onClick={() => app.actions.openPanel('sliders')}
+          >
             {says?.sliders[sliders.length === 1 ? 'compareShort' : 'open']}
           </button>
         )}
