@@ -112,9 +112,7 @@ test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and the
   expect(node.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
   await openRun(page, run, 4_000_000);
   await expect(on.caption({ page })).toContainText('One wallet, two balances.');
-  await expect(overlap({ page, words, language: 'en' })).toContainText(
-    'R LOCAL_QUORUM, W LOCAL_QUORUM',
-  );
+  await expect(overlap({ page })).toContainText('R LOCAL_QUORUM, W LOCAL_QUORUM');
   await expect(page.locator('.map-chip')).toHaveCount(2);
   await expect(on.chip({ page }, 'delhi')).toContainText('₹600 − ₹300 paid here');
   await expect(on.chip({ page }, 'mumbai-and-bengaluru')).toContainText('₹600 − ₹400 paid here');

@@ -31,5 +31,5 @@ export const quorum = ({ page }: On, letter: 'N' | 'R' | 'W'): Locator =>
   page.getByRole('combobox', { name: new RegExp(`\\(${letter}\\)$`) });
 
 /** Locates the button that shows whether quorums overlap and opens the quorum settings. */
-export const overlap = ({ page, words }: Visit): Locator =>
-  page.getByRole('main').getByRole('button', { name: new RegExp(`${words.tunable.open}$`) });
+export const overlap = ({ page }: On): Locator =>
+  page.getByRole('main').getByRole('button', { name: /^N\s\d+, R/ });
