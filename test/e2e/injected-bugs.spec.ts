@@ -14,7 +14,7 @@ import { openSettings } from './steps/protocol-settings.ts';
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const frame = (page: Page): Locator => page.getByRole('complementary', { name: says.frame });
-const more = (page: Page): Locator => on.button({ page }, words.bar.more);
+const settings = (page: Page): Locator => on.button({ page }, words.bar.settings);
 
 test('an injected bug can be enabled, shown to cause a violation, and removed @prove', async ({
   page,
@@ -95,7 +95,7 @@ test('the browser’s Back button closes the open panel without pausing the run 
       () => page.goBack(),
       () => on.button({ page }, words.buttons.close).tap(),
     ]) {
-      await more(page).tap();
+      await settings(page).tap();
       await expect(dialog(page)).toHaveCount(1);
       // The URL includes the playback position, so it changes while the run plays.
       await expect(page).not.toHaveURL(began);

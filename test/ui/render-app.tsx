@@ -35,12 +35,6 @@ export function playThrough(house: RenderedApp): void {
   });
 }
 
-export function openFromMenu(house: RenderedApp, row: RegExp, title: string | RegExp) {
-  openMenu(house);
-  click(row);
-  return find.dialog(title);
-}
-
 export function openMenu({ words }: RenderedApp): void {
   click(words.bar.settings);
 }

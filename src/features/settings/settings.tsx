@@ -1,19 +1,19 @@
 import { useShallow } from 'zustand/shallow';
 import type { Theme } from '../../store/state/state.ts';
-import { useActions, useApp, useMessages, useScreen } from '../../ui/base/context.ts';
+import { useActions, useApp, useScreen, useShell } from '../../ui/base/context.ts';
 import { LanguageChips } from '../../ui/base/language-chips.tsx';
 import { RowButton } from '../../ui/base/buttons.tsx';
 import { Checkbox, Radio } from '../../ui/base/inputs.tsx';
 import { usePanelWords } from '../../ui/panels/panel-words.tsx';
 import { Panel } from '../../ui/base/panel/panel.tsx';
 import { DestinationMenu } from '../../ui/page/navigation/destinations.tsx';
-import { PanelRow } from '../../ui/panels/panel-row.tsx';
+import { PANEL_LABELS } from '../../i18n/panels/labels.ts';
 import './settings.css';
 
 const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 
 export function SettingsPanel() {
-  const words = useMessages();
+  const { words, language } = useShell();
   const text = usePanelWords();
   const actions = useActions();
   const [theme, sound] = useApp(useShallow((state) => [state.theme, state.sound]));
@@ -56,9 +56,11 @@ export function SettingsPanel() {
             <b>{text.choices.fullscreen}</b>
           </RowButton>
         )}
-        <PanelRow panel="keys" />
-        <PanelRow panel="manual" />
-        <PanelRow panel="about" />
+        {(['keys', 'manual', 'about'] as const).map((panel) => (
+          <RowButton key={panel} data-panel={panel} onClick={() => actions.openPanel(panel)}>
+            <b>{PANEL_LABELS[panel][language].title}</b>
+          </RowButton>
+        ))}
       </div>
     </Panel>
   );

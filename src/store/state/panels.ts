@@ -1,8 +1,6 @@
 export interface PanelDescriptor {
   /** Set if the panel opens above a page. Any other panel is about the run, and returns to it. */
   readonly overPage?: true;
-  /** Set if the button that opens the panel is hidden during the guided intro. */
-  readonly freePlayOnly?: true;
   /** Set if, in the side-by-side view, the panel describes only the run from which it was opened. */
   readonly ofOneRun?: true;
   /** Set if the panel covers only the side column, leaving the map and toolbar usable. */
@@ -52,7 +50,7 @@ export const PANELS = {
   incident: INSPECT_VIEW,
 
   // Changing the run
-  break: { freePlayOnly: true, modeless: true },
+  break: { modeless: true },
   tunable: { ofOneRun: true, modeless: true },
   elections: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
   crowd: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
@@ -60,7 +58,7 @@ export const PANELS = {
   mistakes: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
   model: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
   sliders: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
-  time: { freePlayOnly: true, key: 't', modeless: true },
+  time: { key: 't', modeless: true },
   speed: {},
   work: {},
 
@@ -68,7 +66,7 @@ export const PANELS = {
   system: { ofOneRun: true, modeless: true },
   decisions: { ofOneRun: true, modeless: true },
   grid: {},
-  maker: { freePlayOnly: true },
+  maker: {},
   intro: {},
   recap: {},
   parts: {},

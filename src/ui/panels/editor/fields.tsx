@@ -1,10 +1,10 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
 import { withValue } from '../../../store/editor/edits.ts';
 import { namePath, isSameEntity } from '../../../store/editor/names.ts';
 import type { DraftEntity } from '../../../store/editor/names.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { useMessages } from '../../base/context.ts';
+import { useMessages, useShell } from '../../base/context.ts';
 import { useEditor, useEditing } from './context.ts';
 import { scenarioWarningText, draftProblemText } from '../../text/problem-text.ts';
 import { parseInUnit, shownIn } from '../../text/units.ts';
@@ -169,6 +169,9 @@ export function NameField({
     if (typed !== null) editor.rename(thing, typed);
     setTyped(null);
   };
+  // The browser's Back removes the input without a blur event.
+  const { store } = useShell().app;
+  useEffect(() => store.subscribe(({ page }, before) => page !== before.page && commit()));
   return (
     <InputField
       path={path}
@@ -177,7 +180,6 @@ export function NameField({
       onChange={({ target }) => setTyped(target.value)}
       onBlur={commit}
       onKeyDown={(event) => {
-        // Commit on Escape too: it closes the panel, and a removed input fires no blur event.
         if (event.key === 'Enter' || event.key === 'Escape') commit();
         // While the user is typing, bypass the editor's shortcuts, so that Ctrl+Z undoes only the typing.
         else if (typed !== null) event.stopPropagation();
