@@ -17,7 +17,7 @@ import { measureMetrics } from '../../src/worker/run/figures.ts';
 import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
-import { change, click, find, get } from './user.ts';
+import { change, click, get } from './user.ts';
 import { openSettings } from './protocol-settings.ts';
 import { findInspect, listedRequests } from './inspect.ts';
 
