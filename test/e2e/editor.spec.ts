@@ -258,11 +258,11 @@ test('in the editor, a half-typed name is kept when the browser’s Back leaves 
   const again = await openEditor(page);
   await unfold(page, again, 'cuts');
   await expect(again.getByText('the-tip', { exact: true })).toBeVisible();
-  // Undo reverts the editor to the running scenario, which also clears the stored draft.
+  // Undo reverts the editor to the running scenario, but never deletes saved work.
   await press(page, button(again, en.undo));
   await expect(again.getByText('the-tip', { exact: true })).toHaveCount(0);
   await reloadFreePlay(page);
-  await expect(button(await openEditor(page), en.undo)).toBeDisabled();
+  await expect(await unfold(page, await openEditor(page), 'cuts')).toContainText('the-tip');
 });
 
 test('a site can be dragged on the editor’s map @touch @prove', async ({ page }) => {

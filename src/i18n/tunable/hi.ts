@@ -10,7 +10,7 @@ export const hi: TunableMessages = {
     sliders: 'यह सिस्टम',
     tunable: 'Quorum',
     elections: 'टाइम-आउट',
-    crowd: 'सर्विस टाइम',
+    crowd: 'सर्विस का समय',
     switch: 'बीच में बदलिए',
     mistakes: 'बग डालिए',
     model: 'मॉडल की सीमाएँ',
