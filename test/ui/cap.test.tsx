@@ -2,7 +2,7 @@ import { within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { renderApp, renderPlayed } from './render-app.tsx';
 import { CUT, DOUBLE_SPEND, ms, pay, runOf } from './runs.ts';
-import { click, find, get } from './user.ts';
+import { click, get } from './user.ts';
 import { listedRequests } from './inspect.ts';
 
 /** Plays the run for 4 s, by which time every request in `interventions` has a reply, then pauses. */

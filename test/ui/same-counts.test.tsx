@@ -16,7 +16,7 @@ import { renderLessonApp } from './render-lesson.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, SECOND, check, ms, outage, partition, pay, runOf, simulated } from './runs.ts';
-import { click, find, get } from './user.ts';
+import { click, get } from './user.ts';
 import { listedRequests } from './inspect.ts';
 
 const [CUT, HEAL] = partition(ISLAND, ms(2200), ms(8000));

@@ -49,6 +49,7 @@ export function TeachPage() {
   );
   const present = (): void => {
     const isTalk = typeof subject === 'number';
+    actions.dismissNotice();
     if (isTalk) player.start(stopsOf(subject)[0]!, subject);
     else if (subject === 'opening') {
       actions.beginEntry();
