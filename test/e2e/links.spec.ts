@@ -286,7 +286,8 @@ test.describe('opening a shared link in a browser that is set to another languag
     await expect(page.locator('html')).toHaveAttribute('lang', 'hi');
     const sent = page.getByRole('complementary').locator('.lent-sent');
     await expect(sent).toContainText(share.lent.sent({ copies: 5, payments: 3, cut: true }));
-    const time = page.getByRole('slider').first();
+    // On a phone the summary stands in the timeline's place.
+    const time = page.getByRole('slider', { includeHidden: true }).first();
     const now = async () => Number(await time.getAttribute('aria-valuenow'));
     await expect.poll(now).toBeGreaterThan(0);
     const end = await now();

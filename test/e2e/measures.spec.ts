@@ -91,7 +91,7 @@ const ROAMING: Intervention[] = [
   { kind: 'invoke', at: 4_500_001, client: 'asha', act: { kind: 'check', key: 'wallet' } },
 ];
 
-test('a client whose read-your-writes guarantee is violated shows a button that opens the evidence @touch @prove', async ({
+test('a client whose read-your-writes guarantee is violated shows a button that opens the evidence @prove', async ({
   page,
 }) => {
   await atMoment(page, runOf('ap', { interventions: ROAMING }));

@@ -281,6 +281,17 @@ describe('under light traffic', () => {
     },
   );
 
+  test.each(['crash', 'pause'] as const)(
+    'a side does not claim to answer after a %s of all its replicas',
+    (kind) => {
+      const [south] = modelOf(appAt('ap', { interventions: [CUT] })).chips;
+      const stops = south!.hosts.map((host) => ({ kind, at: 3e6, host }));
+      const { chips } = modelOf(appAt('ap', { interventions: [CUT, ...stops] }));
+      expect(south!.statement).not.toBeNull();
+      expect(chips.map(({ statement }) => statement !== null)).toEqual([false, true]);
+    },
+  );
+
   test('the sides’ labels tell CP from AP', () => {
     const [cp, ap] = (['cp', 'ap'] as const).map((mode) =>
       appAt(mode, { settings, interventions: [CUT] }, 8e6),

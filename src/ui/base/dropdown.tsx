@@ -3,6 +3,9 @@ import type { ReactNode } from 'react';
 import { useCloseOutside } from './use-close-outside.ts';
 import './dropdown.css';
 
+const isInButton = (target: EventTarget): boolean =>
+  target instanceof Element && target.closest('button') !== null;
+
 /** A button that reveals further controls. Pressing a button among them closes it; changing a field does not. */
 export function Dropdown(props: {
   readonly className: string;
@@ -28,10 +31,12 @@ export function Dropdown(props: {
         <div
           className="dropdown-list"
           role="presentation"
+          // The focus moves first, so that a dialog which the press opens returns it to a button that still exists.
+          onClickCapture={({ target }) => {
+            if (isInButton(target)) button.current?.focus();
+          }}
           onClick={({ target }) => {
-            if (!(target instanceof Element && target.closest('button'))) return;
-            button.current?.focus();
-            setOpen(false);
+            if (isInButton(target)) setOpen(false);
           }}
         >
           {props.children}

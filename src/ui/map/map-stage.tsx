@@ -115,7 +115,7 @@ export interface HighlightLayers {
 
 export interface MapLayers {
   readonly onCables: (layout: MapLayout) => ReactNode;
-  readonly onSigns: (layout: MapLayout) => ReactNode;
+  readonly onSigns: (layout: MapLayout, taken: readonly Rect[]) => ReactNode;
   readonly above: (layout: MapLayout) => ReactNode;
   /** The hosts that `host` cannot reach because of a `block` fault, as opposed to a cut link. */
   readonly deafTo: (host: string) => readonly string[];
@@ -275,7 +275,7 @@ export function MapStage(props: MapStageProps) {
         onEnterPerson={props.onCarry && pick('person')}
         traffic={Traffic && <Traffic {...{ layout, taken, tagLayer }} signs={model.signs} />}
         onCables={both(layers?.onCables(layout), lit?.onCables(layout))}
-        onSigns={both(layers?.onSigns(layout), lit?.onSigns(layout, taken))}
+        onSigns={both(layers?.onSigns(layout, taken), lit?.onSigns(layout, taken))}
       />
       {layers?.above(layout)}
       <LazyOpened

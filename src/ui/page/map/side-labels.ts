@@ -137,9 +137,12 @@ export function sideLabels(
     const live = liveOn(signs, group, slice);
     // The opening's story is about who answers, so its labels keep to that.
     const wallets = wallet && openingStep === null ? live : [];
-    // A side's statement counts its crashed replicas too, so a majority may be unable to answer after all.
+    // A side's statement counts its crashed replicas too, so the side may be unable to answer after all.
+    const isDown = group.hosts.every((id) =>
+      signs.some(({ host, lamp }) => host === id && (lamp === 'crashed' || lamp === 'paused')),
+    );
     const isUnable =
-      group.statement === 'can-decide' && !live.some(({ lamp }) => lamp === 'running');
+      isDown || (group.statement === 'can-decide' && !live.some(({ lamp }) => lamp === 'running'));
     return {
       ...labelOf(group),
       statement:

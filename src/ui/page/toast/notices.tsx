@@ -57,7 +57,7 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
   useApp(useShallow(({ slice, panel }) => [slice.cuts, slice.faults, panel]));
   useLayoutEffect(() => {
     // A toast that moved from under the pointer would lose the press on its button.
-    if (place.current && !over) positionToast(place.current);
+    if (place.current && !held) positionToast(place.current);
   });
   useEffect(() => {
     if (held || !canAutoDismiss(notice)) return undefined;
@@ -68,7 +68,8 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
     <div
       ref={place}
       className="toast"
-      onPointerEnter={() => setOver(true)}
+      // A finger leaves before its click is dispatched, so a toast that moved at that moment would lose the tap.
+      onPointerEnter={({ pointerType }) => setOver(pointerType !== 'touch')}
       onPointerLeave={() => setOver(false)}
       onFocus={() => setFocused(true)}
       onBlur={({ currentTarget, relatedTarget }) =>

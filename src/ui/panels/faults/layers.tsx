@@ -50,7 +50,9 @@ export function faultMapLayers(props: {
   const tapping = { tongue: context, slice, hosts, act: intervene, aim: props.onAim };
   return {
     onCables: (layout) => <CableMarks layout={layout} tongue={context} slice={slice} />,
-    onSigns: (layout) => <FaultTags layout={layout} tongue={context} slice={slice} />,
+    onSigns: (layout, occupied) => (
+      <FaultTags layout={layout} occupied={occupied} tongue={context} slice={slice} />
+    ),
     above: (layout) =>
       storm === null ? (
         <MessageTool layout={layout} {...{ tongue: context, app }} {...props} />

@@ -13,6 +13,7 @@ import {
   straightCurve,
   wavePath,
 } from '../../../render/fault-marks.ts';
+import { tagSpot } from '../../../render/tags.ts';
 import { textWidth } from '../../../render/text-width.ts';
 import { hostIsolation } from './connectivity.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
@@ -263,24 +264,26 @@ function muteText(
 }
 
 /** Draws a text label on each faulty link and replica, above the messages. */
-export function FaultTags({ layout, tongue: context, slice }: MarksProps) {
+export function FaultTags(props: MarksProps & { readonly occupied: readonly Rect[] }) {
+  const { layout, tongue: context, slice, occupied } = props;
   const size = tagSize(layout);
   const small = layout.kind === 'phone';
   const height = 1.7 * size;
   const boxOf = (text: string) => ({ width: textWidth(text, size) + 0.9 * size, height });
-  const taken: Rect[] = layout.signs.map(({ rect }) => rect);
+  const taken = [...occupied, ...layout.signs.map(({ rect }) => rect)];
   const tags: { key: string; text: string; rect: Rect }[] = [];
   const put = (key: string, text: string, rect: Rect): void => {
     taken.push(rect);
     tags.push({ key, text, rect });
   };
   for (const { host, rect } of layout.signs) {
+    // Where the replica's label has no free edge left, a tag stands beside an earlier one.
+    const anchors = [rect];
     for (const [i, text] of hostFaultTexts(context, slice, host, 'plates').entries()) {
-      const box = boxOf(text);
-      const below = rect.y + rect.height + 3 + i * (height + 2);
-      const y = below + height < layout.height ? below : rect.y - (i + 1) * (height + 3);
-      const x = Math.min(Math.max(2, rect.x), layout.width - box.width - 2);
-      put(`${host} ${i}`, text, { x, y, ...box });
+      const spots = anchors.map((anchor) => tagSpot(anchor, boxOf(text), layout, taken));
+      const spot = spots.find(({ isFree }) => isFree) ?? spots.at(-1)!;
+      anchors.push(spot.rect);
+      put(`${host} ${i}`, text, spot.rect);
     }
   }
   for (const curve of layout.cables) {
