@@ -178,7 +178,7 @@ test('after a repair the window stays, the charts say how things are now, and th
 
 const LIGHT = [{ path: 'traffic', value: 'light' }];
 
-test('the chart of anomalies says how many of them were asked after the repair', async () => {
+test('the chart of anomalies says how many of them were found after the repair', async () => {
   const interventions: Intervention[] = [
     cut(ISLAND),
     { kind: 'heal', at: ms(6200), fibres: ISLAND },
@@ -189,7 +189,7 @@ test('the chart of anomalies says how many of them were asked after the repair',
   atRepair.runUntil(ms(6200));
   const later = anomalies - measureMetrics(atRepair).outcomes.anomalies;
   expect(texts('Consistency', '.live-end')).toEqual([
-    `${anomalies} including ${later} asked after the repair`,
+    `${anomalies} including ${later} found after the repair`,
   ]);
 });
 

@@ -193,7 +193,10 @@ describe.each(['mumbai', 'india'])(
       app.actions.setSpeed(1);
       app.actions.setMode(mode);
       until((now) => now.mode === mode && now.playhead > 2_800_000);
-      app.actions.payTogether([5000, 5000]);
+      app.actions.payTogether([
+        { client: 'asha', amount: 5000 },
+        { client: 'ravi', amount: 5000 },
+      ]);
       watch(harness, 1500);
       const { operations, outcomes } = state().slice;
       const own = operations.filter(({ byHand }) => byHand).map(({ outcome }) => outcome!);
@@ -213,7 +216,16 @@ it('an own anomaly after a repair shows the whole run, until the next fault', ()
   harness.until((now) => now.mode === 'tunable' && now.playhead > 2_000_000);
   const cut = () => actions.cut(['harbour']);
   const heal = () => actions.intervene({ kind: 'heal', fibres: ['harbour'] });
-  const shown = [cut, heal, () => actions.payTogether([400, 300]), cut].map((act) => {
+  const shown = [
+    cut,
+    heal,
+    () =>
+      actions.payTogether([
+        { client: 'asha', amount: 400 },
+        { client: 'ravi', amount: 300 },
+      ]),
+    cut,
+  ].map((act) => {
     act();
     watch(harness, 2000);
     return harness.state().showWholeRun;

@@ -27,7 +27,7 @@ export const en = {
       p.answers === 1
         ? 'The one answer is consistent.'
         : `One order explains all ${count(p.answers)} answers.`,
-    including: (p: { n: number }) => `including ${count(p.n)} asked after the repair`,
+    including: (p: { n: number }) => `including ${count(p.n)} found after the repair`,
     outside: 'The run has anomalies outside this window.',
     localReads: 'Local reads may be stale',
     idle: 'Switch traffic on, or use a phone.',

@@ -28,7 +28,7 @@ export const hiLatn: DashboardMessages = {
       p.answers === 1
         ? 'Ek hi jawab aaya hai, aur woh sahi hai.'
         : `Saare ${count(p.answers)} jawab ek order mein sahi baithte hain.`,
-    including: (p) => `inmein ${count(p.n)} request repair ke baad ki`,
+    including: (p) => `inmein ${count(p.n)} repair ke baad mili`,
     outside: 'Is window ke bahar run mein anomalies hain.',
     localReads: 'Local read: stale mumkin',
     idle: 'Traffic chalu kijiye, ya phone se kuch kijiye.',

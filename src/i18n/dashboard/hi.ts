@@ -28,7 +28,7 @@ export const hi: DashboardMessages = {
       p.answers === 1
         ? 'एक ही जवाब आया है, और वह सही है।'
         : `सारे ${count(p.answers)} जवाब एक क्रम में सही बैठते हैं।`,
-    including: (p) => `इनमें ${count(p.n)} रिक्वेस्ट रिपेयर के बाद की`,
+    including: (p) => `इनमें ${count(p.n)} रिपेयर के बाद मिलीं`,
     outside: 'इस अवधि के बाहर रन में anomalies हैं।',
     localReads: 'Local read: stale संभव',
     idle: 'ट्रैफ़िक चालू कीजिए, या फ़ोन से कुछ कीजिए।',

@@ -105,12 +105,13 @@ export class InterventionController {
     if (key !== undefined) this.invoke({ client, act: { kind: 'check', key } });
   };
 
-  readonly payTogether = (amounts: readonly number[]): void => {
-    const { phones } = this.state.slice;
-    const requests = phones.slice(0, amounts.length).map(({ client, key }, index): Request => ({
-      client,
-      act: { kind: 'change', key, change: { kind: 'pay', amount: amounts[index]! } },
-    }));
+  readonly payTogether = (payments: readonly { client: string; amount: number }[]): void => {
+    const requests = payments.flatMap(({ client, amount }): Request[] => {
+      const key = this.keyOf(client);
+      return key === undefined
+        ? []
+        : [{ client, act: { kind: 'change', key, change: { kind: 'pay', amount } } }];
+    });
     this.invoke(...requests);
   };
 

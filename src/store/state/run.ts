@@ -47,8 +47,8 @@ export interface RunActions {
   readonly intervene: (intervention: UntimedIntervention) => void;
   /** Makes `client` write to the displayed key. Depending on the data type, it pays, adds or sets `amount`. */
   readonly pay: (client: string, amount: number) => void;
-  /** Makes the first phones pay one of `amounts` each, at the same instant and as one undo step. */
-  readonly payTogether: (amounts: readonly number[]) => void;
+  /** Sends the payments at the same instant and as one undo step. */
+  readonly payTogether: (payments: readonly { client: string; amount: number }[]) => void;
   /** Makes `client` send a non-numeric write, such as adding a list item or a line of text. */
   readonly change: (client: string, change: Asked) => void;
   readonly check: (client: string) => void;

@@ -2,6 +2,7 @@ import type { Scenario } from '../../engine/index.ts';
 import { CHANGES, focusOf } from '../../store/run/focus.ts';
 import type { StoredValueKind } from '../../store/run/focus.ts';
 import type { App } from '../../store/state/app.ts';
+import { shownPhones } from './screen.ts';
 import type { Screen } from './screen.ts';
 
 /** The amounts that the user can pick, by kind of value. For other kinds the amount is always 1, with no picker. */
@@ -130,10 +131,13 @@ export function press(
   } else app.actions.pay(client, offeredAmount(app, screen, client, index));
 }
 
-/** Presses the pay buttons of the first two phones at the same instant. */
+/** Presses the pay buttons of the two phones on screen at the same instant. */
 export function pressBoth(app: AppView & Pick<App, 'actions'>, screen: Screen): void {
-  const phones = app.store.getState().slice.phones.slice(0, 2);
+  const phones = shownPhones(screen, app.store.getState().slice.phones);
   app.actions.payTogether(
-    phones.map(({ client }, index) => offeredAmount(app, screen, client, index)),
+    phones.map(({ client }, index) => ({
+      client,
+      amount: offeredAmount(app, screen, client, index),
+    })),
   );
 }

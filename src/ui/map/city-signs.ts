@@ -54,11 +54,17 @@ function valueOf(
   return { value: map.differ, room: longest };
 }
 
+/** The refusal of replicas that share a label, if all the working ones refuse. */
+function refusalOf(replicas: readonly SignModel[]): SignModel['refusal'] {
+  const working = replicas.filter(({ lamp }) => lamp !== 'crashed' && lamp !== 'paused');
+  return working.every(({ refusal }) => refusal) ? working[0]?.refusal : undefined;
+}
+
 /** What a city's replicas show on each side of a partition. Empty unless the sides have their colours. */
 const sidesOf = (words: Messages, copies: readonly SignModel[]): NonNullable<SignModel['halves']> =>
   [...new Set(copies.flatMap(({ side }) => side ?? []))].map((side) => {
     const here = copies.filter((one) => one.side === side);
-    return { side, text: here[0]!.refusal ?? valueOf(words, here).value };
+    return { side, text: refusalOf(here) ?? valueOf(words, here).value };
   });
 
 function signOf(words: Messages, place: string, copies: readonly SignModel[]): SignModel {
@@ -79,7 +85,7 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const rankOf = ({ status }: SignModel): number => status?.rank ?? -Infinity;
   const { status, isRival } = copies.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a));
   const shown = own.length > 0 ? valueOf(words, own) : { value };
-  const refusal = copies.every((one) => one.refusal) ? copies[0]!.refusal : undefined;
+  const refusal = refusalOf(copies);
   const sides = sidesOf(words, own);
   const halves = sides.length === 2 && !note && !status ? sides : undefined;
   const texts = halves?.map(({ text }) => text) ?? [refusal ?? shown.value];

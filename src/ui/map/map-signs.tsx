@@ -161,8 +161,8 @@ export function StatusLamp({
 
 const SMALL_LAMP = 0.76;
 
-const lampsOf = ({ copies, lamp, refusal }: SignModel): readonly SignModel['lamp'][] =>
-  copies && !refusal ? copies.map((replica) => replica.lamp) : [lamp];
+const lampsOf = ({ copies, lamp }: SignModel): readonly SignModel['lamp'][] =>
+  copies?.some(({ refusal }) => !refusal) ? copies.map((replica) => replica.lamp) : [lamp];
 
 function Lamps(props: {
   lamps: readonly SignModel['lamp'][];

@@ -162,7 +162,11 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
   if (refusals.every((refused) => refused === 'all')) return [headline.tooFew, line];
   if (refusals.every(Boolean)) return [headline.onlyReads, line];
   const { blocked, held } = state.slice.faults;
-  const goesOn = !refusals.some(Boolean) && blocked.length + held.length === 0;
+  // With an injected bug, refusals cannot be predicted and none are reported.
+  const goesOn =
+    !refusals.some(Boolean) &&
+    blocked.length + held.length === 0 &&
+    enabledBugs(state.scenario).length === 0;
   return [
     headline[goesOn ? 'restGoOn' : 'down']({ n: down.length }),
     withEffect(words, state, line),

@@ -13,7 +13,7 @@ export const hiLatn: CaptionMessages = {
     anomalies: 'Kuch jawab galat mile.',
     contended: 'Contention se requests timeout.',
     overloaded: 'Overload: requests mana ho rahi hain.',
-    rareHeartbeats: 'Heartbeat bahut der se aata hai.',
+    rareHeartbeats: 'Heartbeats mein gap bahut lamba hai.',
     partition: 'Network kat gaya hai.',
     balances: (p) => `Ek wallet, ${inWords(p.n).toLowerCase()} balance.`,
     majority: 'Jawab sirf majority deti hai.',
@@ -57,7 +57,7 @@ export const hiLatn: CaptionMessages = {
     someOnlyRead:
       'Network partition. Jahan sirf read quorum hai, wahan writes mana hain aur reads stale ho sakte hain.',
     otherWallets:
-      'Har taraf apna jawab milta hai. Is run ka traffic doosre wallets par hai, jo map par nahi hain.',
+      'Har taraf apna-apna jawab. Is run ka traffic doosre wallets par hai, jo map par nahi hain.',
     replicas: (p) => `${p.n} replicas`,
     unheard: (p) => `${p.from} ke messages ${p.to} tak nahi pahunchte.`,
     suspected: 'Chup replica ko band maankar usko writes nahi bheje jaate.',

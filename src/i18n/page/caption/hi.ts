@@ -13,7 +13,7 @@ export const hi: CaptionMessages = {
     anomalies: 'कुछ जवाब ग़लत मिले।',
     contended: 'Contention से रिक्वेस्ट timeout।',
     overloaded: 'Overload: रिक्वेस्ट मना हो रही हैं।',
-    rareHeartbeats: 'Heartbeat बहुत देर से आता है।',
+    rareHeartbeats: 'Heartbeat का अंतराल बहुत लंबा है।',
     partition: 'नेटवर्क कट गया है।',
     balances: (p) => `एक वॉलेट, ${inWords(p.n)} बैलेंस।`,
     majority: 'जवाब सिर्फ़ majority देती है।',
@@ -41,9 +41,9 @@ export const hi: CaptionMessages = {
     vote: (p) => `${p.name} वोट माँग रहा है।`,
     elected: (p) => `${p.name} नया leader है।`,
     repaired: 'ख़राबी ठीक हो गई।',
-    lost: (p) => `मरम्मत हुई, पर ${count(p.n)} पेमेंट ग़ायब।`,
-    someWrong: (p) => `मरम्मत हुई। ${count(p.n)} जवाब ग़लत ${p.n === 1 ? 'था' : 'थे'}।`,
-    noneWrong: 'मरम्मत हुई। कोई जवाब ग़लत नहीं था।',
+    lost: (p) => `रिपेयर हुआ, पर ${count(p.n)} पेमेंट ग़ायब।`,
+    someWrong: (p) => `रिपेयर हुआ। ${count(p.n)} जवाब ग़लत ${p.n === 1 ? 'था' : 'थे'}।`,
+    noneWrong: 'रिपेयर हुआ। कोई जवाब ग़लत नहीं था।',
   },
   caption: {
     contendedReads:
@@ -54,7 +54,7 @@ export const hi: CaptionMessages = {
       `Leader हर ${duration(p.heartbeat)} में heartbeat भेजता है, पर follower का timeout ${duration(p.min)} में ही हो सकता है।`,
     someOnlyRead:
       'Network partition: जहाँ सिर्फ़ read quorum है, वहाँ write मना हैं और read stale हो सकते हैं।',
-    otherWallets: 'हर तरफ़ अपना जवाब मिलता है। इस रन का ट्रैफ़िक दूसरे वॉलेट पर है, जो नक़्शे पर नहीं हैं।',
+    otherWallets: 'हर तरफ़ अपना-अपना जवाब। इस रन का ट्रैफ़िक दूसरे वॉलेट पर है, जो नक़्शे पर नहीं हैं।',
     replicas: (p) => `${inWords(p.n)} replica`,
     unheard: (p) => `${p.from} के मैसेज ${p.to} तक नहीं पहुँचते।`,
     suspected: 'चुप replica को बंद मानकर उसे write नहीं भेजे जाते।',

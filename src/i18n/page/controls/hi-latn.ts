@@ -9,7 +9,7 @@ export const hiLatn: ControlMessages = {
     undo: 'Undo',
     redo: 'Redo',
     others: 'Baaki controls',
-    bothPay: 'Dono ka saath payment',
+    bothPay: 'Dono payment ek saath',
     explain: 'Poori baat',
     repairAll: 'Sab repair',
     beside: 'Saath-saath',

@@ -9,7 +9,7 @@ export const hi: ControlMessages = {
     undo: 'Undo',
     redo: 'Redo',
     others: 'बाक़ी कंट्रोल',
-    bothPay: 'दोनों का साथ पेमेंट',
+    bothPay: 'दोनों पेमेंट एक साथ',
     explain: 'पूरी बात',
     repairAll: 'सब रिपेयर',
     beside: 'साथ-साथ',

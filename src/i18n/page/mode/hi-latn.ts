@@ -18,10 +18,10 @@ export const hiLatn: ModeMessages = {
     lag: 'Partition nahi, par write har replica tak der se pahunchta hai. Tab tak purani value mil sakti hai.',
     localSerial:
       'Partition nahi, phir bhi anomalies: LOCAL_SERIAL par har region apna alag Paxos chalata hai.',
-    race: 'Partition nahi hai, par do writes ek hi value padh sakte hain, aur phir ek doosre ko mita deta hai.',
+    race: 'Partition nahi hai, par do writes ek hi value padh sakte hain, phir ek write doosre ko mita deta hai.',
     outOfAction: (p) =>
       `${p.names} band. ${p.voting ? 'Vote wale chalu' : 'Chalu'} replicas: ${p.of} mein se ${p.works}${p.tooFew ? ', tay karne ke liye kam' : ''}.`,
-    notAllHear: 'Har replica har doosre ko nahi sun pa raha.',
+    notAllHear: 'Kuch replicas ke beech messages nahi pahunch rahe.',
     rough: 'Koi cable kati nahi, par kuch dheemi hain ya messages kho deti hain.',
     rerouted: (p) =>
       `${cablesCut(p.cables)}, messages lambe raaste se ja rahe hain. Sab ab bhi jude hain.`,

@@ -17,10 +17,10 @@ export const hi: ModeMessages = {
     cutOne: 'Partition के लिए केबलों के आर-पार लाइन खींचिए।',
     lag: 'Partition नहीं है, पर write को हर replica तक पहुँचने में समय लगता है। तब तक पुरानी वैल्यू मिल सकती है।',
     localSerial: 'Partition नहीं, फिर भी anomaly: LOCAL_SERIAL पर हर region अपना अलग Paxos चलाता है।',
-    race: 'Partition नहीं है, पर दो write एक ही वैल्यू पढ़ सकते हैं, और फिर एक दूसरे को मिटा देता है।',
+    race: 'Partition नहीं है, पर दो write एक ही वैल्यू पढ़ सकते हैं, फिर एक write दूसरे को मिटा देता है।',
     outOfAction: (p) =>
       `${p.names} बंद। ${p.voting ? 'वोट वाले ' : ''}चालू replica: ${p.of} में से ${p.works}${p.tooFew ? ', तय करने के लिए कम' : ''}।`,
-    notAllHear: 'हर replica हर दूसरे को नहीं सुन पा रहा।',
+    notAllHear: 'कुछ replica के बीच मैसेज नहीं पहुँच रहे।',
     rough: 'कोई केबल कटी नहीं, पर कुछ धीमी हैं या मैसेज खो देती हैं।',
     rerouted: (p) => `${cablesCut(p.cables)}, मैसेज लंबे रास्ते से जा रहे हैं। सब अब भी जुड़े हैं।`,
     stranded: (p) => `${p.names} बाक़ी से अलग। वहाँ से किसी replica तक पहुँच नहीं।`,

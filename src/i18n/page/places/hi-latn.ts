@@ -116,7 +116,7 @@ export const hiLatn: PlaceMessages = {
     mustWait: { full: 'wait karega', brief: 'wait karega' },
     refuses: 'Mana kiya',
     timesOut: 'Timeout',
-    hides: (p) => `iska ${p.value} purana hai`,
+    hides: (p) => `purana ${p.value} nahi batata`,
     paidHere: (p) => `${rupees(p.from)} − ${rupees(p.paid)} kharch`,
     lost: (p) => `${plural(p.n, p.wallets ? 'payment' : 'write')} gayab`,
     lostBrief: (p) => `${p.n} gayab`,

@@ -1,0 +1,23 @@
+import { expect, test, vi } from 'vitest';
+import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
+import { initialState } from '../../src/store/run/initial.ts';
+import { pressBoth } from '../../src/ui/base/offered.ts';
+import { createScreen } from '../../src/ui/base/screen.ts';
+import { takeSlice } from '../../src/worker/run/slice.ts';
+import { simulated } from './runs.ts';
+
+test('“Both pay at once” pays from the phones whose cards are on screen', () => {
+  const initial = initialState(NOTHING_SAVED, false);
+  const run = { ...initial.run, scenario: 'mumbai' };
+  const simulation = simulated(run, 1e6);
+  const state = {
+    ...initial,
+    run,
+    scenario: simulation.scenario,
+    slice: takeSlice(simulation, run),
+  };
+  const payTogether = vi.fn();
+  const app = { store: { getState: () => state }, actions: { payTogether } };
+  pressBoth(app, { ...createScreen().getState(), cards: ['asha', 'meera'] });
+  expect(payTogether.mock.lastCall).toMatchObject([[{ client: 'asha' }, { client: 'meera' }]]);
+});
