@@ -8,7 +8,7 @@ import { simulated } from './runs.ts';
 
 test('“Both pay at once” pays from the phones whose cards are on screen', () => {
   const initial = initialState(NOTHING_SAVED, false);
-  const run = { ...initial.run, scenario: 'mumbai' };
+  const run = { ...initial.run, scenario: 'india' };
   const simulation = simulated(run, 1e6);
   const state = {
     ...initial,
@@ -16,8 +16,12 @@ test('“Both pay at once” pays from the phones whose cards are on screen', ()
     scenario: simulation.scenario,
     slice: takeSlice(simulation, run),
   };
+  const cards = state.slice.phones
+    .map(({ client }) => client)
+    .toReversed()
+    .slice(0, 2);
   const payTogether = vi.fn();
   const app = { store: { getState: () => state }, actions: { payTogether } };
-  pressBoth(app, { ...createScreen().getState(), cards: ['asha', 'meera'] });
-  expect(payTogether.mock.lastCall).toMatchObject([[{ client: 'asha' }, { client: 'meera' }]]);
+  pressBoth(app, { ...createScreen().getState(), cards });
+  expect(payTogether.mock.lastCall).toMatchObject([cards.map((client) => ({ client }))]);
 });

@@ -50,11 +50,13 @@ export const usePlates = (
     hosts,
   }));
   // The frame of a cut is the page's busiest, so the search for free places follows in a task of its own.
-  const sidesKey = useDeferredValue(JSON.stringify([shapes, reserved]));
+  const sidesKey = useDeferredValue(JSON.stringify(shapes));
+  const overlaysKey = JSON.stringify(reserved);
   const sides = useMemo(() => {
-    const [wanted, overlays] = JSON.parse(sidesKey) as [ChipShape[], Rect[]];
+    const wanted = JSON.parse(sidesKey) as ChipShape[];
+    const overlays = JSON.parse(overlaysKey) as Rect[];
     return { overlays, chips: drawn?.placeChips(whole, wanted, overlays) ?? [] };
-  }, [drawn, whole, sidesKey]);
+  }, [drawn, whole, sidesKey, overlaysKey]);
   const counterKey = JSON.stringify([counter, counter ? leaderFlags(whole, signs) : []]);
   const placed = useMemo(() => {
     const [wanted, flags] = JSON.parse(counterKey) as [MapModel['counter'], Rect[]];
