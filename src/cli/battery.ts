@@ -1,11 +1,32 @@
-import { ASKED_OF_TEAM, TARGETS, batteryRunsOf, checklistOf, testsOf } from '../engine/internal.ts';
-import type { BatteryPlan, BatteryRun } from '../engine/internal.ts';
+import {
+  ASKED_OF_RUNS,
+  ASKED_OF_TEAM,
+  BATTERY_TESTS,
+  TARGETS,
+  availabilityVerdictOf,
+  batteryRunsOf,
+  checklistOf,
+  testsOf,
+  whyUntested,
+} from '../engine/internal.ts';
+import type {
+  AvailabilityVerdict,
+  BatteryPlan,
+  BatteryRun,
+  ChecklistAnswer,
+  Targets,
+} from '../engine/internal.ts';
 import { moment } from '../i18n/format.ts';
-import { answerText, batteryRunText, worstAnswerOf } from '../report/operate/wording.ts';
+import {
+  answerText,
+  availabilityLegend,
+  batteryRunText,
+  worstAnswerOf,
+} from '../report/operate/wording.ts';
 import { linkTo } from '../share/link-to.ts';
 import { chosenRun, printed } from './chosen-run.ts';
 import { incidentJson, setupOf, wordingIn } from './incident.ts';
-import { RUN_OPTIONS, RUN_USAGE, optionsFrom, parsed } from './options.ts';
+import { RUN_OPTIONS, RUN_USAGE, choice, optionsFrom, parsed } from './options.ts';
 import { runTasks } from './tasks.ts';
 import { NPM_RUN, UsageError, forTerminal } from './usage.ts';
 import type { CommandPrefix, CommandResult } from './usage.ts';
@@ -13,14 +34,24 @@ import { inMs } from './milliseconds.ts';
 
 export const batteryUsage = (invocation: CommandPrefix): string =>
   `${invocation('battery')} <name | file.json | link> ${RUN_USAGE} [--seed N] ` +
-  `[--targets ${Object.keys(TARGETS).join('|')}] [--json] [--lang en|hi-Latn|hi] [--help]`;
+  `[--targets ${Object.keys(TARGETS).join('|')}] [--strict] [--require NAME,...] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
-const OPTIONS = { ...RUN_OPTIONS, seed: { type: 'string' }, targets: { type: 'string' } } as const;
+const OPTIONS = {
+  ...RUN_OPTIONS,
+  seed: { type: 'string' },
+  targets: { type: 'string' },
+  strict: { type: 'boolean' },
+  require: { type: 'string', multiple: true },
+} as const;
 
-const runJson = (one: BatteryRun) => ({
+const REQUIREMENTS = [...BATTERY_TESTS, ...ASKED_OF_RUNS];
+
+const runJson = (one: BatteryRun, targets: Targets) => ({
   failure: one.test,
   about: one.about,
   verdict: one.verdict,
+  untested: one.verdict === 'untested' ? whyUntested(one, one.incident) : null,
+  availability: availabilityVerdictOf(one, targets),
   incident: incidentJson(one.incident),
   link: linkTo(one),
 });
@@ -37,6 +68,10 @@ export async function battery(
     throw new UsageError(cli.usage.whatToTest({ usage: batteryUsage(invocation) }));
   if (second !== undefined)
     throw new UsageError(cli.usage.oneScenario({ given: positionals.join(', ') }));
+  const required = (values.require ?? [])
+    .flatMap((list) => list.trim().split(/\s*,\s*/))
+    .map((name) => choice(cli, '--require', name, REQUIREMENTS));
+  const targets = TARGETS[options.targets];
   const chosen = chosenRun(what, options, cli);
   const w = wordingIn(options.language);
   const { battery: says, checklist } = w.says;
@@ -45,7 +80,18 @@ export async function battery(
     says.progress({ n, of: plan.cases.length }),
   );
   const all = batteryRunsOf(plan, incidents.flat());
-  const [tests, answers] = [testsOf(all), checklistOf(plan, all, TARGETS[options.targets])];
+  const [tests, answers] = [testsOf(all, targets), checklistOf(plan, all, targets)];
+  const namesWith = (verdict: AvailabilityVerdict, answer: ChecklistAnswer['answer']) =>
+    [
+      ...tests.filter((one) => one.availability === verdict),
+      ...answers.filter((one) => one.answer === answer),
+    ].map(({ name }) => name);
+  const [missed, met] = [namesWith('missed', 'no'), namesWith('met', 'yes')];
+  // What is required by name must have been tested, or a pipeline would pass on nothing.
+  const unmet = new Set([
+    ...(values.strict ? missed : []),
+    ...required.filter((name) => !met.includes(name)),
+  ]);
   const { name: scenario } = chosen.scenario;
   const { seed } = chosen.run;
   const json = () => ({
@@ -53,14 +99,18 @@ export async function battery(
     seed,
     fromMs: inMs(plan.from),
     toMs: inMs(plan.to),
-    tests: tests.map(({ runs, ...test }) => ({ ...test, runs: runs.map(runJson) })),
+    tests: tests.map(({ runs, ...test }) => ({
+      ...test,
+      runs: runs.map((one) => runJson(one, targets)),
+    })),
     checklist: answers.map((one) => ({
       name: one.name,
       answer: one.answer,
       text: forTerminal(answerText(w, one, plan, all)),
-      run: one.run && runJson(one.run),
+      run: one.run && runJson(one.run, targets),
     })),
     worst: worstAnswerOf(answers),
+    missed,
     askYourTeam: ASKED_OF_TEAM,
   });
   const linkLine = (one: BatteryRun | null, indent: string): string[] =>
@@ -68,9 +118,9 @@ export async function battery(
   const lines = () => [
     `${says.title}: ${scenario}, ${setupOf(w, chosen)}`,
     says.span({ from: moment(plan.from), to: moment(plan.to), seed }),
-    ...tests.flatMap(({ name, verdict, runs }) => [
+    ...tests.flatMap(({ name, verdict, availability, runs }) => [
       '',
-      `${says.tests[name]}: ${says.verdicts[verdict]}`,
+      `${says.tests[name]} · ${says.safety}: ${says.verdicts[verdict]} · ${w.says.kpis.names.availability}: ${says.verdicts[availability]}`,
       ...(runs.length === 0 ? [`  ${says.untested}`] : []),
       ...runs.flatMap((one) => {
         const { title, text } = batteryRunText(w, one);
@@ -79,6 +129,7 @@ export async function battery(
     ]),
     '',
     says.legend,
+    availabilityLegend(w, targets),
     '',
     `${checklist.title} ${checklist.worst[worstAnswerOf(answers)]}`,
     ...answers.flatMap((one) => [
@@ -89,8 +140,9 @@ export async function battery(
     '',
     checklist.team,
     ...ASKED_OF_TEAM.map((name) => `  ${checklist.ofTeam[name]}`),
+    ...(unmet.size > 0 ? ['', says.unmet({ names: [...unmet].join(', ') })] : []),
   ];
   const result = options.json ? json() : forTerminal(`${lines().join('\n')}\n`);
   const isBroken = all.some(({ verdict }) => verdict === 'broken');
-  return { ...printed(result, chosen.warnings, [], cli), code: isBroken ? 1 : 0 };
+  return { ...printed(result, chosen.warnings, [], cli), code: isBroken || unmet.size > 0 ? 1 : 0 };
 }

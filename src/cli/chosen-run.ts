@@ -6,7 +6,7 @@ import {
   withPlainTimes,
 } from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
-import { systemOf, COMMON_READINGS } from '../engine/internal.ts';
+import { systemOf, COMMON_READINGS, FAILOVER_READINGS } from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { choice } from './options.ts';
@@ -52,6 +52,7 @@ export function chosenRun(what: string, options: SimulateOptions, words: CliWord
   const warnings = warningsOf(run, scenario.value, end, options, source, words);
   const all = {
     ...COMMON_READINGS,
+    ...(options.readings && FAILOVER_READINGS),
     ...systemOf(run.scenario)?.record.readings,
   };
   const known = Object.keys(all);

@@ -1,5 +1,5 @@
 import type { CliWords } from '../i18n/cli/index.ts';
-import { count, exactSeconds, rupees } from '../i18n/format.ts';
+import { count, duration, exactSeconds, rupees } from '../i18n/format.ts';
 import type { Findings } from './findings.ts';
 import type { RunReport } from './report.ts';
 import { forTerminal } from './usage.ts';
@@ -58,10 +58,16 @@ function leaderRows({ metrics }: RunReport, { findings: say }: CliWords): Row[] 
   return [[say.leader, say.leaderIs({ changes: count(changes), ms: count(Math.round(without)) })]];
 }
 
+const splitBrainRows = ({ splitBrainMs }: Findings, { findings: say }: CliWords): Row[] =>
+  splitBrainMs
+    ? [[say.splitBrain, say.primaries({ time: forTerminal(duration(splitBrainMs * 1000)) })]]
+    : [];
+
 export const findingRows = (report: RunReport, words: CliWords): Row[] => [
   ...moneyRows(report, words),
   ...invariantRows(report, words),
   ...leaderRows(report, words),
+  ...splitBrainRows(report, words),
 ];
 
 export function differenceRows({ notAsShipped = [] }: Findings, { findings }: CliWords): Row[] {

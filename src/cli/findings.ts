@@ -14,6 +14,7 @@ import type {
   SpentCredit,
   SimulationOptions,
 } from '../engine/index.ts';
+import { FAILOVER_READINGS, valuesOf } from '../engine/internal.ts';
 
 export interface Findings {
   readonly invariants: readonly InvariantResult[];
@@ -28,6 +29,8 @@ export interface Findings {
     readonly made: number;
     readonly spentCredits: readonly SpentCredit[];
   };
+  /** For how long a service had several primaries. Only in a run with a takeover. */
+  readonly splitBrainMs?: number;
   /** Requests that were never sent because their client was still waiting for a reply. */
   readonly skipped?: readonly SkippedRequest[];
   /** Keys that reached their size limit, with the number of writes that failed as a result. */
@@ -70,6 +73,9 @@ export class FindingsCollector {
       invariants: invariantsOf(simulation, measures, this.audit),
       reasons: reasonsOf(simulation),
       ...('made' in money && { money }),
+      ...(measures.splitBrains && {
+        splitBrainMs: valuesOf(FAILOVER_READINGS, simulation)['splitBrainTime']!,
+      }),
       ...droppedRequestsIn(simulation),
       ...(isAsShipped(simulation.run) && { notAsShipped: notReproduced(simulation) }),
     };

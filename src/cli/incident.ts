@@ -1,13 +1,6 @@
 /** `simulate --incident`, plus helpers shared with the other commands that report on failures. */
 import { MODES, modeOf, strategyOf } from '../engine/index.ts';
-import {
-  KPIS,
-  TARGETS,
-  adviceOf,
-  alternativesTo,
-  countedAdviceOf,
-  meetsTarget,
-} from '../engine/internal.ts';
+import { KPIS, TARGETS, adviceOf, alternativesTo, meetsTarget } from '../engine/internal.ts';
 import type { Incident, Language } from '../engine/internal.ts';
 import { en } from '../i18n/operate/en.ts';
 import { hiLatn } from '../i18n/operate/hi-latn.ts';
@@ -37,6 +30,12 @@ export const wordingIn = (language: Language): Wording => ({
 export const setupOf = ({ name }: Wording, { run, scenario }: ChosenRun): string =>
   String(strategyOf(run) ?? name('mode', modeOf(scenario)));
 
+const periodJson = <Period extends { since: number; until: number | null }>({
+  since,
+  until,
+  ...rest
+}: Period) => ({ ...rest, sinceMs: inMs(since), untilMs: inMs(until) });
+
 export function incidentJson(incident: Incident) {
   const { requests, wrong, unanswered, inconsistent, classes, broken, kpis } = incident;
   return {
@@ -46,6 +45,12 @@ export function incidentJson(incident: Incident) {
     inconsistent,
     waiting: incident.waiting,
     skipped: incident.skipped,
+    late: incident.late,
+    stalled: incident.stalled,
+    overdue: incident.overdue,
+    stalls: incident.stalls.map(periodJson),
+    splitBrains: incident.splitBrains.map(periodJson),
+    recoveryPointMs: inMs(incident.recoveryPoint),
     classes,
     broken,
     kpis: Object.fromEntries(
@@ -60,13 +65,13 @@ function detailsJson({ causes, sites, events, suspicions, alerts }: Incident) {
   return {
     causes: causes.map(({ operations, first, last, ...rest }) => ({
       ...rest,
-      count: operations.length,
+      count: operations.length + rest.notSent,
       firstMs: inMs(first),
       lastMs: inMs(last),
     })),
     sites: sites.map(({ unanswered, inconsistent, longestOutage, ...rest }) => ({
       ...rest,
-      unanswered: unanswered.length,
+      unanswered: unanswered.length + rest.notSent,
       inconsistent: inconsistent.length,
       longestOutageMs: inMs(longestOutage),
     })),
@@ -99,14 +104,14 @@ export async function incidentOutput(
   const { run, scenario, end: until } = chosen;
   const w = wordingIn(options.language);
   const [[incident]] = (await runTasks('incident', [{ run, until }])) as [[Incident]];
-  const { wrong } = options.json ? incident : incident.counted;
+  const { wrong } = incident;
   const others = wrong > 0 ? alternativesTo(run, scenario) : [];
   const reruns = await runTasks(
     'incident',
     others.map((other) => ({ run: other.run, until })),
     (n) => w.says.battery.progress({ n, of: others.length }),
   );
-  const list = (options.json ? adviceOf : countedAdviceOf)(incident, others, reruns.flat());
+  const list = adviceOf(incident, others, reruns.flat());
   const targets = TARGETS[options.targets];
   if (options.json) {
     const missed = KPI_NAMES.filter(

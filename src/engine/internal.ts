@@ -1,5 +1,5 @@
 /** Engine exports for the UI and the CLI that, unlike index.ts, may change in any release. */
-export { COMMON_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
+export { COMMON_READINGS, FAILOVER_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
 export type { Readings } from './reading/types.ts';
 export type { FlowTable } from './datatypes/flow/table.ts';
 export type { FlowsSeen, Link, Trail, TrailCall } from './scenario/flows-seen.ts';

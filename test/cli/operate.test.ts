@@ -12,7 +12,7 @@ vi.setConfig({ testTimeout: 300_000 });
 
 const CITIES = ['pune', 'nagpur', 'nashik'];
 
-function ownFile(raft: object = {}): string {
+function ownFile(raft: object = {}, events: object[] = []): string {
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-operate-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const latency = { kind: 'constant', micros: '8 ms' };
@@ -40,6 +40,7 @@ function ownFile(raft: object = {}): string {
     timeline: [
       { kind: 'cut', at: '2 s', fibres: ['from-pune', 'from-nashik'] },
       { kind: 'invoke', at: '4 s', client: 'pune', act: { kind: 'check', key: 'cash' } },
+      ...events,
     ],
   };
   writeFileSync(join(folder, 'shop.json'), JSON.stringify(scenario));
@@ -82,12 +83,37 @@ test('the `battery` command’s fault tests pass for a correct scenario and fail
     ownFile({ bug: 'majority-of-reachable', checkQuorum: false }),
   ]);
   expect(code).toBe(1);
-  const [, link] = /Split brain: Broken\n.*Guarantee broken: linearizability.*\n +(\S+)/.exec(
-    stdout,
-  )!;
+  const [, link] =
+    /Split brain · Safety: Broken.*\n.*Guarantee broken: linearizability.*\n +(\S+)/.exec(stdout)!;
   expect(await commandJson('simulate', link!)).toMatchObject({
     consistency: { linearizable: 'violated' },
   });
+});
+
+test.each([
+  ['--strict', 1, /not met: split-brain, .*choice/],
+  ['--require recovery,capacity @ci', 1, /not met: capacity\./],
+  ['--require recovery,conflicts @ci', 0, /Availability: Missed/],
+])(
+  '`battery` exits with 1 only if a target that it is to enforce is not met: %s',
+  async (flags, code, text) => {
+    const result = await command(['battery', ownFile(), ...flags.split(' ').slice(0, 2)]);
+    expect(result).toMatchObject({ code, stdout: expect.stringMatching(text) });
+  },
+);
+
+test('`simulate` reports the split brain of any scenario, also as a reading', async () => {
+  const file = ownFile({ members: ['pune'] }, [
+    { kind: 'takeover', at: '6 s', service: 'till', host: 'nagpur' },
+  ]);
+  expect((await command(['simulate', file])).stdout).toContain('more than one primary for 4.0 s');
+  const { stdout } = await command([
+    'simulate',
+    file,
+    '--readings',
+    'splitBrainTime,recoveryPoint',
+  ]);
+  expect(stdout).toMatch(/splitBrainTime +4000\b/);
 });
 
 test('`swarm --scenario` exits with 0 if it finds no violation, and with 1 if it finds one', async () => {
@@ -109,6 +135,7 @@ test.each([
   [simulate, 'mumbai --incident --targets bank', '--targets is one of fintech, e-commerce, social'],
   [battery, '--json', 'What to test?'],
   [battery, 'mumbay', 'No scenario, file or link "mumbay"'],
+  [battery, 'mumbai --require speed', '--require is one of split-brain'],
   [swarm, '--scenario mumbai --serial', '--scenario does not go with --serial'],
   [swarm, '--mode ap', '--mode needs --scenario.'],
   [swarm, '--scenario mumbai --goal fire', '--goal is one of violation, lost-write, outage'],

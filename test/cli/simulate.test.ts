@@ -346,7 +346,7 @@ describe('the named metrics (`readings`) in the output of `simulate`', () => {
     const { code, stderr } = await command([...CUT, '--readings', 'speed']);
     expect([code, stderr]).toEqual([
       2,
-      '--readings is one of availability, p50, p99, not "speed".\n',
+      '--readings is one of availability, p50, p99, longestOutage, lostWrites, recoveryPoint, splitBrainTime, not "speed".\n',
     ]);
   });
 });

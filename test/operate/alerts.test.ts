@@ -1,16 +1,17 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_PROFILE } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { ALERTS, THRESHOLDS, Watch, incidentOf } from '../../src/engine/internal.ts';
+import { THRESHOLDS, Watch, incidentOf } from '../../src/engine/internal.ts';
 import type { AlertName, Incident } from '../../src/engine/internal.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { ISLAND, SECOND, ms, runOf, simulated } from '../engine/runs.ts';
-import { recount } from './recount.ts';
+import { RECOUNTED, recount } from './recount.ts';
 
-/** Seeds 2 and 43 suffice to raise and clear every kind of alert under both Raft and Dynamo. */
-const SEEDS = process.env['PROVE'] ? Array.from({ length: 100 }, (_, at) => at + 1) : [2, 43];
+/** Seeds 2, 11 and 43 suffice to raise and clear every kind of alert under both Raft and Dynamo. */
+const SEEDS = process.env['PROVE'] ? Array.from({ length: 100 }, (_, at) => at + 1) : [2, 11, 43];
 const UNTIL = 45 * SECOND;
 const EDITED = {
+  ...THRESHOLDS,
   suspicion: 2,
   lag: 2 * SECOND,
   violation: 2,
@@ -32,7 +33,12 @@ test(
       const limits = seed % 2 === 0 ? EDITED : THRESHOLDS;
       const incident = incidentOf(new Watch(run).runUntil(UNTIL), limits);
       const { alerts, protocolAt } = recount(run, UNTIL, limits);
-      expect.soft(incident.alerts, `seed ${seed}`).toMatchObject(alerts);
+      expect
+        .soft(
+          incident.alerts.filter(({ name }) => name !== 'outage'),
+          `seed ${seed}`,
+        )
+        .toMatchObject(alerts);
       expect.soft(incident.kpis.falseAlarms).toBe(alerts.filter(({ isTrue }) => !isTrue).length);
       expect.soft(incident.classes, `seed ${seed}`).toMatchObject({ bug: 0, unexplained: 0 });
       for (const { name, raised, cleared, isTrue } of alerts) {
@@ -48,7 +54,7 @@ test(
     }
     if (process.env['PROVE']) console.table(seen);
     for (const protocol of ['raft', 'dynamo']) {
-      for (const name of ALERTS.filter((one) => one !== 'violation' || protocol !== 'raft'))
+      for (const name of RECOUNTED.filter((one) => one !== 'violation' || protocol !== 'raft'))
         expect(seen[`${name}, ${protocol}`]?.cleared, `${name}, ${protocol}`).toBeGreaterThan(0);
       const suspicions = seen[`suspicion, ${protocol}`]!;
       expect(suspicions.false).toBeGreaterThan(0);

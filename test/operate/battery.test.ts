@@ -23,7 +23,9 @@ function batteryOf(run: Run) {
   return {
     plan,
     all,
-    verdicts: Object.fromEntries(testsOf(all).map(({ name, verdict }) => [name, verdict])),
+    verdicts: Object.fromEntries(
+      testsOf(all, TARGETS.fintech).map(({ name, verdict }) => [name, verdict]),
+    ),
     answers: Object.fromEntries(answers.map(({ name, answer }) => [name, answer])),
   };
 }
@@ -39,7 +41,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     expect(verdicts).toEqual(everyTest('kept'));
     expect(answers).toMatchObject({
       choice: 'no',
-      quorum: 'yes',
+      quorum: 'no',
       detection: 'yes',
       conflicts: 'yes',
       capacity: 'unknown',
@@ -100,12 +102,14 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     const closed = { kind: 'set', at: 0, path: 'waitingRoom.rate', value: 1 } as const;
     const run = { ...isolation.run, interventions: [closed] };
     const incident = incidentIn({ run, until: ms(5000) })!;
-    expect(incident.kpis.availability).toBe(1);
+    expect(incident.kpis.availability).toBeLessThan(0.1);
     const all = batteryRunsOf({ ...plan, cases: [isolation] }, [incident]);
-    const { requests, waiting } = incident;
+    const { waiting } = incident;
     expect(checklistOf(plan, all, TARGETS.fintech)[0]).toMatchObject({
       answer: 'no',
-      value: requests / (requests + waiting),
+      value: Math.min(
+        ...incident.sites.map(({ requests, overdue }) => requests / (requests + overdue)),
+      ),
     });
     const w = wordingIn('en');
     expect(batteryRunText(w, all[0]!).text).toContain(w.says.battery.waiting({ n: waiting }));

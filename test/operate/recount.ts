@@ -9,6 +9,9 @@ import { SECOND } from '../engine/runs.ts';
 
 const TICK = SECOND / 10;
 
+/** stalls.test.ts checks the other two alerts. */
+export const RECOUNTED = ['suspicion', 'lag', 'violation', 'refusedWrites', 'errors'] as const;
+
 export interface RecountedAlert {
   readonly name: AlertName;
   readonly raised: number;
@@ -187,6 +190,39 @@ function lagAt(past: readonly ReturnType<typeof snapshotOf>[]): number {
   return oldest < 0 ? 0 : (past.length - 1 - oldest) * SECOND;
 }
 
+type Settled = Pick<
+  OperationRecord,
+  'client' | 'place' | 'replica' | 'op' | 'outcome' | 'invokedAt' | 'finishedAt'
+>;
+
+const isAnswered = ({ outcome }: Settled): boolean => outcome === 'ok' || outcome === 'declined';
+
+/** Whether, at a time, the latest failure on some route has not been followed by an answer there or to its client. */
+function unrecovered(all: readonly Settled[], outcomes: string[]): (time: number) => boolean {
+  const isSameKind = (a: Settled, b: Settled) => (a.op.f === 'read') === (b.op.f === 'read');
+  const isSameRoute = (a: Settled, b: Settled) =>
+    isSameKind(a, b) && a.place === b.place && a.replica === b.replica;
+  const answers = all.filter(isAnswered);
+  const failures = all.filter(
+    (one) =>
+      outcomes.includes(one.outcome!) &&
+      !answers.some(
+        (newer) =>
+          isSameRoute(one, newer) &&
+          newer.invokedAt > one.invokedAt &&
+          newer.finishedAt < one.finishedAt,
+      ),
+  );
+  const spans = failures.map((one) => {
+    const ends = [
+      ...[...answers, ...failures].filter((other) => isSameRoute(one, other)),
+      ...answers.filter((other) => other.client === one.client && isSameKind(one, other)),
+    ].map(({ finishedAt }) => finishedAt);
+    return { from: one.finishedAt, to: Math.min(...ends.filter((at) => at > one.finishedAt)) };
+  });
+  return (time) => spans.some(({ from, to }) => from <= time && time < to);
+}
+
 /**
  * Independently recomputes a run's monitoring alerts, for comparison with the engine's. The run must have a single Raft
  * or Dynamo service whose keys are registers.
@@ -215,33 +251,41 @@ export function recount(run: Run, until: number, limits: Thresholds) {
   const secondOf = (time: number) => seconds[Math.floor(time / SECOND)]!;
   const { violations } = simulation.measures();
   const isRecent = (at: number, time: number): boolean => at <= time && at > time - limits.window;
-  const shareOf = (all: readonly OperationRecord[], outcomes: string[]) => (time: number) => {
-    const recent = all.filter((one) => one.outcome !== null && isRecent(one.finishedAt, time));
+  const shareOf = (all: readonly Settled[], outcomes: string[]) => (time: number) => {
+    const recent = all.filter((one) => isRecent(one.finishedAt, time));
     return recent.filter(({ outcome }) => outcomes.includes(outcome!)).length / recent.length;
   };
   const suspectedAt = (time: number): Suspicion[] =>
     suspicions.all.filter(
       (one) => one.since <= time && (one.until > time || one.since > time - TICK),
     );
-  const { history } = simulation;
-  const signals: Record<AlertName, (time: number) => number> = {
+  const { skipped } = simulation.requests.log;
+  const history: Settled[] = simulation.history.filter(({ outcome }) => outcome !== null);
+  const writes = history.filter(({ op }) => op.f !== 'read');
+  for (let at = 0; at < skipped.length; at++) {
+    const one = skipped.at(at)!;
+    history.push({ ...one, outcome: 'failed', invokedAt: one.dueAt, finishedAt: one.dueAt });
+  }
+  const isHeld: Partial<Record<AlertName, (time: number) => boolean>> = {
+    violation: (time) => !history.some((one) => isAnswered(one) && isRecent(one.finishedAt, time)),
+    refusedWrites: unrecovered(writes, ['failed']),
+    errors: unrecovered(history, ['failed', 'unknown']),
+  };
+  const signals: Record<(typeof RECOUNTED)[number], (time: number) => number> = {
     suspicion: (time) => suspectedAt(time).length,
     lag: (time) => secondOf(time).lag,
     violation: (time) => violations.filter((one) => isRecent(one.time, time)).length,
-    refusedWrites: shareOf(
-      history.filter(({ op }) => op.f !== 'read'),
-      ['failed'],
-    ),
+    refusedWrites: shareOf(writes, ['failed']),
     errors: shareOf(history, ['failed', 'unknown']),
   };
   const alerts: RecountedAlert[] = [];
   for (let time = TICK; time <= until; time += TICK) {
-    for (const name of Object.keys(signals) as AlertName[]) {
+    for (const name of RECOUNTED) {
       let open = alerts.find((one) => one.name === name && one.cleared === null);
       if (signals[name](time) >= limits[name]) {
         if (!open) alerts.push((open = { name, raised: time, cleared: null, isTrue: false }));
         open.isTrue ||= name !== 'suspicion' || suspectedAt(time).some(({ isTrue }) => isTrue);
-      } else if (open) open.cleared = time;
+      } else if (open && !isHeld[name]?.(time)) open.cleared = time;
     }
   }
   return { alerts, protocolAt: (time: number): string => secondOf(time).protocol };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { incidentJson, wordingIn } from '../../src/cli/incident.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { TARGETS, adviceOf, countedAdviceOf, incidentIn } from '../../src/engine/internal.ts';
+import { TARGETS, adviceOf, incidentIn } from '../../src/engine/internal.ts';
 import { kpiCell, summaryOf } from '../../src/report/operate/incident-report.ts';
 import { ISLAND, SECOND, runOf, simulated, update } from '../engine/runs.ts';
 
@@ -52,9 +52,9 @@ test('the availability KPI prints the share that it judges, with the clients of 
 });
 
 test('answers that no checker covers do not count as consistent', () => {
-  const { counted } = incidentIn({ run: runOf({ scenario: 'merging' }), until: 3 * SECOND })!;
-  expect(counted.requests).toBeGreaterThan(0);
-  expect(counted.kpis.consistentAnswers).toBeNull();
+  const incident = incidentIn({ run: runOf({ scenario: 'merging' }), until: 3 * SECOND })!;
+  expect(incident.requests).toBeGreaterThan(0);
+  expect(incident.kpis.consistentAnswers).toBeNull();
 });
 
 test('the report gives no advice against writes that were only overwritten', () => {
@@ -63,9 +63,8 @@ test('the report gives no advice against writes that were only overwritten', () 
   );
   const run = runOf({ mode: 'cp', interventions });
   const before = incidentIn({ run: { ...run, mode: 'ap' }, until })!;
-  const advised = [adviceOf, countedAdviceOf].map(
-    (advise) =>
-      advise(before, [{ kind: 'mode', id: 'cp', run }], [incidentIn({ run, until })]).length,
+  expect(before.outcomes.wholeRun.overwritten).toBe(1);
+  expect(adviceOf(before, [{ kind: 'mode', id: 'cp', run }], [incidentIn({ run, until })])).toEqual(
+    [],
   );
-  expect(advised).toEqual([1, 0]);
 });

@@ -94,7 +94,7 @@ test.each([
       `${json.requests} requests`,
       `${availability.answered} of ${availability.closed}`,
     );
-    expect(incident.counted).toMatchObject({
+    expect(incident).toMatchObject({
       inconsistent: outcomes.anomalies,
       wrong: outcomes.requests - outcomes.correct,
     });

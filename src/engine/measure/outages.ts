@@ -4,20 +4,23 @@ import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { isServed } from './availability.ts';
 
-export interface Outage {
+type Routed = Pick<OperationRecord, 'place' | 'service' | 'replica' | 'op'>;
+type Timed = Routed & Pick<OperationRecord, 'invokedAt' | 'finishedAt'>;
+
+export interface Outage<R = OperationRecord> {
   readonly length: Micros;
-  readonly unanswered: readonly OperationRecord[];
+  readonly unanswered: readonly R[];
 }
 
 /** An outage counts as over only once at least half of the requests succeed over a window this long. */
 const RECOVERY_WINDOW: Micros = SECOND;
 
-type IsFailed = (request: OperationRecord) => boolean;
+type IsFailed<R> = (request: R) => boolean;
 
-function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Outage[] {
-  const outages: Outage[] = [];
-  let unanswered: OperationRecord[] = [];
-  const close = (recovered?: OperationRecord): void => {
+function outagesIn<R extends Timed>(requests: readonly R[], isFailed: IsFailed<R>): Outage<R>[] {
+  const outages: Outage<R>[] = [];
+  let unanswered: R[] = [];
+  const close = (recovered?: R): void => {
     if (unanswered.length === 0) return;
     const last = unanswered.reduce((at, { finishedAt }) => Math.max(at, finishedAt), 0);
     const end = recovered && recovered.invokedAt <= last ? recovered.finishedAt : last;
@@ -26,7 +29,7 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
   };
   // A success ends an outage only if at least half of the requests in the next `RECOVERY_WINDOW` succeed.
   let [ahead, lead] = [0, 0];
-  const score = (request: OperationRecord): number => (isFailed(request) ? -1 : 1);
+  const score = (request: R): number => (isFailed(request) ? -1 : 1);
   for (const request of requests) {
     while ((requests[ahead]?.invokedAt ?? Infinity) < request.invokedAt + RECOVERY_WINDOW)
       lead += score(requests[ahead++]!);
@@ -38,22 +41,32 @@ function outagesIn(requests: readonly OperationRecord[], isFailed: IsFailed): Ou
   return outages;
 }
 
-/**
- * Groups requests by site, service, replica and kind (read or write), and finds the longest outage in any group.
- * `requests` must be in invocation order.
- */
-export function longestOutageOf(
-  requests: readonly OperationRecord[],
-  isFailed: IsFailed = (request) => !isServed(request),
-): Outage {
-  const streams = new Map<string, OperationRecord[]>();
+/** The reads, or the writes, from one site to one replica. */
+export const streamOf = ({ place, service, replica, op }: Routed): string =>
+  `${place} ${service} ${replica} ${op.f === 'read'}`;
+
+/** The longest outage in any stream. `requests` must be in invocation order. */
+export function longestOutageAmong<R extends Timed>(
+  requests: readonly R[],
+  isFailed: IsFailed<R>,
+): Outage<R> {
+  const streams = new Map<string, R[]>();
   for (const request of requests) {
-    const { place, service, replica, op, outcome } = request;
-    const name = `${place} ${service} ${replica} ${op.f === 'read'}`;
+    const name = streamOf(request);
     if (!streams.has(name)) streams.set(name, []);
-    if (outcome !== null) streams.get(name)!.push(request);
+    streams.get(name)!.push(request);
   }
   return [...streams.values()]
     .flatMap((stream) => outagesIn(stream, isFailed))
     .reduce((a, b) => (b.length > a.length ? b : a), { length: 0, unanswered: [] });
 }
+
+/** The longest outage among the finished operations. An answer to a retry, after the deadline, is part of it. */
+export const longestOutageOf = (
+  requests: readonly OperationRecord[],
+  isFailed: IsFailed<OperationRecord> = (one) => !isServed(one) || one.finishedAt > one.deadline,
+): Outage =>
+  longestOutageAmong(
+    requests.filter(({ outcome }) => outcome !== null),
+    isFailed,
+  );

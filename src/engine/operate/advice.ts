@@ -1,12 +1,14 @@
 /** Recommends another mode, consistency level or settings preset if a rerun with it does better. */
 import { MODES } from '../protocol/modes.ts';
+import type { Mode } from '../protocol/modes.ts';
 import { modePreset } from '../scenario/presets.ts';
 import { STRATEGY, strategyOf } from '../scenario/strategies.ts';
-import type { Run, Scenario } from '../scenario/types.ts';
+import type { Intervention, Run, Scenario } from '../scenario/types.ts';
+import { withoutEvents } from './calm.ts';
 import type { Incident } from './incident.ts';
 
 export interface Rerun {
-  readonly kind: 'mode' | 'level' | 'strategy' | 'no-bug';
+  readonly kind: 'mode' | 'level' | 'strategy' | 'no-bug' | 'no-takeover';
   readonly id: string;
   readonly run: Run;
 }
@@ -20,16 +22,23 @@ export interface Advice extends Rerun, Readonly<Record<Harm, number>> {
 const LEVELS = ['LOCAL_QUORUM', 'QUORUM', 'SERIAL'];
 
 /** The alternative configurations to simulate for `run`. Some may be invalid, such as SERIAL for a CRDT. */
-export function alternativesTo(run: Run, { services, strategies = {}, sites }: Scenario) {
+export function alternativesTo(run: Run, { services, strategies = {}, sites, timeline }: Scenario) {
   const { mode: _, ...rest } = run;
   const without = (isDropped: (path: string) => boolean) =>
     run.settings.filter(({ path }) => !isDropped(path));
   const isBug = (path: string): boolean => path.endsWith('.bug');
   const switchable = Object.keys(services).filter((id) => services[id]!.switchable);
-  const modes = switchable.length > 0 ? MODES : [];
+  // A scenario that offers no choice of its own is rerun with the mode of all its services changed.
+  const isFixed = switchable.length === 0 && Object.keys(strategies).length === 0;
+  const varied = isFixed ? Object.keys(services) : switchable;
+  const modes = varied.length > 0 ? MODES : [];
   const tunable = modes.find((mode) => modePreset(mode).numbers === 'chosen');
   const paths = (...fields: string[]): string[] =>
-    switchable.flatMap((id) => fields.map((field) => `services.${id}.${field}`));
+    varied.flatMap((id) => fields.map((field) => `services.${id}.${field}`));
+  const inMode = (mode: Mode, settings: Run['settings']): Run =>
+    isFixed
+      ? { ...run, settings: [...settings, ...paths('mode').map((path) => ({ path, value: mode }))] }
+      : { ...run, mode, settings };
   const levelled = paths('mode', 'read', 'write', 'quorum', 'readRepair');
   const plain = without((path) => levelled.includes(path));
   const hasRegions = new Set(sites.map(({ region }) => region)).size > 1;
@@ -38,11 +47,11 @@ export function alternativesTo(run: Run, { services, strategies = {}, sites }: S
   );
   const all: Rerun[] = [
     ...modes
-      .filter((mode) => mode !== tunable && switchable.some((id) => services[id]!.mode !== mode))
-      .map((id) => ({ kind: 'mode' as const, id, run: { ...run, mode: id, settings: plain } })),
+      .filter((mode) => mode !== tunable && varied.some((id) => services[id]!.mode !== mode))
+      .map((id) => ({ kind: 'mode' as const, id, run: inMode(id, plain) })),
     ...(tunable && !setsLevels ? LEVELS.slice(hasRegions ? 0 : 1) : []).map((id) => {
       const settings = [...plain, ...paths('read', 'write').map((path) => ({ path, value: id }))];
-      return { kind: 'level' as const, id, run: { ...run, mode: tunable!, settings } };
+      return { kind: 'level' as const, id, run: inMode(tunable!, settings) };
     }),
     ...Object.entries(strategies)
       .filter(([id, own]) => id !== strategyOf(run) && !own.some(({ path }) => isBug(path)))
@@ -54,6 +63,10 @@ export function alternativesTo(run: Run, { services, strategies = {}, sites }: S
         return { kind: 'strategy' as const, id, run: { ...(setsMode ? rest : run), settings } };
       }),
   ];
+  const isTakeover = ({ kind }: Intervention): boolean => kind === 'takeover';
+  const unforced =
+    [...timeline, ...run.interventions].some(isTakeover) && withoutEvents(run, isTakeover);
+  if (unforced) all.unshift({ kind: 'no-takeover', id: 'no-takeover', run: unforced.run });
   if (run.settings.some(({ path }) => isBug(path)))
     all.unshift({ kind: 'no-bug', id: 'no-bug', run: { ...run, settings: without(isBug) } });
   return all;
@@ -97,16 +110,6 @@ export function adviceOf(
   );
   return advice.filter((one, at) => at === advice.findIndex(({ run }) => run === one.run));
 }
-
-const asCounted = (incident: Incident): Incident => ({ ...incident, ...incident.counted });
-
-/** The advice that a report prints: chosen by the totals that it shows. */
-export const countedAdviceOf: typeof adviceOf = (incident, alternatives, results) =>
-  adviceOf(
-    asCounted(incident),
-    alternatives,
-    results.map((result) => result && asCounted(result)),
-  );
 
 const isAsGood = (a: Advice, b: Advice): boolean =>
   a.unanswered <= b.unanswered && a.inconsistent <= b.inconsistent;

@@ -1,7 +1,10 @@
 /** Evaluates the monitoring alerts at every `TICK`, using only what replicas and clients could observe. */
-import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
+import { streamOf } from '../measure/outages.ts';
+import { isSent } from '../measure/outcomes/judge.ts';
 import type { Micros } from '../model.ts';
+import type { DueRequest } from './demand.ts';
+import { stallsOf } from './stalls.ts';
 import { ALERTS, TICK } from './targets.ts';
 import type { AlertName, Thresholds } from './targets.ts';
 import type { Watch } from './watch.ts';
@@ -18,63 +21,125 @@ export interface Alert {
 
 const tickOf = (time: Micros): number => Math.ceil(time / TICK);
 
-export function alertsOf(watch: Watch, measures: Measures, thresholds: Thresholds): Alert[] {
-  const { ticks, simulation, suspicions } = watch;
-  /** For each tick, counts the `spans` that are open at that tick. */
-  const during = (spans: readonly (readonly [from: number, to: number])[]): Int32Array => {
+type Span = readonly [since: Micros, until: Micros | null];
+
+interface Signal {
+  readonly valueAt: (tick: number) => number;
+  /** True while nothing has shown a recovery. A raised alert then stays raised, whatever its value. */
+  readonly isHeldAt?: (tick: number) => boolean;
+}
+
+/** For each stream, the periods from a failure until the next answer to that stream, or to that client elsewhere. */
+function failingSpans(
+  requests: readonly DueRequest[],
+  failedAt: (one: DueRequest) => Micros | null,
+): Span[] {
+  const events = requests.flatMap((one) => {
+    const at = failedAt(one);
+    return [
+      ...(at === null ? [] : [{ one, at, isAnswer: false }]),
+      ...(one.state === 'answered' ? [{ one, at: one.until, isAnswer: true }] : []),
+    ];
+  });
+  const spans: Span[] = [];
+  const failing = new Map<string, { since: Micros; sender: string }>();
+  const newestAnswered = new Map<string, Micros>();
+  for (const { one, at, isAnswer } of events.sort((a, b) => a.at - b.at)) {
+    const { request, dueAt } = one;
+    const [stream, sender] = [streamOf(request), `${request.client} ${request.op.f === 'read'}`];
+    const newest = newestAnswered.get(stream) ?? -1;
+    if (isAnswer) {
+      newestAnswered.set(stream, Math.max(newest, dueAt));
+      for (const [name, failure] of failing) {
+        if (name !== stream && failure.sender !== sender) continue;
+        spans.push([failure.since, at]);
+        failing.delete(name);
+      }
+    } else if (dueAt >= newest) {
+      // The timeout of an older request does not undo the recovery that a newer one has shown.
+      failing.set(stream, { since: failing.get(stream)?.since ?? at, sender });
+    }
+  }
+  return [...spans, ...Array.from(failing.values(), ({ since }): Span => [since, null])];
+}
+
+export function alertsOf(
+  watch: Watch,
+  measures: Measures,
+  due: readonly DueRequest[],
+  thresholds: Thresholds,
+): Alert[] {
+  const { ticks, suspicions, primaries, baseline } = watch;
+  /** Counts the `spans` that are open at a tick. Each counts for at least `least` ticks, so that a short one is seen. */
+  const during = (spans: readonly Span[], least = 0): Signal['valueAt'] => {
     const counts = new Int32Array(ticks.length);
-    for (const [from, to] of spans) {
+    for (const [since, until] of spans) {
+      const from = tickOf(since);
+      const to = Math.max(from + least, tickOf(until ?? Infinity));
       if (from < ticks.length) counts[from]!++;
       if (to < ticks.length) counts[to]!--;
     }
     for (let tick = 1; tick < ticks.length; tick++) counts[tick]! += counts[tick - 1]!;
-    return counts;
+    return (tick) => counts[tick]!;
   };
-  const recent = (times: readonly Micros[]): Int32Array =>
-    during(times.map((time) => [tickOf(time), tickOf(time + thresholds.window)]));
-  const finished = simulation.history.filter(({ outcome }) => outcome !== null);
-  const share = (all: typeof finished, isCounted: (one: (typeof all)[number]) => boolean) => {
-    const [part, whole] = [all.filter(isCounted), all].map((some) =>
-      recent(some.map(({ finishedAt }) => finishedAt)),
-    );
-    return (tick: number): number => part![tick]! / (whole![tick]! || 1);
-  };
-  // A failure detector's suspicion counts for at least one tick, so that a short one is not missed.
-  const suspected = (some: typeof suspicions.all): Int32Array =>
+  const recent = (times: readonly Micros[]) =>
+    during(times.map((time) => [time, time + thresholds.window]));
+  const ongoing = (periods: readonly { since: Micros; until: Micros | null }[]) =>
     during(
-      some.map(({ since, until }) => [
-        tickOf(since),
-        Math.max(tickOf(since) + 1, tickOf(until ?? Infinity)),
-      ]),
+      periods.map(({ since, until }) => [since, until]),
+      1,
     );
-  const [all, right] = [
-    suspected(suspicions.all),
-    suspected(suspicions.all.filter(({ faultSince }) => faultSince !== null)),
-  ];
-  const violations = recent(measures.violations.map(({ time }) => time));
-  const signals: Record<AlertName, (tick: number) => number> = {
-    suspicion: (tick) => all[tick]!,
-    lag: (tick) => ticks[tick]!.lag,
-    violation: (tick) => violations[tick]!,
+  const share = (
+    all: readonly DueRequest[],
+    failedAt: (one: DueRequest) => Micros | null,
+  ): Signal => {
+    const failed = recent(all.flatMap((one) => failedAt(one) ?? []));
+    const known = recent(
+      all.flatMap((one) => failedAt(one) ?? (one.state === 'waiting' ? [] : one.until)),
+    );
+    const failing = during(failingSpans(all, failedAt));
+    return {
+      valueAt: (tick) => failed(tick) / (known(tick) || 1),
+      isHeldAt: (tick) => failing(tick) > 0,
+    };
+  };
+  const right = ongoing(suspicions.all.filter(({ faultSince }) => faultSince !== null));
+  const answers = recent(due.flatMap(({ state, until }) => (state === 'answered' ? until : [])));
+  const stalledFor = new Float64Array(ticks.length);
+  for (const { since, noticedAt, answeredAt } of stallsOf(due, baseline, thresholds.outage)) {
+    const from = tickOf(noticedAt);
+    const to = Math.min(ticks.length, Math.max(from + 1, tickOf(answeredAt ?? Infinity)));
+    for (let tick = from; tick < to; tick++)
+      stalledFor[tick] = Math.max(stalledFor[tick]!, tick * TICK - since);
+  }
+  const signals: Record<AlertName, Signal> = {
+    suspicion: { valueAt: ongoing(suspicions.all) },
+    lag: { valueAt: (tick) => ticks[tick]!.lag },
+    violation: {
+      valueAt: recent(measures.violations.map(({ time }) => time)),
+      isHeldAt: (tick) => answers(tick) === 0,
+    },
     refusedWrites: share(
-      finished.filter(({ op }) => op.f !== 'read'),
-      ({ outcome }) => outcome === 'failed',
+      due.filter(({ request }) => isSent(request) && request.op.f !== 'read'),
+      ({ request, until }) => (isSent(request) && request.outcome === 'failed' ? until : null),
     ),
-    errors: share(finished, (one) => !isServed(one)),
+    errors: share(due, ({ missedAt }) => missedAt),
+    outage: { valueAt: (tick) => stalledFor[tick]! },
+    splitBrain: { valueAt: ongoing(primaries.splitBrains) },
   };
   const alerts: Alert[] = [];
   for (const name of ALERTS) {
     let open: Alert | null = null;
     for (let tick = 1; tick < ticks.length; tick++) {
-      const value = signals[name](tick);
+      const value = signals[name].valueAt(tick);
       if (value > 0 && value >= thresholds[name]) {
         if (!open)
           alerts.push(
             (open = { name, raised: tick * TICK, cleared: null, peak: 0, isTrue: false }),
           );
         open.peak = Math.max(open.peak, value);
-        open.isTrue ||= name !== 'suspicion' || right[tick]! > 0;
-      } else if (open) {
+        open.isTrue ||= name !== 'suspicion' || right(tick) > 0;
+      } else if (open && !signals[name].isHeldAt?.(tick)) {
         open.cleared = tick * TICK;
         open = null;
       }

@@ -7,7 +7,7 @@ import { unbalanced } from '../reading/cases.ts';
 import { discrepancies } from '../reading/measures.ts';
 import { invariantsOf } from '../scenario/invariants-of.ts';
 import type { InvariantResult } from '../scenario/invariants-of.ts';
-import { OutcomeCounter } from '../scenario/outcomes.ts';
+import { counterAt } from '../scenario/outcomes.ts';
 import { resolveService } from '../scenario/presets.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { SWARM_PROPERTIES } from '../swarm/properties.ts';
@@ -37,7 +37,7 @@ function declares({ scenario, run }: Simulation, id: string, property: string): 
 
 /** Names each anomaly after its outcome. Keeps what audits found in answers that no checker covers. */
 export function byOutcome(simulation: Simulation, wrong: ReadonlyMap<OperationId, WrongAnswer>) {
-  const { judge } = new OutcomeCounter(simulation);
+  const { judge } = counterAt(simulation);
   const counted = new Map<OperationId, WrongAnswer>();
   for (const [id, found] of wrong) {
     const anomaly = ANOMALY_OF[judge.outcome(simulation.operation(id)!)];

@@ -4,6 +4,7 @@ import type { Micros } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
 import { apart, cutOff, longLinksOf, placesIn, stormOver } from '../scenario/failures.ts';
 import type { FailureSpan, Place } from '../scenario/failures.ts';
+import type { Simulation } from '../scenario/simulation.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
 import { typicalOf } from '../scenario/typical.ts';
 import {
@@ -15,6 +16,7 @@ import {
   resolvedWith,
 } from './calm.ts';
 import type { Calm } from './calm.ts';
+import { planSplit } from './minority.ts';
 import type { BatteryCase, BatteryPlan } from './verdicts.ts';
 
 const [FROM, TO, END] = [5 * SECOND, 20 * SECOND, 30 * SECOND];
@@ -83,40 +85,16 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
   );
 }
 
-/**
- * The host of the first leader found in a replicated service at time `at`. If there is no leader, returns the first
- * service's first host.
- */
-function leaderAt({ run, scenario }: Calm, at: Micros): { host: string; leads: boolean } {
-  const simulation = createSimulation(run, { measured: false });
-  simulation.runUntil(at - 1);
-  const leaders = simulation.replicas.filter(
-    ({ slot }) => simulation.facts(slot)?.role === 'leader',
+/** The first leader of a replicated service. If there is none, the first service's first host. */
+function leaderIn(simulation: Simulation): { service: string; host: string; leads: boolean } {
+  const { scenario, replicas } = simulation;
+  const services = Object.entries(scenario.services);
+  const leader = replicas.find(
+    ({ slot, service }) =>
+      simulation.facts(slot)?.role === 'leader' && services[service]![1].hosts.length > 1,
   );
-  const services = Object.values(scenario.services);
-  const leader = leaders.find(({ service }) => services[service]!.hosts.length > 1);
-  return {
-    host: leader ? scenario.hosts[leader.host]!.id : services[0]!.hosts[0]!,
-    leads: !!leader,
-  };
-}
-
-/**
- * Chooses the minority side of a partition. Starts with the first of `places` (data centres) and adds neighbouring
- * ones, up to half of the hosts in `peers`.
- */
-function minorityAround(scenario: Scenario, places: readonly Place[], peers: readonly string[]) {
-  const side = places.slice(0, 1);
-  const touches = ({ sites }: Place): boolean => {
-    const inside = side.flatMap((place) => place.sites);
-    const joins = (a: string, b: string): boolean => inside.includes(a) && sites.includes(b);
-    return scenario.fibres.some(({ a, b }) => joins(a, b) || joins(b, a));
-  };
-  for (const place of places.slice(1)) {
-    const held = [...side, place].flatMap(({ hosts }) => hosts.filter((id) => peers.includes(id)));
-    if (touches(place) && 2 * held.length <= peers.length) side.push(place);
-  }
-  return side;
+  const [service, { hosts }] = services[leader?.service ?? 0]!;
+  return { service, host: leader ? scenario.hosts[leader.host]!.id : hosts[0]!, leads: !!leader };
 }
 
 function spike(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
@@ -128,6 +106,7 @@ function spike(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
         `fibres.${id}.extra`,
         Math.round((SPIKE - 1) * typicalOf(latency).median),
       ];
+      if (value === 0) return [];
       return [
         { kind: 'set', at: from, path, value },
         { kind: 'set', at: to, path, value: 0 },
@@ -153,14 +132,13 @@ export function planBattery(given: Run): BatteryPlan {
   const { scenario } = calm;
   const span = { from: start + FROM, to: start + TO };
   const { from, to } = span;
-  const leader = leaderAt(calm, from);
+  const before = createSimulation(calm.run, { measured: false });
+  before.runUntil(from - 1);
+  const leader = leaderIn(before);
   const all = placesIn(scenario);
   const home = all.find(({ hosts }) => hosts.includes(leader.host))!;
   const places = [home, ...all.filter((place) => place !== home)];
-  // The hosts of the service that the leader belongs to.
-  const { hosts: peers } = Object.values(scenario.services).find(
-    ({ hosts }) => hosts.includes(leader.host) && (hosts.length > 1 || !leader.leads),
-  )!;
+  const { hosts: peers } = scenario.services[leader.service]!;
   const ofPeers = places.filter(({ hosts }) => hosts.some((host) => peers.includes(host)));
   const [, other] = ofPeers.length > 1 ? ofPeers : places;
   const majority = [leader.host, ...peers.filter((host) => host !== leader.host)].slice(
@@ -168,7 +146,7 @@ export function planBattery(given: Run): BatteryPlan {
     Math.floor(peers.length / 2) + 1,
   );
   const every = Math.min(CRASH_EVERY, Math.floor((TO - FROM) / (majority.length + 1)));
-  const side = minorityAround(scenario, ofPeers, peers);
+  const { about: side, faults: partition, ...split } = planSplit(before, leader, ofPeers, span);
   const deadlines = scenario.clients.map((client) => client.deadline);
   const until = Math.max(start + END, to + Math.min(Math.max(...deadlines), WAIT_MAX));
   const cases: BatteryCase[] = [];
@@ -183,10 +161,16 @@ export function planBattery(given: Run): BatteryPlan {
     const interventions = [...base.run.interventions, ...(faults ?? [])].sort(
       (a, b) => a.at - b.at,
     );
-    cases.push({ test, about, run: { ...base.run, interventions }, until });
+    cases.push({
+      test,
+      about,
+      run: { ...base.run, interventions },
+      until,
+      ...(test === 'split-brain' && { split }),
+    });
   };
   const ids = (some: readonly Place[]): string[] => some.map(({ id }) => id);
-  add('split-brain', ids(side), other ? cutOff(scenario, side, span) : []);
+  add('split-brain', side, other ? partition : []);
   add('latency-spike', [], spike(scenario, span));
   for (const place of other ? all : [])
     add('isolation', [place.id], cutOff(scenario, [place], span));

@@ -155,6 +155,8 @@ const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
   outage: ({ kpis }) => kpis.longestOutage! >= OUTAGE,
 };
 
+const sentIn = ({ requests, skipped }: Incident): number => requests - skipped;
+
 const clientOf = (one: Intervention): string => ('client' in one ? one.client : '');
 
 /**
@@ -166,7 +168,7 @@ function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incide
   let trial = found;
   const accepts = (change: Partial<Trial>, requests?: number): void => {
     const incident = reached({ ...trial, ...change });
-    if (incident && incident.requests === (requests ?? incident.requests))
+    if (incident && sentIn(incident) === (requests ?? sentIn(incident)))
       trial = { ...trial, ...change };
   };
   const dropRequests = (requests?: number): void => {
@@ -194,9 +196,11 @@ function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incide
     (goal === 'outage' ? dropPhones : dropRequests)();
   }
   if (goal === 'outage') {
+    // Unsent requests go first, or the shortened outage could come to rest on one.
+    dropRequests(sentIn(reached(trial)!));
     shorten(() => true, ['to']);
-    // Remove a request only if that leaves the incident report's request count unchanged.
-    dropRequests(reached(trial)!.requests);
+    // Remove a request only if that leaves the number of requests sent unchanged.
+    dropRequests(sentIn(reached(trial)!));
   } else for (const own of trial.faults.keys()) shorten((at) => at === own, ['to', 'from']);
   return trial;
 }

@@ -30,21 +30,26 @@ export function withFields(run: Run, fields: Partial<Scenario>): Calm | null {
 
 const OFF_MAX = 32;
 
-/** Returns the run without its interventions and scripted faults. Throws if the run is invalid. */
-export function calmOf(given: Run): Calm {
-  const run = { ...given, interventions: [] };
+/** Returns the run without some of its interventions and timeline entries; null if the rest is invalid without them. */
+export function withoutEvents(given: Run, isDropped: (one: Intervention) => boolean): Calm | null {
+  const run = { ...given, interventions: given.interventions.filter((one) => !isDropped(one)) };
   const written = writtenScenario(run);
   if (!written.ok) throw new Error(`${written.problem.path}: ${written.problem.kind}`);
   const { timeline } = written.value;
-  const off = timeline.flatMap(({ kind, id, off: isOff }, at) =>
-    kind === 'invoke' || isOff ? [] : [{ path: `timeline.${id ?? at}.off`, value: true }],
+  const off = timeline.flatMap((one, at) =>
+    !isDropped(one) || one.off ? [] : [{ path: `timeline.${one.id ?? at}.off`, value: true }],
   );
   // Prefer overriding a few settings to rewriting the scenario, because that keeps the share link short.
-  if (off.length <= OFF_MAX) return resolvedWith(run, off)!;
-  const disabled = timeline.map((one) => (one.kind === 'invoke' ? one : { ...one, off: true }));
+  const overridden = off.length <= OFF_MAX && resolvedWith(run, off);
+  if (overridden) return overridden;
+  const disabled = timeline.map((one) => (isDropped(one) ? { ...one, off: true } : one));
   const settings = run.settings.filter(({ path }) => !path.startsWith('timeline.'));
-  return withFields({ ...run, settings }, { timeline: disabled })!;
+  return withFields({ ...run, settings }, { timeline: disabled });
 }
+
+/** Returns the run without its interventions and scripted faults. Throws if the run is invalid. */
+export const calmOf = (run: Run): Calm =>
+  withoutEvents({ ...run, interventions: [] }, ({ kind }) => kind !== 'invoke')!;
 
 /** The manual clients ("phones"): those without a workload, which send requests only when instructed. */
 export const phonesOf = ({ clients }: Scenario): ClientSettings[] =>

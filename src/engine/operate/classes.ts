@@ -28,6 +28,7 @@ export const UNANSWERED = {
   contention: 'settings',
   'short-timeout': 'settings',
   'mode-switch': 'settings',
+  'client-busy': 'settings',
   limit: 'settings',
   unknown: 'unexplained',
 } as const satisfies Record<string, IncidentClass>;

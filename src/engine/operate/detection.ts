@@ -1,13 +1,14 @@
 /** Finds when each fault was detected: the first alert or suspected failure that the fault could explain. */
-import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
+import { isSent } from '../measure/outcomes/judge.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import type { Intervention } from '../scenario/types.ts';
 import type { Alert } from './alerts.ts';
 import type { UnansweredReason } from './classes.ts';
+import type { DueRequest } from './demand.ts';
 import { TICK } from './targets.ts';
-import { whyWithinReach } from './unanswered.ts';
+import { whyOutOfReachAt, whyWithinReach } from './unanswered.ts';
 import type { Watch } from './watch.ts';
 
 /** Maps each kind of fault to the ways in which it can cause a consistency violation. */
@@ -23,9 +24,38 @@ const VIOLATION_CAUSES: Partial<Record<Intervention['kind'], readonly string[]>>
 };
 
 /** Failure reasons that also occur without a fault, so they are no evidence of one. */
-const WITHOUT_FAULT = new Set<UnansweredReason>(['contention', 'limit', 'mode-switch', 'unknown']);
+const WITHOUT_FAULT = new Set<UnansweredReason>([
+  'contention',
+  'limit',
+  'mode-switch',
+  'client-busy',
+  'unknown',
+]);
 
-function explains(watch: Watch, measures: Measures, fault: Intervention, alert: Alert): boolean {
+/** Why a request had no answer by `time`. */
+function reasonAt(
+  watch: Watch,
+  { request, state, until }: DueRequest,
+  time: Micros,
+): UnansweredReason {
+  if (!isSent(request)) return watch.skipped.get(request) ?? 'client-busy';
+  if (state === 'unanswered' && until <= time)
+    return watch.outOfReach.get(request.id) ?? whyWithinReach(watch, request);
+  if (request.invokedAt > time) return 'client-busy';
+  const finishedAt = Math.min(time, until);
+  return (
+    whyOutOfReachAt(watch, request, finishedAt) ??
+    whyWithinReach(watch, { ...request, finishedAt, why: 'timed-out' })
+  );
+}
+
+function explains(
+  watch: Watch,
+  measures: Measures,
+  due: readonly DueRequest[],
+  fault: Intervention,
+  alert: Alert,
+): boolean {
   const { name, raised } = alert;
   const isBetween = (time: Micros): boolean => time >= fault.at && time <= raised;
   if (name === 'violation')
@@ -35,12 +65,16 @@ function explains(watch: Watch, measures: Measures, fault: Intervention, alert: 
   // Skip `suspicion` alerts, which `firstSignOf` handles. Also skip clock skew: it drops no messages, so it cannot
   // explain lag or failed requests.
   if (name === 'suspicion' || fault.kind === 'skew') return false;
+  // A second primary is the sign of a takeover, not of the fault before it.
+  if (name === 'splitBrain') return false;
   // Blame the fault for a lag alert if the lag began after it. Allow 1 s of slack, as lag is sampled once a second.
   if (name === 'lag') return raised - watch.ticks[raised / TICK]!.lag > fault.at - SECOND;
   const isOfHost = 'host' in fault || (fault.kind === 'set' && fault.path.startsWith('hosts.'));
-  return watch.simulation.history.some((one) => {
-    if (one.outcome === null || isServed(one) || !isBetween(one.finishedAt)) return false;
-    const reason = watch.outOfReach.get(one.id) ?? whyWithinReach(watch, one);
+  return due.some((one) => {
+    const hasMissed = one.missedAt !== null && isBetween(one.missedAt);
+    const isStalled = name === 'outage' && one.dueAt < raised && one.until > raised - TICK;
+    if (!hasMissed && !isStalled) return false;
+    const reason = reasonAt(watch, one, raised);
     return reason.startsWith('queue-') ? isOfHost : !WITHOUT_FAULT.has(reason);
   });
 }
@@ -49,6 +83,7 @@ function explains(watch: Watch, measures: Measures, fault: Intervention, alert: 
 export function firstSignOf(
   watch: Watch,
   measures: Measures,
+  due: readonly DueRequest[],
   alerts: readonly Alert[],
   fault: Intervention,
   until: Micros,
@@ -60,7 +95,7 @@ export function firstSignOf(
     (one) =>
       one.raised >= fault.at &&
       one.raised < (suspicion?.since ?? until) &&
-      explains(watch, measures, fault, one),
+      explains(watch, measures, due, fault, one),
   );
   return alert?.raised ?? suspicion?.since ?? null;
 }

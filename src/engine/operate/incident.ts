@@ -1,45 +1,27 @@
-import type { OperationRecord } from '../history/history.ts';
-import { isServed } from '../measure/availability.ts';
 import type { Measures } from '../measure/measures.ts';
-import { longestOutageOf } from '../measure/outages.ts';
-import type { Micros, OperationId } from '../model.ts';
+import { isSent } from '../measure/outcomes/judge.ts';
+import type { Micros } from '../model.ts';
+import { FAILOVER_MEASURES } from '../reading/failover.ts';
 import type { InvariantResult } from '../scenario/invariants-of.ts';
 import { reportedOutcomes } from '../scenario/outcomes.ts';
 import type { ReportedOutcomes } from '../scenario/outcomes.ts';
 import { resolveScenario } from '../scenario/settings.ts';
-import { skippedIn } from '../scenario/skipped.ts';
 import type { Intervention, Run } from '../scenario/types.ts';
 import { alertsOf } from './alerts.ts';
 import type { Alert } from './alerts.ts';
 import { anomaliesOf, byOutcome } from './anomalies.ts';
-import type { WrongAnswer } from './anomalies.ts';
-import { INCIDENT_CLASSES, UNANSWERED, beginsFault, repairsFault } from './classes.ts';
-import type { AnswerAnomaly, IncidentClass, UnansweredReason } from './classes.ts';
+import { beginsFault, repairsFault } from './classes.ts';
+import { dueRequestsOf } from './demand.ts';
+import type { DueRequest } from './demand.ts';
 import { firstSignOf } from './detection.ts';
-import { THRESHOLDS } from './targets.ts';
+import { WITHOUT_QUORUM, longestDowntime } from './downtime.ts';
+import { impactOf } from './impact.ts';
+import type { Impact } from './impact.ts';
+import type { SplitBrainPeriod } from './primaries.ts';
+import { stallsOf } from './stalls.ts';
+import { THRESHOLDS, answeredShareOf } from './targets.ts';
 import type { Kpis, Thresholds } from './targets.ts';
-import { whyWithinReach } from './unanswered.ts';
 import { Watch } from './watch.ts';
-
-/** A group of requests that were unanswered or inconsistent for the same reason. */
-export interface Cause {
-  readonly class: IncidentClass;
-  readonly reason: UnansweredReason | AnswerAnomaly;
-  readonly operations: OperationId[];
-  /** `first` is when the earliest request with this cause was sent, and `client` is the client that sent it. */
-  readonly first: Micros;
-  readonly client: string;
-  last: Micros;
-  readonly sites: string[];
-}
-
-export interface SiteImpact {
-  readonly site: string;
-  readonly requests: number;
-  readonly unanswered: readonly OperationId[];
-  readonly inconsistent: readonly OperationId[];
-  readonly longestOutage: Micros;
-}
 
 /**
  * A period in which host `by` suspected that the hosts listed in `of` had failed. An empty list means that `by` lost
@@ -53,36 +35,28 @@ export interface HostSuspicion {
   readonly faultSince: Micros | null;
 }
 
-type Impact = Pick<
-  Incident,
-  'requests' | 'wrong' | 'unanswered' | 'inconsistent' | 'classes' | 'causes' | 'sites'
->;
-
-/** An incident's totals by the run's outcomes: unsent requests are unanswered, and overwritten writes are not lost. */
-export interface CountedImpact extends Impact, Pick<Incident, 'kpis'> {
-  readonly sites: readonly (SiteImpact & { readonly notSent: number })[];
+/** What a run put to the test. */
+export interface Coverage {
+  /** The hosts that were asked while the latest fault lasted, or at any time if there was none. */
+  readonly askedHosts: readonly string[];
+  readonly hasConfirmedWrite: boolean;
+  /** True if a checker, an invariant or the audit of the money could have found fault with an answer. */
+  readonly isChecked: boolean;
 }
 
-export interface Incident {
+export interface Incident extends Impact {
   readonly outcomes: ReportedOutcomes;
-  /** What reports show. The fields of the same names below are those of `--json`, and decide the battery's verdicts. */
-  readonly counted: CountedImpact;
   readonly at: Micros;
-  /** Counts of finished requests. `wrong` counts those that were `unanswered` or `inconsistent`. */
-  readonly requests: number;
-  readonly wrong: number;
-  readonly unanswered: number;
-  readonly inconsistent: number;
-  /**
-   * `waiting` counts requests still in the admission queue. `skipped` counts those that a busy client never sent.
-   * Neither is included in `requests`.
-   */
+  /** Requests that are still in the admission queue. They are not among `requests`. */
   readonly waiting: number;
+  /** Requests that a busy client never sent. They are among `unanswered`. */
   readonly skipped: number;
-  readonly classes: Readonly<Record<IncidentClass, number>>;
-  /** The unanswered and inconsistent requests grouped by reason, most frequent first. */
-  readonly causes: readonly Cause[];
-  readonly sites: readonly SiteImpact[];
+  /** The periods in which a site had requests due and got no answer from a service. */
+  readonly stalls: readonly { site: string; service: string; since: Micros; until: Micros }[];
+  readonly splitBrains: readonly SplitBrainPeriod[];
+  /** RPO in time: from the start of the first lost write to the acknowledgement of the last. */
+  readonly recoveryPoint: Micros;
+  readonly coverage: Coverage;
   readonly broken: readonly string[];
   /** The scenario's invariants that were violated, whether or not the run's mode guarantees them. */
   readonly breached: readonly InvariantResult[];
@@ -98,8 +72,10 @@ export interface Incident {
   /** Number of writes lost to a crash rather than to a write conflict. */
   readonly lostInCrashes: number;
   readonly longestLeaderless: Micros | null;
-  /** The longest outage, counting only requests whose replica could reach every peer that it needed. */
+  /** The longest outage, counting only the time in which a request's replica could reach a quorum. */
   readonly longestAvoidableOutage: Micros;
+  /** The longest outage, counting only the time in which a request's replica was running. */
+  readonly longestLiveOutage: Micros;
   /** The p99 latency of successful requests. */
   readonly p99: Micros | null;
 }
@@ -112,6 +88,7 @@ const INSTANT: Micros = 1000;
 function eventsOf(
   watch: Watch,
   measures: Measures,
+  due: readonly DueRequest[],
   alerts: readonly Alert[],
   window: Micros,
 ): Incident['events'] {
@@ -126,7 +103,7 @@ function eventsOf(
     const next = later.find((one) => beginsFault(one) && one.at >= what.at + INSTANT);
     const until = Math.min(next?.at ?? Infinity, repaired + window);
     const { at } = all.find((one) => beginsFault(one) && one.at > what.at - INSTANT)!;
-    return { what, noticedAt: firstSignOf(watch, measures, alerts, { ...what, at }, until) };
+    return { what, noticedAt: firstSignOf(watch, measures, due, alerts, { ...what, at }, until) };
   });
 }
 
@@ -154,110 +131,41 @@ function firstViolationOf({ simulation }: Watch, { violations: [first] }: Measur
   return { at: first.time, isRace, clients: [...new Set(clients)] };
 }
 
-function causesOf(
-  watch: Watch,
-  finished: readonly OperationRecord[],
-  wrong: ReadonlyMap<number, WrongAnswer>,
-): Cause[] {
-  const {
-    simulation: { scenario },
-    outOfReach,
-  } = watch;
-  const causes = new Map<string, Cause>();
-  for (const one of finished) {
-    const found = wrong.get(one.id);
-    if (!found && isServed(one)) continue;
-    const isOfAnswer = found && (found.breaks !== null || isServed(one));
-    const reason = isOfAnswer
-      ? found.anomaly
-      : (outOfReach.get(one.id) ?? whyWithinReach(watch, one));
-    const ofAnswer = found?.breaks ? 'bug' : 'chosen-availability';
-    const kind = isOfAnswer ? ofAnswer : UNANSWERED[reason as UnansweredReason];
-    const cause = causes.get(`${kind} ${reason}`) ?? {
-      class: kind,
-      reason,
-      operations: [],
-      first: one.invokedAt,
-      client: scenario.clients[one.client]!.id,
-      last: 0,
-      sites: [],
-    };
-    const site = scenario.sites[one.place]!.id;
-    if (!cause.sites.includes(site)) cause.sites.push(site);
-    cause.operations.push(one.id);
-    cause.last = Math.max(cause.last, one.finishedAt);
-    causes.set(`${kind} ${reason}`, cause);
+function coverageOf(
+  { simulation: { scenario, history, replicas }, evidence, audit }: Watch,
+  due: readonly DueRequest[],
+  { wholeRun, latestFault }: ReportedOutcomes,
+): Coverage {
+  const { since, until } = (latestFault ?? wholeRun).window;
+  const asked = new Set<string>();
+  for (const { request, dueAt, until: settledAt } of due) {
+    if (settledAt < since || dueAt >= (until ?? Infinity)) continue;
+    asked.add(scenario.services[request.service]!.hosts[request.replica]!);
+    for (const [, callee] of isSent(request) ? evidence.of(request.id).calls : [])
+      asked.add(scenario.hosts[replicas[callee]!.host]!.id);
   }
-  return [...causes.values()].sort((a, b) => b.operations.length - a.operations.length);
-}
-
-function impactOf(
-  watch: Watch,
-  finished: readonly OperationRecord[],
-  wrong: ReadonlyMap<number, WrongAnswer>,
-): Impact {
-  const { scenario } = watch.simulation;
-  const causes = causesOf(watch, finished, wrong);
-  const countOf = (kind: IncidentClass): number =>
-    causes.reduce((sum, one) => sum + (one.class === kind ? one.operations.length : 0), 0);
-  const impactOn = (records: readonly OperationRecord[]) => ({
-    requests: records.length,
-    unanswered: records.filter((one) => !isServed(one)).map(({ id }) => id),
-    inconsistent: records.filter((one) => isServed(one) && wrong.has(one.id)).map(({ id }) => id),
-    longestOutage: longestOutageOf(records).length,
-  });
-  const unanswered = finished.filter((one) => !isServed(one)).length;
-  const inconsistent = finished.filter((one) => isServed(one) && wrong.has(one.id)).length;
   return {
-    requests: finished.length,
-    unanswered,
-    inconsistent,
-    wrong: unanswered + inconsistent,
-    classes: Object.fromEntries(INCIDENT_CLASSES.map((kind) => [kind, countOf(kind)])) as never,
-    causes,
-    sites: scenario.sites.map(({ id }, at) => ({
-      site: id,
-      ...impactOn(finished.filter(({ place }) => place === at)),
-    })),
-  };
-}
-
-function countedOf(impact: Impact, { wholeRun }: ReportedOutcomes, kpis: Kpis): CountedImpact {
-  const { requests, notSent, lostWrite, unchecked, anomalies, availability, byPlace } = wholeRun;
-  const { answered } = availability;
-  // An answer that no checker covers counts only where the audit of the money has found fault with some.
-  const checked = impact.inconsistent > anomalies ? answered : answered - unchecked;
-  return {
-    ...impact,
-    requests,
-    unanswered: impact.unanswered + notSent,
-    wrong: impact.wrong + notSent,
-    sites: impact.sites.flatMap((site, place) => {
-      const due = byPlace[place]!.closed + byPlace[place]!.down;
-      return due > 0 ? { ...site, requests: due, notSent: due - site.requests } : [];
-    }),
-    kpis: {
-      ...kpis,
-      // A target is about all clients, those of a crashed replica too.
-      availability: requests > 0 ? answered / requests : null,
-      consistentAnswers: checked > 0 ? 1 - impact.inconsistent / checked : null,
-      lostWrites: lostWrite,
-    },
+    askedHosts: [...asked],
+    hasConfirmedWrite: history.some(({ op, outcome }) => op.f !== 'read' && outcome === 'ok'),
+    isChecked:
+      wholeRun.verdict !== 'unchecked' || audit !== null || (scenario.invariants ?? []).length > 0,
   };
 }
 
 export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): Incident {
-  const { simulation, outOfReach } = watch;
+  const { simulation } = watch;
   const { scenario, now } = simulation;
   const measures = simulation.measures();
-  const finished = simulation.history.filter(({ outcome }) => outcome !== null);
-  const { wrong, breached } = anomaliesOf(watch, measures);
-  const impact = impactOf(watch, finished, wrong);
   const outcomes = reportedOutcomes(simulation);
-  const { requests, unanswered, inconsistent } = impact;
-  const answered = requests - unanswered;
-  const alerts = alertsOf(watch, measures, thresholds);
-  const events = eventsOf(watch, measures, alerts, thresholds.window);
+  const due = dueRequestsOf(simulation);
+  const stalls = stallsOf(due, watch.baseline, THRESHOLDS.outage);
+  const { wrong, breached } = anomaliesOf(watch, measures);
+  const impact = impactOf(watch, due, stalls, byOutcome(simulation, wrong));
+  const { availability, anomalies, unchecked, lostWrite, notSent } = outcomes.wholeRun;
+  // An answer that no checker covers counts only where the audit of the money has found fault with some.
+  const checked = availability.answered - (impact.inconsistent > anomalies ? 0 : unchecked);
+  const alerts = alertsOf(watch, measures, due, thresholds);
+  const events = eventsOf(watch, measures, due, alerts, thresholds.window);
   const delays = events.flatMap(({ what, noticedAt }) => (noticedAt ? [noticedAt - what.at] : []));
   const repairedAt = events.findLast(({ what }) => repairsFault(what) && what.kind !== 'set')?.what
     .at;
@@ -267,25 +175,32 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
     .filter(({ service }) => scenario.services[service]!.hosts.length > 1);
   const latencies = [latency.read.p99, latency.write.p99].filter((time) => time !== null);
   const kpis: Kpis = {
-    availability: requests > 0 ? answered / requests : null,
-    consistentAnswers: answered > 0 ? 1 - inconsistent / answered : null,
+    availability: answeredShareOf(impact),
+    consistentAnswers: checked > 0 ? 1 - impact.inconsistent / checked : null,
     timeToDetect: delays.length > 0 ? greatest(delays) : null,
-    longestOutage: longestOutageOf(finished).length,
-    lostWrites: lostWrites.length,
+    longestOutage: greatest(impact.sites.map(({ longestOutage }) => longestOutage)),
+    lostWrites: lostWrite,
     timeToConverge: repairedAt && convergedAt ? Math.max(0, convergedAt - repairedAt) : null,
     leaderChanges: leaders.length > 0 ? leaders.reduce((n, { changes }) => n + changes, 0) : null,
     falseAlarms: alerts.filter(({ isTrue }) => !isTrue).length,
   };
-  const counted = wrong.size > 0 ? impactOf(watch, finished, byOutcome(simulation, wrong)) : impact;
   return {
     at: now,
     ...impact,
-    sites: impact.sites.filter((site) => site.requests > 0),
     outcomes,
-    counted: countedOf(counted, outcomes, kpis),
     kpis,
     waiting: simulation.congestion.waiting,
-    skipped: simulation.congestion.skipped + skippedIn(simulation).length,
+    skipped: notSent,
+    stalls: stalls.map(({ request: { place, service }, since, until }) => ({
+      site: scenario.sites[place]!.id,
+      service,
+      since,
+      until,
+    })),
+    splitBrains: watch.primaries.splitBrains,
+    recoveryPoint:
+      lostWrite > 0 ? Math.round(FAILOVER_MEASURES.recoveryPoint(simulation, {}).value! * 1000) : 0,
+    coverage: coverageOf(watch, due, outcomes),
     broken: [
       ...new Set([
         ...breached.flatMap(({ name, promised }) => (promised ? [name] : [])),
@@ -300,10 +215,8 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
     alerts,
     lostInCrashes: lostWrites.filter(({ cause }) => cause === 'crash').length,
     longestLeaderless: leaders.length > 0 ? greatest(leaders.map(({ longest }) => longest)) : null,
-    longestAvoidableOutage: longestOutageOf(
-      finished,
-      (one) => !isServed(one) && !outOfReach.has(one.id),
-    ).length,
+    longestAvoidableOutage: longestDowntime(watch, due, stalls, WITHOUT_QUORUM),
+    longestLiveOutage: longestDowntime(watch, due, stalls, ['replica-down']),
     p99: latencies.length > 0 ? greatest(latencies) : null,
   };
 }

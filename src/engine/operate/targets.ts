@@ -4,10 +4,18 @@ import type { Micros } from '../model.ts';
 /** Alerts are evaluated at whole multiples of this time. */
 export const TICK: Micros = 100_000;
 
-export const ALERTS = ['suspicion', 'lag', 'violation', 'refusedWrites', 'errors'] as const;
+export const ALERTS = [
+  'suspicion',
+  'lag',
+  'violation',
+  'refusedWrites',
+  'errors',
+  'outage',
+  'splitBrain',
+] as const;
 export type AlertName = (typeof ALERTS)[number];
 
-/** An alert fires while its metric, measured over the last `window`, is at or above its threshold. */
+/** An alert is raised when its metric, measured over the last `window`, reaches its threshold. */
 export type Thresholds = Readonly<Record<AlertName | 'window', number>>;
 
 export const THRESHOLDS: Thresholds = {
@@ -16,6 +24,8 @@ export const THRESHOLDS: Thresholds = {
   violation: 1,
   refusedWrites: 0.05,
   errors: 0.01,
+  outage: 5_000_000,
+  splitBrain: 1,
   window: 5_000_000,
 };
 
@@ -56,4 +66,12 @@ export type TargetPreset = keyof typeof TARGETS;
 export function meetsTarget(name: KpiName, value: number | null, all: Targets): boolean | null {
   if (value === null) return null;
   return KPIS[name] === 'share' ? value >= all[name] : value <= all[name];
+}
+
+/** The share of requests answered. Those that stalled, or still wait past their deadline, count against it. */
+export function answeredShareOf(
+  counts: Readonly<Record<'requests' | 'unanswered' | 'stalled' | 'overdue', number>>,
+): number | null {
+  const { requests, unanswered, stalled, overdue } = counts;
+  return requests + overdue > 0 ? (requests - unanswered - stalled) / (requests + overdue) : null;
 }

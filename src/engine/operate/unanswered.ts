@@ -1,7 +1,9 @@
 /** Finds why a request went unanswered, from network reachability and the fate of its messages. */
 import type { OperationRecord } from '../history/history.ts';
+import type { UnsentRequest } from '../history/request-log.ts';
 import type { Slot } from '../kernel/ports.ts';
-import type { Key } from '../model.ts';
+import type { AnyRequest } from '../measure/outcomes/judge.ts';
+import type { Key, Micros, OperationId } from '../model.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import type { UnansweredReason } from './classes.ts';
 import type { Connectivity, Epoch } from './connectivity.ts';
@@ -17,11 +19,16 @@ interface Watched {
   readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
 }
 
+type Attempt = Pick<
+  OperationRecord,
+  'id' | 'service' | 'replica' | 'op' | 'place' | 'invokedAt' | 'finishedAt' | 'why' | 'reply'
+>;
+
 /** Failure reasons that mean the system was unavailable, as opposed to enforcing a limit such as a spending cap. */
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
-const isLimit = ({ why }: OperationRecord): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
+const isLimit = ({ why }: Attempt): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
-function slotOf({ connectivity }: Watched, { service, replica }: OperationRecord): Slot {
+function slotOf({ connectivity }: Watched, { service, replica }: Attempt): Slot {
   return connectivity.world.services.find(({ name }) => name === service)!.slots[replica]!;
 }
 
@@ -52,7 +59,7 @@ function lackOf(
 }
 
 /** Blames an unanswered request on a crash or network fault, e.g. an unreachable quorum. Null if none fits. */
-export function whyOutOfReach(watched: Watched, record: OperationRecord): UnansweredReason | null {
+export function whyOutOfReach(watched: Watched, record: Attempt): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
   const { op, reply, place } = record;
@@ -79,6 +86,36 @@ export function whyOutOfReach(watched: Watched, record: OperationRecord): Unansw
   const isPartitioned = (epoch: Epoch): boolean =>
     slots.some((_, other) => !connectivity.reaches(epoch, slot, other));
   return isLimit(record) && epochs.some(isPartitioned) ? 'partition-limit' : null;
+}
+
+/** The same for one moment of a wait. The calls of operation `id` show which other services the request needs. */
+export function whyOutOfReachAt(
+  watched: Watched,
+  request: AnyRequest,
+  time: Micros,
+  id: OperationId = 'id' in request ? request.id : 0,
+): UnansweredReason | null {
+  const { service, replica, op, place } = request;
+  return whyOutOfReach(watched, {
+    id,
+    service,
+    replica,
+    op,
+    place,
+    invokedAt: time,
+    finishedAt: time,
+  });
+}
+
+/** Why a request was never sent: what held up `blocking`, its client's previous operation, when it was due. */
+export function whySkipped(
+  watched: Watched,
+  request: UnsentRequest,
+  blocking: OperationId,
+): UnansweredReason {
+  const outOfReach = whyOutOfReachAt(watched, request, request.dueAt, blocking);
+  if (outOfReach) return outOfReach;
+  return watched.evidence.of(blocking).mishaps.has('full') ? 'queue-full' : 'client-busy';
 }
 
 /** A timeout is blamed on queueing if a service's queueing delay exceeded this fraction of the client's wait. */

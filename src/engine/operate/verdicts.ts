@@ -1,6 +1,8 @@
 /** Derives the results of the failure tests and the readiness checklist from the runs' incident reports. */
 import type { Micros } from '../model.ts';
 import type { Incident, TimedRun } from './incident.ts';
+import type { Split } from './minority.ts';
+import { answeredShareOf } from './targets.ts';
 import type { Targets } from './targets.ts';
 
 export const BATTERY_TESTS = [
@@ -18,6 +20,7 @@ export interface BatteryCase extends TimedRun {
   readonly test: BatteryTest | 'one-way' | 'leader-crash' | 'restart' | 'load';
   /** The places or hosts that the failure affects. For a `load` test, it holds the traffic multiplier instead. */
   readonly about: readonly string[];
+  readonly split?: Split;
 }
 
 export interface BatteryPlan {
@@ -30,7 +33,7 @@ export interface BatteryPlan {
   readonly deadline: Micros;
 }
 
-/** Fault injection verdicts, worst first. `untested`: the fault does not apply, or the run produced no reply to check. */
+/** Safety verdicts, worst first. `untested`: the fault does not apply, or the run could not have failed. */
 const VERDICTS = ['broken', 'not-promised', 'kept', 'untested'] as const;
 export type BatteryVerdict = (typeof VERDICTS)[number];
 
@@ -39,11 +42,44 @@ export interface BatteryRun extends BatteryCase {
   readonly verdict: BatteryVerdict;
 }
 
-export function verdictOf(incident: Incident): BatteryVerdict {
-  const { broken, inconsistent, breached, requests, unanswered } = incident;
+/** Why a run could not have shown an anomaly. Null if it could. */
+export function whyUntested({ test, split }: BatteryCase, { coverage, splitBrains }: Incident) {
+  const { askedHosts, hasConfirmedWrite, isChecked } = coverage;
+  // A restart tests the writes before it, so it needs no request while the hosts are down.
+  if (askedHosts.length === 0 && test !== 'restart') return 'no-requests';
+  if (!hasConfirmedWrite) return 'no-writes';
+  if (!isChecked) return 'no-checker';
+  if (!split) return null;
+  if (!split.leavesQuorum && splitBrains.length === 0) return 'no-quorum';
+  return split.minority.some((host) => askedHosts.includes(host)) ? null : 'idle-minority';
+}
+
+function verdictOf(one: BatteryCase, incident: Incident): BatteryVerdict {
+  const { broken, inconsistent, breached } = incident;
   if (broken.length > 0) return 'broken';
   if (inconsistent > 0 || breached.length > 0) return 'not-promised';
-  return requests > unanswered ? 'kept' : 'untested';
+  return whyUntested(one, incident) ? 'untested' : 'kept';
+}
+
+const AVAILABILITY_VERDICTS = ['missed', 'met', 'untested'] as const;
+export type AvailabilityVerdict = (typeof AVAILABILITY_VERDICTS)[number];
+
+/** Availability without the clients of a crashed replica, whom no system could have answered. */
+export function liveShareOf(incident: Incident): number | null {
+  const { requests, unanswered, outcomes } = incident;
+  const { down } = outcomes.wholeRun;
+  return answeredShareOf({ ...incident, requests: requests - down, unanswered: unanswered - down });
+}
+
+export function availabilityVerdictOf(
+  { incident }: BatteryRun,
+  targets: Targets,
+): AvailabilityVerdict {
+  const share = liveShareOf(incident);
+  if ((share ?? 1) < targets.availability || incident.longestLiveOutage > targets.longestOutage)
+    return 'missed';
+  const { requests, down, waiting } = incident.outcomes.latestFault ?? incident.outcomes.wholeRun;
+  return share === null || requests + waiting === down ? 'untested' : 'met';
 }
 
 /** Pairs each planned failure test with its incident report and verdict. Omits tests with no report yet. */
@@ -53,16 +89,19 @@ export const batteryRunsOf = (
 ): BatteryRun[] =>
   cases.flatMap((one, at) => {
     const incident = incidents[at];
-    return incident ? [{ ...one, incident, verdict: verdictOf(incident) }] : [];
+    return incident ? [{ ...one, incident, verdict: verdictOf(one, incident) }] : [];
   });
 
-export const testsOf = (all: readonly BatteryRun[]) =>
+export const testsOf = (all: readonly BatteryRun[], targets: Targets) =>
   BATTERY_TESTS.map((name) => {
     const runs = all.filter(
       ({ test }) => (test === 'one-way' ? 'partial-partition' : test) === name,
     );
     const worst = VERDICTS.find((verdict) => runs.some((one) => one.verdict === verdict));
-    return { name, verdict: worst ?? 'untested', runs };
+    const availability = AVAILABILITY_VERDICTS.find((verdict) =>
+      runs.some((one) => availabilityVerdictOf(one, targets) === verdict),
+    );
+    return { name, verdict: worst ?? 'untested', availability: availability ?? 'untested', runs };
   });
 
 export const ASKED_OF_RUNS = [
@@ -86,31 +125,24 @@ export interface ChecklistAnswer {
   readonly limit: number;
 }
 
-/** The fraction of requests answered. Those still in the admission queue at the end count as unanswered. */
-export const answeredShareOf = ({ requests, unanswered, waiting }: Incident): number =>
-  (requests - unanswered) / (requests + waiting || 1);
-
-/** Returns the site with the lowest availability, or the overall availability (`site: null`) if that is lower still. */
-export const worstSiteOf = (incident: Incident) =>
-  [
-    ...incident.sites.map(({ site, requests, unanswered }) => ({
-      site,
-      share: (requests - unanswered.length) / requests,
-    })),
-    { site: null, share: answeredShareOf(incident) },
-  ].sort((a, b) => a.share - b.share)[0]!;
+/** The site with the lowest availability, if any had requests. */
+export const worstSiteOf = ({ sites }: Incident) =>
+  sites
+    .map((one) => ({
+      site: one.site,
+      share: answeredShareOf({ ...one, unanswered: one.unanswered.length + one.notSent }) ?? 0,
+    }))
+    .sort((a, b) => a.share - b.share)[0];
 
 export function checklistOf(
   plan: BatteryPlan,
   all: readonly BatteryRun[],
   targets: Targets,
 ): ChecklistAnswer[] {
-  const of = (test: BatteryCase['test']): BatteryRun[] =>
-    all.filter(
-      (one) =>
-        one.test === test &&
-        (one.incident.requests + one.incident.waiting > 0 || one.verdict !== 'untested'),
-    );
+  const of = (...tests: BatteryCase['test'][]) => all.filter(({ test }) => tests.includes(test));
+  const hasRequests = ({ incident }: BatteryRun): boolean =>
+    incident.coverage.askedHosts.length > 0 && incident.sites.length > 0;
+  const hasWrites = ({ incident }: BatteryRun): boolean => incident.coverage.hasConfirmedWrite;
   /**
    * Answers one checklist question by comparing the worst run's measurement with `limit`. The answer is "no" if a
    * measurement is missing or a guarantee was broken.
@@ -130,15 +162,37 @@ export function checklistOf(
   };
   const onceConverged = ({ kpis }: Incident, lost: number | null) =>
     kpis.timeToConverge === null ? null : lost;
-  const [isolated, split] = [of('isolation'), of('split-brain')];
+  const isolated = of('isolation').filter(hasRequests);
+  const partitions = of('split-brain', 'isolation', 'partial-partition', 'one-way');
+  // A partition of hosts that never talk to each other harms nobody, and there is nothing to notice.
+  const noticeable = partitions.filter(
+    ({ test, incident: { wrong, kpis } }) =>
+      test === 'split-brain' || kpis.timeToDetect !== null || wrong + kpis.longestOutage! > 0,
+  );
+  const atNormalLoad = all.filter(({ test, about }) => test !== 'load' || about[0] === '1');
   const twice = of('load').filter(({ about }) => about[0] === '2');
   return [
-    ask('choice', isolated, (one) => worstSiteOf(one).share, targets.availability, -1),
+    ask('choice', isolated, (one) => worstSiteOf(one)?.share, targets.availability, -1),
     ask('consensus', of('leader-crash'), (one) => one.longestLeaderless, plan.deadline),
-    ask('quorum', isolated, (one) => one.longestAvoidableOutage, targets.longestOutage),
-    ask('detection', split, ({ kpis }) => kpis.timeToDetect, targets.timeToDetect),
-    ask('conflicts', split, (one) => onceConverged(one, one.kpis.lostWrites), targets.lostWrites),
-    ask('capacity', twice, answeredShareOf, targets.availability, -1),
-    ask('recovery', of('restart'), (one) => onceConverged(one, one.lostInCrashes), 0),
+    ask(
+      'quorum',
+      atNormalLoad.filter(hasRequests),
+      (one) => one.longestAvoidableOutage,
+      targets.longestOutage,
+    ),
+    ask('detection', noticeable, ({ kpis }) => kpis.timeToDetect, targets.timeToDetect),
+    ask(
+      'conflicts',
+      partitions.filter(hasRequests).filter(hasWrites),
+      (one) => onceConverged(one, one.kpis.lostWrites),
+      targets.lostWrites,
+    ),
+    ask('capacity', twice.filter(hasRequests), answeredShareOf, targets.availability, -1),
+    ask(
+      'recovery',
+      of('restart').filter(hasWrites),
+      (one) => onceConverged(one, one.lostInCrashes),
+      0,
+    ),
   ];
 }

@@ -1,20 +1,23 @@
 /** Simulates a run with the observers that an incident report needs. They do not change the run or its trace hash. */
 import type { OperationRecord } from '../history/history.ts';
+import type { RequestLog, UnsentRequest } from '../history/request-log.ts';
 import { isServed } from '../measure/availability.ts';
 import { LeadershipMeter } from '../measure/leadership.ts';
 import { SECOND } from '../model.ts';
-import type { Micros, OperationId } from '../model.ts';
+import type { ClientId, Micros, OperationId } from '../model.ts';
 import { Audit, hasAccounts } from '../scenario/audit.ts';
 import { createSimulation } from '../scenario/create.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import type { Run } from '../scenario/types.ts';
+import { Baseline } from './baseline.ts';
 import type { UnansweredReason } from './classes.ts';
 import { Connectivity } from './connectivity.ts';
 import { Evidence } from './evidence.ts';
+import { Primaries } from './primaries.ts';
 import { LagSampler } from './replication-lag.ts';
 import { Suspicions } from './suspicions.ts';
 import { TICK } from './targets.ts';
-import { whyOutOfReach } from './unanswered.ts';
+import { whyOutOfReach, whySkipped } from './unanswered.ts';
 
 /** The state of the run at a whole multiple of `TICK`. */
 export interface TickSample {
@@ -30,13 +33,19 @@ export class Watch {
   readonly ticks: TickSample[] = [{ lag: 0, backlog: [], isSlowed: false }];
   /** Requests left unanswered because another replica or service was unreachable, each with its reason. */
   readonly outOfReach = new Map<OperationId, UnansweredReason>();
+  /** Requests that were never sent, each with its reason. */
+  readonly skipped = new Map<UnsentRequest, UnansweredReason>();
+  readonly baseline: Baseline;
+  primaries!: Primaries;
   connectivity!: Connectivity;
   suspicions!: Suspicions;
   evidence!: Evidence;
   leadership!: LeadershipMeter;
   audit: Audit | null = null;
   private readonly lag = new LagSampler();
+  private readonly log: RequestLog;
   private open: OperationId[] = [];
+  private readonly latestOperation = new Map<ClientId, OperationId>();
   private seen = 0;
 
   /** `end` overrides the scenario's duration. */
@@ -49,11 +58,22 @@ export class Watch {
         this.suspicions = new Suspicions(this.connectivity, replicas);
         this.evidence = new Evidence(this.connectivity);
         this.leadership = new LeadershipMeter(world, replicas);
+        this.primaries = new Primaries(scenario, replicas);
         this.audit = hasAccounts(scenario) ? new Audit(scenario, replicas) : null;
-        const { connectivity, suspicions, evidence, leadership, lag, audit } = this;
-        return [connectivity, suspicions, evidence, leadership, lag, ...(audit ? [audit] : [])];
+        const { connectivity, suspicions, evidence, leadership, primaries, lag, audit } = this;
+        return [
+          connectivity,
+          suspicions,
+          evidence,
+          leadership,
+          primaries,
+          lag,
+          ...(audit ? [audit] : []),
+        ];
       },
     });
+    this.log = this.simulation.requests.log;
+    this.baseline = new Baseline(this.simulation, end);
   }
 
   runUntil(time: Micros): this {
@@ -71,7 +91,24 @@ export class Watch {
   private judgeFinished(): void {
     const { simulation } = this;
     const { operations } = simulation;
-    while (this.seen < operations.length) this.open.push(operations.at(this.seen++)!.id);
+    const { skipped } = this.log;
+    const judgeSkippedBefore = (time: Micros): void => {
+      while (this.skipped.size < skipped.length) {
+        const request = skipped.at(this.skipped.size)!;
+        if (request.dueAt >= time) return;
+        this.skipped.set(
+          request,
+          whySkipped(this, request, this.latestOperation.get(request.client) ?? 0),
+        );
+      }
+    };
+    while (this.seen < operations.length) {
+      const { id, client, invokedAt } = operations.at(this.seen++)!;
+      judgeSkippedBefore(invokedAt);
+      this.open.push(id);
+      this.latestOperation.set(client, id);
+    }
+    judgeSkippedBefore(Infinity);
     this.open = this.open.filter((id) => {
       const record: OperationRecord = simulation.operation(id)!;
       if (record.outcome === null) return true;

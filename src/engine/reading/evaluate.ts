@@ -14,6 +14,14 @@ export const COMMON_READINGS: Readings = {
   p99: { measure: 'latency', percentile: 99, unit: 'ms' },
 };
 
+/** Also available in every scenario. Most of these need the checkers, which slow a run down. */
+export const FAILOVER_READINGS: Readings = {
+  longestOutage: { measure: 'longestOutage', unit: 'ms' },
+  lostWrites: { measure: 'lostWrites', unit: 'count' },
+  recoveryPoint: { measure: 'recoveryPoint', unit: 'ms' },
+  splitBrainTime: { measure: 'splitBrainTime', unit: 'ms' },
+};
+
 export const measurementsIn = (reading: Operand): readonly Measurement[] => {
   if (typeof reading === 'number') return [];
   return 'op' in reading ? reading.of.flatMap(measurementsIn) : [reading];

@@ -16,16 +16,22 @@ export const FAILOVER_MEASURES = {
   },
 
   longestOutage(run: Simulation, filter: Filter): Result {
-    const requests = selectOperations(run, filter);
+    // A request that is still being retried past its deadline has failed so far.
+    const requests = selectOperations(run, filter).map((one) =>
+      one.outcome === null && run.now > one.deadline
+        ? { ...one, outcome: 'unknown' as const, finishedAt: run.now }
+        : one,
+    );
     const { length, unanswered } = longestOutageOf(requests);
     const value = requests.length === 0 ? null : length / 1000;
     return { value, operations: unanswered.map(({ id }) => id) };
   },
 
   splitBrainTime(run: Simulation, { service }: Parameters['splitBrainTime']): Result {
-    const found = Object.entries(run.measures().splitBrains ?? {}).find(([id]) => id === service);
-    const { past, since } = found?.[1] ?? { past: 0, since: null };
-    return { value: (past + run.now - (since ?? run.now)) / 1000, operations: [] };
+    const times = Object.entries(run.measures().splitBrains ?? {})
+      .filter(([id]) => matches(service, id))
+      .map(([, { past, since }]) => past + run.now - (since ?? run.now));
+    return { value: Math.max(0, ...times) / 1000, operations: [] };
   },
 
   replicationLag(run: Simulation, { service, host }: Parameters['replicationLag']): Result {

@@ -109,7 +109,7 @@ const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {
     containing: optional(listSchema(shortTextSchema, LIMITS.keys, 1)),
   },
   lostMerges: { service: word },
-  splitBrainTime: { service: word },
+  splitBrainTime: { service: optional(word) },
   replicationLag: { service: word, host: names },
   blocks: { service: word, forked: optional(v.boolean()) },
   largestSide: { service: word },

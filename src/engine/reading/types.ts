@@ -103,7 +103,7 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   valueAge: Filter & { readonly percentile: number };
   lostWrites: Filter & { readonly cause?: LostWrite['cause'] };
   lostMerges: { readonly service: string };
-  splitBrainTime: { readonly service: string };
+  splitBrainTime: { readonly service?: string };
   replicationLag: { readonly service: string; readonly host?: Names };
   blocks: { readonly service: string; readonly forked?: boolean };
   largestSide: { readonly service: string };

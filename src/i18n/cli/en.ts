@@ -132,6 +132,8 @@ export const en = {
     breached: (p: { name: string; by: string; promised: boolean }) =>
       `${p.name} breached (${p.by}), ${p.promised ? 'though guaranteed' : 'not guaranteed'}`,
     leader: 'leader',
+    splitBrain: 'split brain',
+    primaries: (p: { time: string }) => `more than one primary for ${p.time}`,
     leaderIs: (p: { changes: string; ms: string }) =>
       `changes ${p.changes}; ${p.ms} ms without one`,
     differs: 'still differs',

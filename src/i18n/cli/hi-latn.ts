@@ -126,6 +126,8 @@ export const hiLatn: CliMessages = {
     breached: (p) =>
       `${p.name} toota (${p.by}), ${p.promised ? 'jabki guarantee thi' : 'guarantee nahi thi'}`,
     leader: 'leader',
+    splitBrain: 'split brain',
+    primaries: (p) => `${p.time} tak ek se zyada primary rahe`,
     leaderIs: (p) => `${p.changes} baar badla; ${p.ms} ms koi leader nahi tha`,
     differs: 'ab bhi alag',
     differences: {

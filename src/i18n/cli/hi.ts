@@ -113,6 +113,8 @@ export const hi: CliMessages = {
     breached: (p) =>
       `${p.name} टूटा (${p.by}), ${p.promised ? 'जबकि guarantee थी' : 'guarantee नहीं थी'}`,
     leader: 'leader',
+    splitBrain: 'split brain',
+    primaries: (p) => `${p.time} तक एक से ज़्यादा primary रहे`,
     leaderIs: (p) => `${p.changes} बार बदला; ${p.ms} ms कोई leader नहीं था`,
     differs: 'अब भी अलग',
     differences: {

@@ -36,10 +36,14 @@ export const en = {
     suspicion: 'A replica is suspected',
     lag: 'A replica is behind',
     violation: 'A violation',
+    outage: 'A site gets no answers',
+    splitBrain: 'Split brain: more than one primary',
     refusedWrites: 'Writes refused',
     errors: 'Requests unanswered',
   },
   kpis: {
+    withStalled: (p: { n: number }) =>
+      `counting ${count(p.n)} that stalled past the deadline as unanswered`,
     withDown: (p: { n: number }) => `counting ${count(p.n)} to a replica that was down`,
     title: 'KPIs',
     heads: ['KPI', 'Measured', 'Target'],
@@ -65,8 +69,14 @@ export const en = {
       `${p.system} · ${p.setup} · seed ${p.seed} · the first ${p.at}`,
     print: 'Print or save as PDF',
     overdue: (p: { n: number }) => `Still waiting past the deadline: ${plural(p.n, 'request')}.`,
-    notSent: 'Not sent',
-    notSentMeans: 'The client was still waiting or retrying.',
+    late: (p: { n: number }) => `Answered only after the deadline: ${plural(p.n, 'request')}.`,
+    outage: (p: { where: string; time: string }) =>
+      `Outage in ${p.where}: no answer for up to ${p.time}.`,
+    slow: (p: { time: string }) => `Some requests stalled for up to ${p.time}.`,
+    splitBrain: (p: { hosts: string; from: string; time: string }) =>
+      `Split brain: ${p.hosts} were primaries at once for ${p.time}, from ${p.from}.`,
+    splitBrainTotal: (p: { time: string }) => `All split brains together lasted ${p.time}.`,
+    recoveryPoint: (p: { time: string }) => `The lost writes span ${p.time} (RPO).`,
     noRequests: 'No request has finished yet.',
     fine: (p: { n: number }) => `Nothing went wrong in ${plural(p.n, 'request')}.`,
     wrong: (p: { n: number; of: number }) =>
@@ -105,8 +115,9 @@ export const en = {
     lead: 'The same requests and faults, rerun under other modes, levels and strategies.',
     find: 'Rerun to find what helps',
     none: (p: { n: number }) => `No advice: none of ${plural(p.n, 'rerun')} did clearly better.`,
+    noAlternative: 'No advice: no other mode, level or strategy fits this run.',
     asOf: (p: { at: string }) => `Rerun up to ${p.at}.`,
-    noBug: 'Without the injected bug',
+    without: { 'no-bug': 'Without the injected bug', 'no-takeover': 'Without the takeover' },
     unanswered: (p: { from: number; to: number }) => `unanswered ${count(p.from)} → ${count(p.to)}`,
     inconsistent: (p: { from: number; to: number }) =>
       `inconsistent ${count(p.from)} → ${count(p.to)}`,
@@ -145,6 +156,7 @@ export const en = {
     undetected: 'The request went to a replica whose fault was not yet noticed',
     contention: 'Proposers got in each other’s way',
     'short-timeout': 'The answer took longer than the timeout',
+    'client-busy': 'The client was still waiting or backing off before a retry',
     'mode-switch': 'The mode was switched while the request was open',
     limit: 'A limit or a policy refused it',
     unknown: 'No answer came',
@@ -207,8 +219,15 @@ export const en = {
     },
     cost: (p: { n: number; harm: string }) => `Of ${plural(p.n, 'request')}: ${p.harm}.`,
     waiting: (p: { n: number }) => `Never let in by the waiting room: ${plural(p.n, 'request')}.`,
+    served: (p: { share: string; outage: string }) =>
+      `Availability ${p.share}, longest outage ${p.outage}.`,
+    withoutDown: (p: { n: number }) =>
+      `Both leave out ${plural(p.n, 'request')} to a replica that was down.`,
     everywhere: 'All links between places',
+    safety: 'Safety',
     verdicts: {
+      met: 'Met',
+      missed: 'Missed',
       kept: 'Kept',
       broken: 'Broken',
       'not-promised': 'Not promised',
@@ -217,6 +236,22 @@ export const en = {
     legend:
       'Kept: every answer was consistent. Not promised: some were not, as this mode allows. Broken: a guarantee failed.',
     untested: 'This system has no such failure, or no requests.',
+    availabilityLegend: (p: { share: string; outage: string }) =>
+      `Availability is met if running replicas answer at least ${p.share} of their requests, with no outage over ${p.outage}.`,
+    unmet: (p: { names: string }) => `Required, and not met: ${p.names}.`,
+    otherRuns: {
+      'one-way': 'One-way partition',
+      'leader-crash': 'Crash of the leader',
+      restart: 'Restart of all machines',
+      load: 'No failure',
+    },
+    whyUntested: {
+      'no-requests': 'No request was due during the failure.',
+      'no-writes': 'No write was confirmed, so none could be lost or missed.',
+      'no-checker': 'No checker or invariant covers this data.',
+      'no-quorum': 'The other side has no quorum of its own, so a split brain could not arise.',
+      'idle-minority': 'No client asked the side that was cut off, so it could not answer wrongly.',
+    },
     progress: (p: { n: number; of: number }) => `${count(p.n)} of ${count(p.of)} runs`,
   },
   checklist: {
@@ -248,6 +283,7 @@ export const en = {
     target: (p: { limit: string }) => `target ${p.limit}`,
     load: (p: { times: string; share: string; p99: string }) =>
       `${p.times}× load: ${p.share}, p99 ${p.p99}`,
+    worstRun: (p: { name: string }) => `Worst run: ${p.name}`,
     neverNoticed: 'Nothing noticed it.',
     neverConverged: 'The replicas had not converged when the run ended.',
     noLeader: 'This system has no leader.',

@@ -6,24 +6,45 @@ import {
   beginsFault,
   meetsTarget,
 } from '../../engine/internal.ts';
-import type { Advice, Incident, KpiName, Targets } from '../../engine/internal.ts';
+import type { Advice, Alert, Cause, Incident, KpiName, Targets } from '../../engine/internal.ts';
 import { count, duration, moment } from '../../i18n/format.ts';
 import { availabilityNotes, outcomeSum, windowName } from '../outcomes.ts';
 import { bullets, el, section, table } from '../report.ts';
 import type { Report, ReportElement } from '../report.ts';
-import { adviceText, eventOf, guaranteeLines, kpiText, namesOf, someOf } from './wording.ts';
+import {
+  adviceText,
+  eventOf,
+  guaranteeLines,
+  hasImpact,
+  kpiText,
+  namesOf,
+  noAdviceText,
+  someOf,
+  splitBrainLines,
+} from './wording.ts';
 import type { Wording } from './wording.ts';
 
 const unbroken = (text: string): string => text.replaceAll(' ', '\u00a0');
 
-function headlineOf(
-  { says: { report } }: Wording,
-  { counted: { requests, wrong }, outcomes }: Incident,
-): string {
-  const { overdue } = outcomes.wholeRun;
-  const waiting = overdue > 0 ? report.overdue({ n: overdue }) : '';
-  if (wrong > 0) return `${report.wrong({ n: wrong, of: requests })} ${waiting}`.trim();
-  return waiting || (requests > 0 ? report.fine({ n: requests }) : report.noRequests);
+/** What happened, most important first. The first sentence is the headline. */
+function findingsOf(w: Wording, incident: Incident): string[] {
+  const { report } = w.says;
+  const { requests, wrong, overdue, late, stalls, kpis, recoveryPoint } = incident;
+  if (!hasImpact(incident))
+    return [requests > 0 ? report.fine({ n: requests }) : report.noRequests];
+  const stalled = [...new Set(stalls.map(({ site }) => site))];
+  const longest = Math.max(0, ...stalls.map(({ since, until }) => until - since));
+  const lines = [
+    wrong > 0 && report.wrong({ n: wrong, of: requests }),
+    longest > 0 && report.outage({ where: namesOf(w, 'place', stalled), time: duration(longest) }),
+    ...splitBrainLines(w, incident),
+    incident.splitBrains.length > 0 &&
+      recoveryPoint > 0 &&
+      report.recoveryPoint({ time: duration(recoveryPoint) }),
+    overdue > 0 && report.overdue({ n: overdue }),
+    late > 0 && report.late({ n: late }),
+  ].filter((line) => line !== false);
+  return lines.length > 0 ? lines : [report.slow({ time: duration(kpis.longestOutage!) })];
 }
 
 /** A line for each window, with the counts that the dashboard shows for it. */
@@ -44,12 +65,14 @@ function windowLines(
 
 export function summaryOf(w: Wording, incident: Incident): ReportElement {
   const { report, classes } = w.says;
-  const { classes: sizes, causes } = incident.counted;
+  const { classes: sizes, causes } = incident;
   const [largest] = INCIDENT_CLASSES.toSorted((a, b) => sizes[b] - sizes[a]);
   const { name, means } = classes[largest!];
+  const [headline, ...findings] = findingsOf(w, incident);
   return el(
     'div.lead',
-    el('p', el('strong', headlineOf(w, incident))),
+    el('p', el('strong', headline)),
+    findings.length > 0 && el('p', findings.join(' ')),
     causes.length > 0 && el('p', report.mostly({ kind: name, means })),
     windowLines(w, incident),
     guaranteeLines(w, incident).map((line) => el('p', line)),
@@ -66,38 +89,39 @@ const counted = (
 
 export function causesOf(w: Wording, incident: Incident): ReportElement {
   const { report, classes, reasons } = w.says;
-  const { causes, classes: sizes, wrong, inconsistent } = incident.counted;
-  const { notSent, anomalies } = incident.outcomes.wholeRun;
-  const sumOf = (some: typeof causes) => counted(some.flatMap(({ operations }) => operations));
+  const { causes, classes: sizes, inconsistent } = incident;
+  const { anomalies } = incident.outcomes.wholeRun;
+  // Only a count of operations can open them, and a request that was never sent is none.
+  const sumOf = (some: readonly Cause[]) => {
+    const sent = some.flatMap(({ operations }) => operations);
+    const unsent = some.reduce((sum, { notSent }) => sum + notSent, 0);
+    return unsent > 0 ? count(sent.length + unsent) : counted(sent);
+  };
   const rows = INCIDENT_CLASSES.filter((kind) => sizes[kind] > 0).map((kind) => {
     const own = causes.filter((cause) => cause.class === kind);
-    const evidence = own.map(({ reason, operations, first, last, sites }) => {
+    const evidence = own.map(({ reason, operations, notSent, first, last, sites }) => {
       const span = report.span({ from: moment(first), to: moment(last) });
       const where = el('small', ` ${namesOf(w, 'place', sites)}; ${span}`);
       return el(
         'div',
         `${reasons[reason]} `,
-        counted(operations, `(${count(operations.length)})`),
+        operations.length > 0 && counted(operations, `(${count(operations.length)})`),
+        notSent > 0 &&
+          `${operations.length > 0 ? ' + ' : ''}(${w.says.outcomes.count.notSent({ n: notSent })})`,
         where,
       );
     });
     return [el('b', classes[kind].name), sumOf(own), evidence];
   });
-  const unsent =
-    notSent > 0 ? [[el('b', report.notSent), count(notSent), report.notSentMeans]] : [];
-  const total = [
-    el('b', report.total),
-    notSent > 0 ? count(wrong) : sumOf(causes),
-    report.harm(incident.counted),
-  ];
+  const total = [el('b', report.total), sumOf(causes), report.harm(incident)];
   return section(
     report.why,
-    table(report.whyHeads, [...rows, ...unsent, total]),
+    table(report.whyHeads, [...rows, total]),
     inconsistent > anomalies && el('p.note', report.audited({ n: inconsistent - anomalies })),
   );
 }
 
-export function impactOf(w: Wording, { counted: { sites } }: Incident): ReportElement {
+export function impactOf(w: Wording, { sites }: Incident): ReportElement {
   const cell = (ids: readonly number[], n = 0) =>
     el(
       ids.length + n > 0 ? 'td.bad' : 'td',
@@ -115,11 +139,9 @@ export function impactOf(w: Wording, { counted: { sites } }: Incident): ReportEl
 
 /** The most rows in an incident's timeline. Alerts are dropped first, as a lossy network raises dozens. */
 const ROWS_MAX = 30;
+const urgencyOf = ({ name }: Alert): number => Number(name === 'outage' || name === 'splitBrain');
 
-export function timelineOf(
-  w: Wording,
-  { events, alerts, counted: { causes } }: Incident,
-): ReportElement {
+export function timelineOf(w: Wording, { events, alerts, causes }: Incident): ReportElement {
   const { report, reasons, alerts: alertNames } = w.says;
   // Group simultaneous interventions of the same kind into one row.
   const groups = new Map<string, { at: number; label: string; to: string[]; note: string }>();
@@ -143,11 +165,14 @@ export function timelineOf(
     ...causes.map(({ first, reason, client }) =>
       row(first, reasons[reason], report.firstOf({ who: w.name('person', client) })),
     ),
-    ...alerts.map(({ name, raised, cleared, isTrue }) => {
-      const end = cleared === null ? report.stillRaised : report.clearedAt({ at: moment(cleared) });
-      const note = isTrue ? end : `${report.falseAlarm}; ${end}`;
-      return row(raised, report.alert({ name: alertNames[name] }), note);
-    }),
+    ...alerts
+      .toSorted((a, b) => urgencyOf(b) - urgencyOf(a))
+      .map(({ name, raised, cleared, isTrue }) => {
+        const end =
+          cleared === null ? report.stillRaised : report.clearedAt({ at: moment(cleared) });
+        const note = isTrue ? end : `${report.falseAlarm}; ${end}`;
+        return row(raised, report.alert({ name: alertNames[name] }), note);
+      }),
   ];
   const rows = all
     .slice(0, ROWS_MAX)
@@ -162,13 +187,16 @@ export function timelineOf(
 
 /** A table cell with a KPI's value, plus a symbol and a word saying whether it meets its target. */
 export function kpiCell({ says }: Wording, name: KpiName, incident: Incident, targets: Targets) {
-  const value = incident.counted.kpis[name];
+  const value = incident.kpis[name];
   if (value === null) return el('td', el('small', says.kpis.none));
   const { down, overdue } = name === 'availability' ? incident.outcomes.wholeRun : NO_COUNTS;
-  const isMet = meetsTarget(name, value, targets) && overdue === 0;
+  const isMet = meetsTarget(name, value, targets);
   const verdict = isMet ? `✓ ${says.kpis.met}` : `✕ ${says.kpis.missed}`;
   const notes = [
     down > 0 && says.kpis.withDown({ n: down }),
+    name === 'availability' &&
+      incident.stalled > 0 &&
+      says.kpis.withStalled({ n: incident.stalled }),
     overdue > 0 && says.outcomes.count.overdue({ n: overdue }),
   ].filter(Boolean);
   return el(
@@ -219,19 +247,20 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
     pages: [
       [
         summaryOf(w, incident),
-        incident.counted.wrong > 0 && causesOf(w, incident),
+        incident.wrong > 0 && causesOf(w, incident),
         advice &&
           section(
             says.title,
-            el('p.note', `${says.lead} ${says.asOf({ at: moment(advice.before.at) })}`),
-            advised?.length ? bullets(advised) : el('p', says.none({ n: advice.reruns })),
+            advice.reruns > 0 &&
+              el('p.note', `${says.lead} ${says.asOf({ at: moment(advice.before.at) })}`),
+            advised?.length ? bullets(advised) : el('p', noAdviceText(w, advice.reruns)),
           ),
         el(
           'div.columns.dense',
-          incident.counted.wrong > 0 && impactOf(w, incident),
+          hasImpact(incident) && impactOf(w, incident),
           section(kpis.title, table(kpis.heads, kpiRows)),
         ),
-        incident.events.length + incident.alerts.length + incident.counted.wrong > 0 &&
+        incident.events.length + incident.alerts.length + incident.wrong > 0 &&
           timelineOf(w, incident),
         facts.link !== null &&
           facts.link.length <= LINK_MAX &&

@@ -1,10 +1,16 @@
 /** Text about incidents, fault test suites and fault searches, shared by the UI and the CLI. */
 import { parseSetPath } from '../../engine/index.ts';
 import type { Intervention } from '../../engine/index.ts';
-import { KPIS, answeredShareOf, repairsFault, worstSiteOf } from '../../engine/internal.ts';
+import {
+  KPIS,
+  liveShareOf,
+  repairsFault,
+  whyUntested,
+  worstSiteOf,
+} from '../../engine/internal.ts';
 import type { Advice, BatteryPlan, BatteryRun, BreakProgress } from '../../engine/internal.ts';
 import type { ChecklistAnswer, BreakGoal, HostSuspicion } from '../../engine/internal.ts';
-import type { Incident, KpiName } from '../../engine/internal.ts';
+import type { Incident, KpiName, Targets } from '../../engine/internal.ts';
 import { count, duration, list, moment } from '../../i18n/format.ts';
 import { nameOrId } from '../../i18n/names.ts';
 import type { OperateMessages } from '../../i18n/operate/en.ts';
@@ -79,14 +85,44 @@ export function guaranteeLines(w: Wording, { broken, breached }: Incident): stri
   ];
 }
 
-export function adviceText({ says, name }: Wording, { counted: before }: Incident, advice: Advice) {
+/** The longest split brain, and the total time if there were more. */
+export function splitBrainLines(w: Wording, { splitBrains, at }: Incident): string[] {
+  const periods = splitBrains.map((one) => ({ ...one, length: (one.until ?? at) - one.since }));
+  const [longest, ...others] = periods.sort((a, b) => b.length - a.length);
+  if (!longest) return [];
+  const { report } = w.says;
+  const { hosts, since, length } = longest;
+  const total = periods.reduce((sum, one) => sum + one.length, 0);
+  return [
+    report.splitBrain({
+      hosts: namesOf(w, 'place', hosts),
+      from: moment(since),
+      time: duration(length),
+    }),
+    ...(others.length > 0 ? [report.splitBrainTotal({ time: duration(total) })] : []),
+  ];
+}
+
+/** True if a request failed or was late, a site stalled, or a service had several primaries. */
+export const hasImpact = ({ wrong, late, overdue, kpis, splitBrains }: Incident): boolean =>
+  wrong + late + overdue + kpis.longestOutage! + splitBrains.length > 0;
+
+export const noAdviceText = ({ says: { advice } }: Wording, reruns: number): string =>
+  reruns > 0 ? advice.none({ n: reruns }) : advice.noAlternative;
+
+export function adviceText({ says, name }: Wording, before: Incident, advice: Advice) {
   const { kind, id, helps } = advice;
   const other = helps === 'unanswered' ? 'inconsistent' : 'unanswered';
   const change = (harm: typeof helps) =>
     says.advice[harm]({ from: before[harm], to: advice[harm] });
   const joint = advice[other] > before[other] ? `, ${says.advice.but} ` : ', ';
   return {
-    title: kind === 'no-bug' ? says.advice.noBug : kind === 'level' ? id : name(kind, id),
+    title:
+      kind === 'no-bug' || kind === 'no-takeover'
+        ? says.advice.without[kind]
+        : kind === 'level'
+          ? id
+          : name(kind, id),
     text: `${change(helps)}${joint}${change(other)}`,
   };
 }
@@ -94,26 +130,54 @@ export function adviceText({ says, name }: Wording, { counted: before }: Inciden
 const waitingIn = ({ says }: Wording, { waiting: n }: Incident): string[] =>
   n > 0 ? [says.battery.waiting({ n })] : [];
 
-export function batteryRunText(w: Wording, { test, about, incident }: BatteryRun) {
+export function batteryRunText(w: Wording, one: BatteryRun) {
+  const { test, about, incident, verdict } = one;
   const { battery, report } = w.says;
   const places = about.map((id) => w.name('place', id));
   const joint = { 'one-way': ' → ', 'partial-partition': ' ↔ ' }[test as string];
-  const { counted, outcomes } = incident;
-  const cost =
-    counted.wrong + outcomes.wholeRun.overdue === 0
-      ? report.fine({ n: counted.requests })
-      : battery.cost({ n: counted.requests, harm: report.harm(counted) });
+  const { requests: n, stalled, longestLiveOutage, outcomes } = incident;
+  const [share, { down }] = [liveShareOf(incident), outcomes.wholeRun];
+  const cost = hasImpact(incident)
+    ? [
+        battery.cost({ n, harm: report.harm(incident) }),
+        stalled > 0 && report.late({ n: stalled }),
+        share !== null &&
+          (share < 1 || longestLiveOutage + down > 0) &&
+          battery.served({ share: percent(share), outage: duration(longestLiveOutage) }),
+        share !== null && down > 0 && battery.withoutDown({ n: down }),
+      ]
+    : [n > 0 && incident.breached.length === 0 && report.fine({ n })];
+  const untested = verdict === 'untested' && whyUntested(one, incident);
   // Whether the text names the violation. A broken guarantee is always named. An invariant that was never guaranteed is
   // named only if there are no inconsistent replies to report instead.
-  const isNamed = incident.broken.length > 0 || counted.inconsistent === 0;
+  const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,
     text: [
       ...guaranteeLines(w, incident).slice(0, isNamed ? 1 : 0),
-      cost,
+      ...splitBrainLines(w, incident),
+      ...cost,
       ...waitingIn(w, incident),
-    ].join(' '),
+      untested && battery.whyUntested[untested],
+    ]
+      .filter(Boolean)
+      .join(' '),
   };
+}
+
+export const availabilityLegend = ({ says }: Wording, targets: Targets): string =>
+  says.battery.availabilityLegend({
+    share: percent(targets.availability),
+    outage: duration(targets.longestOutage),
+  });
+
+/** Names a run by its failure and what that hit. */
+function runName(w: Wording, one: BatteryRun): string {
+  const { tests, otherRuns } = w.says.battery;
+  const name = { ...tests, ...otherRuns }[one.test];
+  return one.about.length > 0 && one.test !== 'load'
+    ? `${name}, ${batteryRunText(w, one).title}`
+    : name;
 }
 
 const CHECKED: Readonly<Record<ChecklistAnswer['name'], (value: number) => string>> = {
@@ -135,24 +199,28 @@ export function answerText(
 ): string {
   const { checklist: says, battery } = w.says;
   if (!run && name === 'capacity') return plan.hasQueues ? says.noLoad : says.noQueues;
+  if (!run && name === 'recovery') return battery.whyUntested['no-writes'];
   if (!run) return name === 'consensus' ? says.noLeader : battery.untested;
   if (run.verdict === 'broken') return guaranteeLines(w, run.incident)[0]!;
-  if (value === null) return name === 'detection' ? says.neverNoticed : says.neverConverged;
-  const worst = name === 'choice' && worstSiteOf(run.incident).site;
+  const isOfSeveralTests = name === 'quorum' || name === 'detection' || name === 'conflicts';
+  const source = isOfSeveralTests && value !== 0 ? [says.worstRun({ name: runName(w, run) })] : [];
+  if (value === null)
+    return [name === 'detection' ? says.neverNoticed : says.neverConverged, ...source].join(' ');
+  const worst = name === 'choice' && worstSiteOf(run.incident)?.site;
   const site = worst ? `${w.name('place', worst)}, ` : '';
   const loads = all
     .filter(({ test }) => test === 'load' && name === 'capacity')
     .map(({ about, incident }) =>
       says.load({
         times: about[0]!,
-        share: percent(answeredShareOf(incident)),
+        share: percent(incident.kpis.availability ?? 0),
         p99: incident.p99 === null ? '—' : duration(incident.p99),
       }),
     );
   const target = says.target({ limit: CHECKED[name](limit) });
   const waiting = name === 'choice' || name === 'capacity' ? waitingIn(w, run.incident) : [];
   const measured = `${says.measured[name]}: ${site}${CHECKED[name](value)} (${target})`;
-  return [measured, ...loads, ...waiting].join('; ');
+  return [[measured, ...source].join(' · '), ...loads, ...waiting].join('; ');
 }
 
 export const worstAnswerOf = (answers: readonly ChecklistAnswer[]): ChecklistAnswer['answer'] =>

@@ -124,10 +124,14 @@ export class RequestJudge {
     return isSent(request) && this.source.log.retried.get(request.id) === true;
   }
 
-  /** For a request that is still waiting. The deadline runs from when it was due. */
+  /** The deadline runs from when the request was due. */
+  deadlineOf(request: AnyRequest): Micros {
+    return request.deadline - (isSent(request) ? request.invokedAt - this.dueAt(request) : 0);
+  }
+
+  /** For a request that is still waiting. */
   isOverdue(request: AnyRequest): boolean {
-    const inQueue = isSent(request) ? request.invokedAt - this.dueAt(request) : 0;
-    return this.source.now > request.deadline - inQueue;
+    return this.source.now > this.deadlineOf(request);
   }
 
   /** The write whose value an anomalous request should have seen. */

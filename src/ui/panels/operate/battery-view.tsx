@@ -1,16 +1,28 @@
 import { ASKED_OF_TEAM, batteryRunsOf, checklistOf, testsOf } from '../../../engine/internal.ts';
-import type { BatteryPlan, BatteryRun } from '../../../engine/internal.ts';
+import type {
+  AvailabilityVerdict,
+  BatteryPlan,
+  BatteryRun,
+  BatteryVerdict,
+} from '../../../engine/internal.ts';
 import { moment } from '../../../i18n/format.ts';
-import { answerText, batteryRunText, worstAnswerOf } from '../../../report/operate/wording.ts';
+import {
+  answerText,
+  availabilityLegend,
+  batteryRunText,
+  worstAnswerOf,
+} from '../../../report/operate/wording.ts';
 import { TargetPresets } from './monitor-view.tsx';
 import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 
 const MARKS = {
   kept: ['good', '✓'],
+  met: ['good', '✓'],
   yes: ['good', '✓'],
   'not-promised': ['fair', '!'],
   broken: ['bad', '✕'],
+  missed: ['bad', '✕'],
   no: ['bad', '✕'],
   untested: ['', '–'],
   unknown: ['', '–'],
@@ -22,6 +34,23 @@ function Mark({ of, text }: { readonly of: keyof typeof MARKS; readonly text: st
     <b className={`operate-mark ${tint}`}>
       <span aria-hidden="true">{sign}</span> {text}
     </b>
+  );
+}
+
+function Verdicts(
+  props: Pick<ViewProps, 'w'> &
+    Record<'verdict' | 'availability', BatteryVerdict | AvailabilityVerdict>,
+) {
+  const { w, verdict, availability } = props;
+  const { battery: says } = w.says;
+  return (
+    <span className="operate-verdicts">
+      <Mark of={verdict} text={`${says.safety}: ${says.verdicts[verdict]}`} />{' '}
+      <Mark
+        of={availability}
+        text={`${w.says.kpis.names.availability}: ${says.verdicts[availability]}`}
+      />
+    </span>
   );
 }
 
@@ -56,11 +85,11 @@ export function BatteryView(props: ViewProps) {
         of={plan?.cases.length ?? 0}
       />
       {plan &&
-        testsOf(all).map(({ name, verdict, runs }) =>
+        testsOf(all, state.targets).map(({ name, runs, ...verdicts }) =>
           runs.length === 0 && !isDone ? null : (
             <section key={name}>
               <h3 className="operate-head">
-                {says.tests[name]} <Mark of={verdict} text={says.verdicts[verdict]} />
+                {says.tests[name]} <Verdicts w={w} {...verdicts} />
               </h3>
               {runs.length === 0 && <p className="second">{says.untested}</p>}
               <ul className="plain-list operate-results">
@@ -90,7 +119,7 @@ export function BatteryView(props: ViewProps) {
       {plan && isDone && (
         <>
           <p className="second">
-            {says.legend}{' '}
+            {says.legend} {availabilityLegend(w, state.targets)}{' '}
             {says.span({ from: moment(plan.from), to: moment(plan.to), seed: battery.run.seed })}
           </p>
           <h3>{checklist.title}</h3>

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { countedAdviceOf } from '../../../engine/internal.ts';
+import { adviceOf } from '../../../engine/internal.ts';
 import { moment } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
 import {
@@ -10,7 +10,7 @@ import {
   summaryOf,
   timelineOf,
 } from '../../../report/operate/incident-report.ts';
-import { adviceText } from '../../../report/operate/wording.ts';
+import { adviceText, hasImpact, noAdviceText } from '../../../report/operate/wording.ts';
 import { linkTo } from '../../../store/jobs/operate.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { systemMessage, useRunName } from '../../base/controls.ts';
@@ -48,7 +48,7 @@ export function IncidentView(props: ViewProps) {
   const advice =
     reruns && done === reruns.others.length
       ? {
-          list: countedAdviceOf(reruns.before, reruns.others, reruns.incidents),
+          list: adviceOf(reruns.before, reruns.others, reruns.incidents),
           reruns: reruns.incidents.filter(Boolean).length,
           before: reruns.before,
         }
@@ -73,10 +73,10 @@ export function IncidentView(props: ViewProps) {
       <button type="button" className="button quiet" onClick={print}>
         {w.says.report.print}
       </button>
-      {incident.counted.wrong > 0 && (
+      {incident.wrong > 0 && rendered(causesOf(w, incident), 'h3', linked)}
+      {hasImpact(incident) && rendered(impactOf(w, incident), 'h3', linked)}
+      {incident.wrong > 0 && (
         <>
-          {rendered(causesOf(w, incident), 'h3', linked)}
-          {rendered(impactOf(w, incident), 'h3', linked)}
           <h3>{says.title}</h3>
           <p className="second">{says.lead}</p>
           <JobButton
@@ -106,7 +106,7 @@ export function IncidentView(props: ViewProps) {
             {advice &&
               (advice.list.length > 0
                 ? says.asOf({ at: moment(advice.before.at) })
-                : says.none({ n: advice.reruns }))}
+                : noAdviceText(w, advice.reruns))}
           </output>
         </>
       )}

@@ -15,6 +15,8 @@ const UNITS = {
   violation: 'count',
   refusedWrites: 'share',
   errors: 'share',
+  outage: 'time',
+  splitBrain: 'count',
 } as const;
 
 export function MonitorView(props: ViewProps) {

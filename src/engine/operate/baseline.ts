@@ -1,0 +1,63 @@
+/** Tells a stalled system from a slow one, by the latency of the same run without its faults. */
+import { isServed } from '../measure/availability.ts';
+import { nearestRankQuantile } from '../measure/latency.ts';
+import type { AnyRequest } from '../measure/outcomes/judge.ts';
+import { SECOND } from '../model.ts';
+import type { Micros } from '../model.ts';
+import { createSimulation } from '../scenario/create.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import type { Run } from '../scenario/types.ts';
+import { calmOf } from './calm.ts';
+import { groupBy, originOf } from './demand.ts';
+
+const P99_TIMES = 3;
+
+export class Baseline {
+  private readonly watched: Simulation;
+  private readonly end: Micros | undefined;
+  private readonly longestDeadline: Micros;
+  private run: Run | null = null;
+  private faultFree: Simulation | null = null;
+  private p99 = { at: -1, byOrigin: new Map<string, Micros>() };
+
+  constructor(watched: Simulation, end?: Micros) {
+    this.watched = watched;
+    this.end = end;
+    this.longestDeadline = Math.max(0, ...watched.scenario.clients.map(({ deadline }) => deadline));
+  }
+
+  /** The wait that counts as a stall: `least`, or three times the fault-free p99 at the request's site if longer. */
+  stallLimit(request: AnyRequest, least: Micros): Micros {
+    // The p99 is of answers within their deadline, so short deadlines settle it without a second simulation.
+    if (P99_TIMES * this.longestDeadline <= least) return least;
+    const { now, run } = this.watched;
+    if (this.p99.at !== now || this.run !== run) this.p99 = { at: now, byOrigin: this.measure() };
+    return Math.max(least, P99_TIMES * (this.p99.byOrigin.get(originOf(request)) ?? 0));
+  }
+
+  private measure(): Map<string, Micros> {
+    const { now, run } = this.watched;
+    if (!this.faultFree || this.run !== run) {
+      const interventions = run.interventions.filter(({ kind }) => kind === 'invoke');
+      this.run = run;
+      this.faultFree = createSimulation(
+        { ...calmOf(run).run, interventions },
+        { measured: false, chronicle: false, ...(this.end !== undefined && { end: this.end }) },
+      );
+    }
+    const simulation = this.faultFree;
+    const sent = () => simulation.history.filter(({ invokedAt }) => invokedAt <= now);
+    if (simulation.now < now) simulation.runUntil(now);
+    // Look ahead for the open requests: a blockchain has confirmed nothing yet when its first payment is 5 s old.
+    for (const { id, deadline } of sent())
+      while (simulation.operation(id)!.outcome === null && simulation.now <= deadline)
+        simulation.runUntil(simulation.now + SECOND);
+    const answers = sent().filter((one) => isServed(one) && one.finishedAt <= one.deadline);
+    return new Map(
+      Array.from(groupBy(answers, originOf), ([origin, own]) => {
+        const latencies = Float64Array.from(own, (one) => one.finishedAt - one.invokedAt).sort();
+        return [origin, nearestRankQuantile(latencies, 0.99)!];
+      }),
+    );
+  }
+}

@@ -1,0 +1,83 @@
+/** Every request that was due, sent or not, with the times that alerts and outages are measured by. */
+import { isServed } from '../measure/availability.ts';
+import { isSent, settledAt } from '../measure/outcomes/judge.ts';
+import type { AnyRequest } from '../measure/outcomes/judge.ts';
+import type { ClientId, Micros, OperationId } from '../model.ts';
+import { counterAt } from '../scenario/outcomes.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+
+export interface DueRequest {
+  readonly request: AnyRequest;
+  readonly state: 'answered' | 'unanswered' | 'waiting';
+  readonly dueAt: Micros;
+  /** When it settled, or the present if it is still waiting. */
+  readonly until: Micros;
+  /** The same, but including the backoff before a retry under a new id. */
+  readonly waitedUntil: Micros;
+  /** When it failed, was skipped or passed its deadline, whichever came first. It may still be answered later. */
+  readonly missedAt: Micros | null;
+}
+
+/** For each operation that is retried under a new id: when its backoff ended, or the present if it has not. */
+function backoffEnds(simulation: Simulation): Map<OperationId, Micros> {
+  const ends = new Map<OperationId, Micros>();
+  const latest = new Map<ClientId, OperationId>();
+  for (const one of simulation.history) {
+    const isRetry = (simulation.firstTry(one.id) ?? one.id) !== one.id;
+    if (isRetry) ends.set(latest.get(one.client)!, one.invokedAt);
+    latest.set(one.client, one.id);
+  }
+  for (const client of simulation.congestion.retrying)
+    ends.set(latest.get(client)!, simulation.now);
+  return ends;
+}
+
+/** The requests that the run's outcomes count, and those still waiting, in the order in which they were due. */
+export function dueRequestsOf(simulation: Simulation): DueRequest[] {
+  const { judge } = counterAt(simulation);
+  const { log, queued, now } = judge.source;
+  const backoffs = backoffEnds(simulation);
+  const timed = (request: AnyRequest, state: DueRequest['state']): DueRequest => {
+    const dueAt = judge.dueAt(request);
+    const until = state === 'waiting' ? now : settledAt(request);
+    const deadline = judge.deadlineOf(request);
+    const isMissed = state === 'unanswered' || until > deadline;
+    const waitedUntil = (isSent(request) && backoffs.get(request.id)) || until;
+    return {
+      request,
+      state,
+      dueAt,
+      until,
+      waitedUntil,
+      missedAt: isMissed ? Math.min(until, deadline) : null,
+    };
+  };
+  return [
+    ...simulation.history.map((one) =>
+      timed(one, one.outcome === null ? 'waiting' : isServed(one) ? 'answered' : 'unanswered'),
+    ),
+    ...Array.from({ length: log.skipped.length }, (_, at) =>
+      timed(log.skipped.at(at)!, 'unanswered'),
+    ),
+    ...queued.map((one) => timed(one, 'waiting')),
+  ].sort((a, b) => a.dueAt - b.dueAt);
+}
+
+export const isSkipped = ({ request, state }: DueRequest): boolean =>
+  state === 'unanswered' && !isSent(request);
+
+export const isLate = ({ state, missedAt }: DueRequest): boolean =>
+  state === 'answered' && missedAt !== null;
+
+/** Requests from one site to one service are monitored together, so that answers elsewhere hide no outage. */
+export const originOf = ({ place, service }: AnyRequest): string => `${place} ${service}`;
+
+export function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key) {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)!.push(item);
+  }
+  return groups;
+}

@@ -1,0 +1,60 @@
+/** Plans the battery's split brain: the leader on one side, and on the other a quorum that can replace it. */
+import { apart, cutOff } from '../scenario/failures.ts';
+import type { FailureSpan, Place } from '../scenario/failures.ts';
+import { sidesOf } from '../scenario/sides.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import type { Intervention } from '../scenario/types.ts';
+
+export interface Split {
+  /** The hosts that are cut off. */
+  readonly minority: readonly string[];
+  /** False if the other hosts cannot go on alone, whichever way the leader is cut off. */
+  readonly leavesQuorum: boolean;
+}
+
+/** `places` begins with that of `leader`, a host of `service`. `about` names the places or hosts that are cut off. */
+export function planSplit(
+  simulation: Simulation,
+  { service, host: leader }: { readonly service: string; readonly host: string },
+  places: readonly Place[],
+  span: FailureSpan,
+): Split & { about: string[]; faults: Intervention[] } {
+  const { scenario } = simulation;
+  const { hosts: peers, initial } = scenario.services[service]!;
+  const [key = ''] = Object.keys(initial);
+  const voters = simulation.deciders(service, key, peers);
+  const isQuorum = (hosts: readonly string[]): boolean => {
+    const own = peers.filter((id) => hosts.includes(id));
+    return (
+      simulation.powers(service, key, own)?.some(({ write }) => write) ??
+      voters.every((group) => 2 * group.filter((id) => own.includes(id)).length > group.length)
+    );
+  };
+  const cutAround = (side: readonly Place[]) => {
+    const faults = cutOff(scenario, side, span);
+    const minority = side.flatMap(({ hosts }) => hosts);
+    const links = faults.flatMap((one) => (one.kind === 'cut' ? one.fibres : []));
+    const parts = sidesOf(scenario, links).filter(({ hosts }) =>
+      hosts.some((id) => peers.includes(id)),
+    );
+    const leavesQuorum =
+      parts.length === 2 && parts.some(({ hosts }) => !hosts.includes(leader) && isQuorum(hosts));
+    return { about: side.map(({ id }) => id), faults, minority, leavesQuorum };
+  };
+  // Places with clients come first: a deposed leader that nobody asks cannot answer wrongly.
+  const hasClients = ({ hosts }: Place): number =>
+    Number(scenario.clients.some(({ host }) => hosts.includes(host)));
+  const side = places.slice(0, 1);
+  for (const place of places.slice(1).sort((a, b) => hasClients(b) - hasClients(a))) {
+    const { minority, leavesQuorum } = cutAround([...side, place]);
+    const held = peers.filter((id) => minority.includes(id));
+    if (leavesQuorum && 2 * held.length <= peers.length) side.push(place);
+  }
+  const cut = cutAround(side);
+  const others = peers.filter((id) => id !== leader);
+  if (cut.leavesQuorum || !isQuorum(others)) return cut;
+  // The leader's place is a hub, or holds too many replicas. Blocking its host leaves the others their routes.
+  const group = (hosts: string[]): Place => ({ id: '', sites: [], hosts });
+  const faults = apart(group([leader]), group(others), span);
+  return { about: [leader], faults, minority: [leader], leavesQuorum: true };
+}

@@ -1,0 +1,50 @@
+/** Records when a service had several primaries, and on which hosts. */
+import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
+import { rivalPrimaries } from '../measure/replication.ts';
+import { PRIMARY_NOTES } from '../measure/split-brain.ts';
+import type { Micros } from '../model.ts';
+import type { Scenario } from '../scenario/types.ts';
+
+export interface SplitBrainPeriod {
+  readonly service: string;
+  readonly hosts: readonly string[];
+  readonly since: Micros;
+  readonly until: Micros | null;
+}
+
+export class Primaries implements Observer {
+  splitBrains: readonly SplitBrainPeriod[] = [];
+  private readonly scenario: Scenario;
+  private readonly replicas: () => readonly ReplicaView[];
+
+  constructor(scenario: Scenario, replicas: () => readonly ReplicaView[]) {
+    this.scenario = scenario;
+    this.replicas = replicas;
+  }
+
+  clone(): never {
+    throw new Error('primaries are recorded for one run, and for no branch of it');
+  }
+
+  noted(now: Micros, _slot: Slot, { kind }: { readonly kind: string }): void {
+    if (PRIMARY_NOTES.has(kind)) this.review(now);
+  }
+
+  readonly crashed = (now: Micros): void => this.review(now);
+  readonly paused = this.crashed;
+  readonly resumed = this.crashed;
+  readonly switched = this.crashed;
+
+  private review(now: Micros): void {
+    Object.keys(this.scenario.services).forEach((service, index) => {
+      const rivals = rivalPrimaries(this.replicas().filter((one) => one.service === index));
+      const hosts = rivals.map(({ host }) => this.scenario.hosts[host]!.id);
+      const open = this.splitBrains.find((one) => one.service === service && one.until === null);
+      if ((open?.hosts ?? []).join() === hosts.join()) return;
+      this.splitBrains = [
+        ...this.splitBrains.map((one) => (one === open ? { ...one, until: now } : one)),
+        ...(hosts.length > 0 ? [{ service, hosts, since: now, until: null }] : []),
+      ];
+    });
+  }
+}
