@@ -7,14 +7,15 @@ import {
   DEFAULT_DECISION,
 } from '../engine/internal.ts';
 import { ceilingOf, gridTask, planGrid, recommend, summariseCell } from '../engine/internal.ts';
-import type { DecisionInput, DecisionFile } from '../engine/internal.ts';
+import { EXTRA_SITE_RUNS, extraSiteOf, planExtraSite } from '../engine/internal.ts';
+import type { DecisionInput, DecisionFile, GridCells, GridPlan } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { en } from '../i18n/decide/en.ts';
 import type { DecideMessages } from '../i18n/decide/en.ts';
 import { hi } from '../i18n/decide/hi.ts';
 import { hiLatn } from '../i18n/decide/hi-latn.ts';
 import { decisionCsv, decisionData } from '../report/decision/data.ts';
-import { loadLines, rupeeLines } from '../report/decision/parts.ts';
+import { loadLines, rupeeLines, trafficText } from '../report/decision/parts.ts';
 import type { LoadPoints } from '../report/decision/parts.ts';
 import { decisionReport } from '../report/decision/report.ts';
 import {
@@ -27,11 +28,13 @@ import {
   basisOf,
   decisionLevelName,
   decisionNoteText,
-  stepNotes,
-  stepRows,
-  recommendationText,
+  columnsIn,
+  provenanceOf,
+  subtitleOf,
 } from '../report/decision/text.ts';
-import type { MeasuredGrid } from '../report/decision/text.ts';
+import { extraSiteText, siteLossWarnings } from '../report/decision/site-loss.ts';
+import { recommendationText, stepNotes, stepRows } from '../report/decision/verdict.ts';
+import type { WordedNote, MeasuredGrid } from '../report/decision/text.ts';
 import { htmlOf } from '../report/html.ts';
 import { isDecisionText, readDecisionFile, resolveDecision } from '../scenario-io/decision-file.ts';
 import { withTable } from '../scenario-io/decision-file.ts';
@@ -39,6 +42,7 @@ import { failed } from '../scenario-io/decision-notes.ts';
 import type { DecisionNote, Noted } from '../scenario-io/decision-notes.ts';
 import { readRoundTripTable } from '../scenario-io/round-trip-table.ts';
 import { decodeDecision, encodeDecision } from '../share/decision.ts';
+import { OVERRIDES, withOverrides } from './decide-overrides.ts';
 import { choice, integerOption, parsed, COMMON_OPTIONS } from './options.ts';
 import { fileText } from './source.ts';
 import { runTasks } from './tasks.ts';
@@ -46,10 +50,11 @@ import { NPM_RUN, UsageError, forTerminal } from './usage.ts';
 import type { CommandPrefix, CommandResult } from './usage.ts';
 
 export const decideUsage = (invocation: CommandPrefix): string =>
-  `${invocation('decide')} (FILE.json | MATRIX.csv | LINK) [--sites "A,B,C"] [--data money|stock|merges] [--levels RAFT,QUORUM,...] [--all-pairs] [--load] [--runs N] [--json | --csv | --html] [--lang en|hi-Latn|hi] [--help]`;
+  `${invocation('decide')} (FILE.json | MATRIX.csv | LINK) [--sites "A,B,C"] [--data money|stock|merges] [--levels RAFT,QUORUM,...] [--deadline 250ms] [--rate N[,N...]] [--replicas N[,N...]] [--machine-rate N] [--keep-in-india] [--all-pairs] [--load] [--runs N] [--json | --csv | --html] [--lang en|hi-Latn|hi] [--help]`;
 
 const OPTIONS = {
   ...COMMON_OPTIONS,
+  ...OVERRIDES,
   sites: { type: 'string' },
   data: { type: 'string' },
   levels: { type: 'string' },
@@ -90,12 +95,7 @@ function fileOf(
   return withTable(DEFAULT_DECISION, table.value, sites ?? table.value.names);
 }
 
-async function measured(
-  decision: DecisionInput,
-  runs: number,
-  text: DecideMessages,
-): Promise<MeasuredGrid> {
-  const plan = planGrid(decision);
+async function cellsOf(plan: GridPlan, runs: number, text: DecideMessages): Promise<GridCells> {
   const { rows, columns } = plan;
   const tasks = rows.flatMap((row) =>
     Array.from({ length: runs }, (_, i) => gridTask(plan, row, i + 1)),
@@ -104,12 +104,26 @@ async function measured(
   const results = await runTasks('grid', tasks, (done) =>
     text.cli.progress({ done: String(done), of }),
   );
-  const cells = rows.map((_, row) =>
+  return rows.map((_, row) =>
     columns.map((__, column) =>
       summariseCell(results.slice(row * runs, (row + 1) * runs).map((all) => all[column]!)),
     ),
   );
-  return { plan, cells, runs, recommendation: recommend(plan, cells) };
+}
+
+async function measured(
+  decision: DecisionInput,
+  runs: number,
+  text: DecideMessages,
+): Promise<MeasuredGrid> {
+  const plan = planGrid(decision);
+  const cells = await cellsOf(plan, runs, text);
+  const grid = { plan, cells, runs, recommendation: recommend(plan, cells) };
+  const { chosen } = grid.recommendation;
+  const larger = chosen && planExtraSite(decision, chosen.level);
+  if (!larger) return grid;
+  const [row] = await cellsOf(larger, Math.min(runs, EXTRA_SITE_RUNS), text);
+  return { ...grid, extraSite: extraSiteOf(grid, larger, row!) };
 }
 
 /** Formats rows as aligned columns, padding by terminal width (combining marks have zero width). */
@@ -124,13 +138,16 @@ function aligned(rows: readonly (readonly string[])[]): string {
 function plainText(text: DecideMessages, outcome: MeasuredGrid, points: LoadPoints | null): string {
   const { plan, cells, runs } = outcome;
   const { headline, why, details } = recommendationText(text, outcome);
-  const grid = plan.columns.map((column, i) => [
-    columnName(text, plan.decision, column),
-    ...cells.map((row) => cellFigures(text, plan, row[i]!).filter(Boolean).join(' · ')),
-  ]);
+  const grid = (isSiteLoss: boolean) =>
+    columnsIn(plan, isSiteLoss).map((i) => [
+      columnName(text, plan.decision, plan.columns[i]!),
+      ...cells.map((row) => cellFigures(text, plan, row[i]!).filter(Boolean).join(' · ')),
+    ]);
   const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
   const year = rupeeLines(text, outcome);
   const load = points && loadLines(text, plan.decision, points);
+  const extra = extraSiteText(text, outcome);
+  const { sites } = plan.decision;
   const { safe, available, quick } = text.steps;
   const blocks = [
     [
@@ -150,19 +167,31 @@ function plainText(text: DecideMessages, outcome: MeasuredGrid, points: LoadPoin
     [
       text.grid.title,
       text.grid.worstCity,
-      aligned([['', ...levels], ...grid]),
+      aligned([['', ...levels], ...grid(false)]),
       text.grid.key,
       gridNotes(text, plan, cells),
+      trafficText(text, plan),
     ],
+    [text.siteLoss.title, aligned([['', ...levels], ...grid(true)]), text.siteLoss.key],
+    ...(extra ? [[text.extra.title, extra.result, extra.note]] : []),
     ...(load ? [[text.load.title, aligned([load.head, ...load.rows])]] : []),
     [
       `${text.rupees.title} (${text.rupees.assumed})`,
       aligned([year.head, ...year.rows]),
-      text.rupees.weighted,
-      ...year.breakEvens,
+      ...year.notes,
+    ],
+    [
+      subtitleOf(text, plan.decision),
+      aligned([
+        [text.answers.site, text.answers.replicas, text.answers.rate],
+        ...sites.map(({ id, replicas, rate }) => [id, String(replicas), String(rate)]),
+      ]),
+      provenanceOf(text, new Date()),
     ],
   ];
-  return forTerminal(`${blocks.map((lines) => lines.join('\n').trimEnd()).join('\n\n')}\n`);
+  return forTerminal(
+    `${blocks.map((lines) => lines.filter(Boolean).join('\n').trimEnd()).join('\n\n')}\n`,
+  );
 }
 
 export async function decide(
@@ -188,7 +217,7 @@ export async function decide(
   };
   const skipped: DecisionNote[] = [];
   const { sites, data, levels } = values;
-  const file: DecisionFile = {
+  const given: DecisionFile = {
     ...valueOf(fileOf(what, sites === undefined ? undefined : listOf(sites), words, skipped)),
     ...(data !== undefined && { data: choice(words, '--data', data, DECISION_DATA) }),
     ...(levels !== undefined && {
@@ -196,12 +225,17 @@ export async function decide(
     }),
     ...(values['all-pairs'] && { allPairs: true }),
   };
+  const file = withOverrides(given, values, words, text);
   const { decision, warnings: found } = valueOf(resolveDecision(file));
   const warnings = [...skipped, ...found];
-  const sentences = warnings.map((one) => forTerminal(decisionNoteText(text, one)));
+  const warn = (note: WordedNote): void =>
+    void process.stderr.write(
+      `${words.warnings.line({ text: forTerminal(decisionNoteText(text, note)) })}\n`,
+    );
   // Print the warnings before starting the simulations, which may take minutes.
-  for (const one of sentences) process.stderr.write(`${words.warnings.line({ text: one })}\n`);
+  warnings.forEach(warn);
   const outcome = await measured(decision, runs, text);
+  siteLossWarnings(outcome).forEach(warn);
   const load = values.load
     ? await runTasks(
         'load',
@@ -219,7 +253,13 @@ export async function decide(
     if (values.csv) return decisionCsv(outcome);
     if (!values.html) return plainText(text, outcome, load);
     return htmlOf(
-      decisionReport(text, outcome, { language, warnings, load, encoded: encodeDecision(file) }),
+      decisionReport(text, outcome, {
+        language,
+        date: new Date(),
+        warnings,
+        load,
+        encoded: encodeDecision(file),
+      }),
     );
   };
   return { text: printed(), code: outcome.recommendation.chosen ? 0 : 1, complaint: null };

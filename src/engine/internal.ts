@@ -62,17 +62,8 @@ export type { PaxosNote } from './protocol/dynamo/notes.ts';
 export type { Ballot } from './protocol/dynamo/paxos/ballot.ts';
 export type { PaxosMessage } from './protocol/dynamo/paxos/types.ts';
 export { isServed } from './measure/availability.ts';
-export {
-  SLOW_BY,
-  apart,
-  cutOff,
-  failuresOf,
-  longLinksOf,
-  placesIn,
-  slowReplica,
-  stormOver,
-} from './scenario/failures.ts';
-export type { FailureKind, FailureSpan, GeneratedFailure, Place } from './scenario/failures.ts';
+export { apart, cutOff, longLinksOf, placesIn, stormOver } from './scenario/failures.ts';
+export type { FailureSpan, Place } from './scenario/failures.ts';
 export * from './decision/decision.ts';
 export * from './decision/cities.ts';
 export * from './decision/grid.ts';
@@ -80,6 +71,11 @@ export * from './decision/year.ts';
 export * from './decision/recommend.ts';
 export * from './decision/cost.ts';
 export * from './decision/ceiling.ts';
+export * from './decision/extra-site.ts';
+export { twoFigures } from './decision/estimate.ts';
+export type { Estimate } from './decision/estimate.ts';
+export type { GridColumn } from './decision/failures.ts';
+export type { Standing } from './decision/standing.ts';
 export { parseDecisionFile } from './decision/schema.ts';
 export type { LoadPoint } from './decision/load.ts';
 export type { RunFigures } from './decision/measure.ts';

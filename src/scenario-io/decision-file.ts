@@ -13,6 +13,7 @@ import type { DecisionNote, Noted } from './decision-notes.ts';
 import { readJson, TOO_LONG } from './json.ts';
 import { roundTripsAmong } from './round-trip-table.ts';
 import type { RoundTripTable } from './round-trip-table.ts';
+import { withResidency } from './residency.ts';
 import { greatCircleKm } from './warnings.ts';
 
 /**
@@ -141,9 +142,12 @@ export function resolveDecision(written: DecisionFile): Noted<Resolved> {
     const [a, b] = [sites[i]!.id, sites[row.indexOf(ms)]!.id];
     warnings.push({ kind: 'slow-within', parameters: { a, b, within: row[i]!, ms } });
   }
-  const total = sumBy(sites, ({ replicas }) => replicas);
-  const half = sites.find(({ replicas }) => 2 * replicas === total);
+  const placed = withResidency({ ...rest, roundTripsMs, levels: [...new Set(rest.levels)] });
+  if (!placed.ok) return placed;
+  const { decision } = placed.value;
+  warnings.push(...placed.value.warnings);
+  const total = sumBy(decision.sites, ({ replicas }) => replicas);
+  const half = decision.sites.find(({ replicas }) => 2 * replicas === total);
   if (half) warnings.push({ kind: 'even-split', parameters: { a: half.id, total } });
-  const decision = { ...rest, roundTripsMs, levels: [...new Set(rest.levels)] };
   return { ok: true, value: { decision, warnings } };
 }

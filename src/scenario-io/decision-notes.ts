@@ -27,6 +27,9 @@ export interface DecisionNote {
     | 'faster-than-light'
     | 'slow-within'
     | 'even-split'
+    | 'residency'
+    | 'replicas-in-india'
+    | 'too-few-in-india'
     | 'estimated'
     | 'skipped';
   readonly parameters: Problem['parameters'];

@@ -26,12 +26,12 @@ const decide = (...options: string[]) =>
 test('the HTML report of `decide` escapes markup in site names, and gives a command that reproduces the report', async () => {
   const { stdout: html, code } = await decide('--levels', 'raft', '--html');
   expect([code, html.includes('<img'), html.includes('@page')]).toEqual([0, false, true]);
-  expect(html).toContain('Choose Raft');
+  expect(html).toMatch(/\d{4}-\d\d-\d\d, engine revision \d.*Choose Raft.*add a witness/s);
   expect(html).toMatch(/worst city’s alone.*[01]\/2\sserved/s);
   const repeated = /<code>cap-local (.*) --html<\/code>/.exec(html)![1]!.split(' ');
   const result = JSON.parse((await command([...repeated, '--json'])).stdout);
   expect(result).toMatchObject({ recommended: 'RAFT', sites: [{ id: FORMULA }, { id: MARKUP }] });
-  expect(result.cells).toHaveLength(6 * 2);
+  expect(result.cells).toHaveLength(8 * 2);
   expect(result.cells[3]).toMatchObject({
     level: 'RAFT',
     failure: `off:${FORMULA}`,
@@ -70,4 +70,24 @@ test('`decide --json` includes warnings about its input, such as a skipped row o
     { kind: 'uneven' },
     { kind: 'even-split' },
   ]);
+});
+
+test('`decide` takes the deadline, rates and replicas of a table as options, and dates its report', async () => {
+  const options = ['--levels', 'raft', '--deadline', '0.3s', '--rate', '900,0', '--replicas', '1'];
+  const { stdout, code } = await decide(...options, '--machine-rate', '500');
+  expect(code).toBe(1);
+  expect(stdout).toMatch(/Over capacity.*you have 900/);
+  expect(stdout).toMatch(
+    /deadline 300\sms.*=1\+1 +1 +900\n.* 1 +0\n\d{4}-\d\d-\d\d, engine revision \d/s,
+  );
+});
+
+test.each([
+  ['--rate', '1,000', 'thousands'],
+  ['--rate', 'many', 'requests a second'],
+  ['--replicas', '1,2,3', 'one each'],
+  ['--deadline', '1', '10ms to 5s'],
+])('`decide` refuses %s %s', async (option, value, reason) => {
+  const { stderr, code } = await decide(option, value);
+  expect([code, stderr]).toEqual([2, expect.stringContaining(reason)]);
 });

@@ -35,6 +35,7 @@ test('the consistency-level advisor prints a two-page report, and the CLI reprod
   await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
   await expect(page.getByRole('columnheader', { name: 'Singapore cut off' })).toBeVisible();
   await expect(verdict(page)).toContainText('Choose Raft', MEASURING);
+  await expect(on.button({ page }, text.extra.add)).toBeVisible(MEASURING);
   await on.button({ page }, text.take.print).click();
   await expect(page.locator('body[data-printed]')).toBeAttached();
 
@@ -83,4 +84,23 @@ test('on a phone, a result in the consistency-level advisor’s table opens its 
   await expect(page.locator('.map-sign[data-host="delhi"]').first()).toBeVisible();
   await page.goBack();
   await expect(cell).toContainText('0%');
+});
+
+test('the consistency-level advisor keeps replicas in India, and adds the witness that it measured', async ({
+  page,
+}) => {
+  const sites = ['Mumbai', 'Pune', 'Dubai'].map((id) => ({
+    id,
+    replicas: 1,
+    rate: id === 'Dubai' ? 0 : 3,
+  }));
+  await page.goto(`./?decide=${encodeDecision({ ...DEFAULT_DECISION, sites, levels: ['RAFT'] })}`);
+  await expect(page.getByRole('group', { name: text.answers.warnings })).toContainText(
+    '6 April 2018',
+  );
+  await page.getByLabel(text.answers.keepInIndia).check();
+  await expect(verdict(page)).toContainText('Without Mumbai or Pune, writes stop', MEASURING);
+  await on.button({ page }, text.extra.add).click(MEASURING);
+  await expect(page.getByRole('columnheader', { name: 'New witness lost' })).toBeVisible();
+  await expect(verdict(page)).toContainText('Writes resume elsewhere', MEASURING);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { measureLoad } from '../../src/engine/decision/load.ts';
 import { measureFailures } from '../../src/engine/decision/measure.ts';
-import { builtIn, createSimulation, resolveScenario } from '../../src/engine/index.ts';
+import { createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import * as engine from '../../src/engine/internal.ts';
 import type { DecisionInput, DecisionLevel, GridPlan } from '../../src/engine/internal.ts';
 import { branchesOf } from '../../src/engine/reading/branches.ts';
@@ -85,9 +85,13 @@ describe(
     );
 
     test('when the data is money, levels that lose writes are ruled out, and the fastest of the rest is chosen', () => {
-      const { standings, chosen, byLatency, forgone } = engine.recommend(plan, grid());
+      const { standings, chosen, tied, forgone } = engine.recommend(plan, grid());
       expect(standings.map(({ struck }) => struck)).toEqual([null, null, 'breaks', 'breaks']);
-      expect([chosen?.level, byLatency, forgone?.level]).toEqual(['RAFT', true, 'LOCAL_QUORUM']);
+      expect([chosen?.level, tied[0]?.level, forgone?.level]).toEqual([
+        'RAFT',
+        'SERIAL',
+        'LOCAL_QUORUM',
+      ]);
     });
 
     test('the recommended level changes when the assumed hours of outage cross the reported break-even value', () => {
@@ -121,7 +125,9 @@ describe(
     });
 
     test('the cost of an outage includes refused payments: refusing 10 a second for an hour costs ₹36,000', () => {
-      expect(engine.hourCostOf(plan.decision, cell('RAFT', 'off:Delhi')).refused).toBe(36_000);
+      expect(
+        engine.hourCostOf(plan, 'RAFT', 'off', cell('RAFT', 'off:Delhi')).refused.value,
+      ).toBeCloseTo(36_000);
     });
 
     test.each([
@@ -135,23 +141,25 @@ describe(
         const sites = calm.sites.map((site) => ({
           ...site,
           exposed: 10,
+          requests: 10,
           lostWrites: 1,
           timedOutWrites: 2,
         }));
         // Of 108,000 requests, a tenth is lost (0.1 % of them at ₹575) and a fifth is late (1 % of them at ₹100).
-        expect(engine.hourCostOf(decisionWith({ data }), { ...calm, sites })).toEqual({
-          refused: 0,
-          lost: expect.closeTo(6210),
-          late: expect.closeTo(late),
+        const priced = { ...plan, decision: decisionWith({ data }) };
+        expect(engine.hourCostOf(priced, 'RAFT', 'none', { ...calm, sites })).toMatchObject({
+          refused: { value: 0 },
+          lost: { value: expect.closeTo(6210) },
+          late: { value: expect.closeTo(late) },
         });
       },
     );
 
     test('two consistency levels have the same yearly cost at their break-even number of outage hours', () => {
       const prices = { ...DEFAULT_DECISION.prices, machineMonth: 0 };
-      // Give LOCAL_QUORUM (row 3) a lost write in the fault-free case. Otherwise it never breaks even with Raft.
+      // Give LOCAL_QUORUM (row 3) enough lost writes with no failure that it costs more than Raft beyond the noise.
       const [calm, ...others] = grid()[3]!;
-      const sites = calm!.sites.map((site) => ({ ...site, lostWrites: 1 }));
+      const sites = calm!.sites.map((site) => ({ ...site, lostWrites: 100, exposed: 15_000 }));
       const cells = grid().with(3, [{ ...calm!, sites }, ...others]);
       const costs = (off: number) => {
         const decision = decisionWith({ prices, hours: { ...DEFAULT_DECISION.hours, off } });
@@ -159,8 +167,8 @@ describe(
       };
       const { hours, more } = costs(3)[3]!.breakEven!;
       expect(more).toBe(true);
-      expect(costs(hours)[3]!.total).toBeCloseTo(costs(hours)[0]!.total, 3);
-      expect(costs(hours + 1)[3]!.total).toBeLessThan(costs(hours + 1)[0]!.total);
+      expect(costs(hours)[3]!.total.value).toBeCloseTo(costs(hours)[0]!.total.value, 3);
+      expect(costs(hours + 1)[3]!.total.value).toBeLessThan(costs(hours + 1)[0]!.total.value);
     });
 
     test.each([
@@ -193,7 +201,7 @@ describe(
 
 test('a run forked from another run midway has the same trace hash as one simulated from the start', () => {
   const { run, failures } = plan.rows[0]!;
-  const until = FAILURE_SPAN.from + 2_000_000;
+  const until = engine.DESTROYED_AT + 500_000;
   const alone = failures.map((interventions) => {
     const simulation = simulated({ ...run, interventions: [...interventions] }, until, {
       measured: false,
@@ -262,24 +270,11 @@ test.each([10_000, 5_000_000])(
     const { rows, columns } = planGrid(
       decisionWith({ sites, roundTripsMs, deadline, levels: engine.DECISION_LEVELS }),
     );
-    expect(columns).toHaveLength(1 + 16 + 2);
+    expect(columns).toHaveLength(1 + 16 + 2 + 16);
     for (const { run, failures } of rows) {
       const resolved = resolveScenario({ ...run, interventions: failures.flat() });
       expect(resolved.ok || resolved.problem).toBe(true);
     }
-  },
-);
-
-test.each([
-  ['mumbai', 5],
-  ['india', 3],
-])(
-  'a failure case is generated for each location and each pair of locations in the scenario %s',
-  (name, places) => {
-    const failures = engine.failuresOf(builtIn(name)!, FAILURE_SPAN);
-    expect(failures).toHaveLength(3 + places + (places * (places - 1)) / 2);
-    const interventions = failures.flatMap((one) => one.interventions);
-    expect(resolveScenario({ ...plan.rows[0]!.run, scenario: name, interventions }).ok).toBe(true);
   },
 );
 

@@ -9,12 +9,13 @@ const SITE = {
   writeMs: [2],
   outageMs: 0,
   exposed: 2,
+  work: [],
   staleReads: 0,
   lostWrites: 0,
   doubledWrites: 0,
   timedOutWrites: 0,
 };
-const FIGURES = { sites: [SITE, SITE, SITE], messages: 1, lostMerges: 0 };
+const FIGURES = { sites: [SITE, SITE, SITE], messages: 1, lostMerges: 0, recovery: null };
 
 /** Creates the store for the Decide panel's simulations, with two fake workers that reply only when told to. */
 function harness() {
@@ -61,12 +62,12 @@ function harness() {
 test('the table comparing consistency levels re-simulates only the cells affected by a changed input', async () => {
   const { measure, finish, state } = harness();
   measure();
-  expect(await finish()).toBe(4 * 9 * 20);
-  expect(state()).toMatchObject({ status: 'done', runs: 20, done: 720 });
+  expect(await finish()).toBe(4 * 12 * 20);
+  expect(state()).toMatchObject({ status: 'done', runs: 20, done: 960 });
   measure({ prices: { ...DEFAULT_DECISION.prices, margin: 9 } });
   expect([state().status, await finish()]).toEqual(['done', 0]);
   measure({ levels: [...DEFAULT_DECISION.levels, 'ALL'] });
-  expect(await finish()).toBe(9 * 20);
+  expect(await finish()).toBe(12 * 20);
   measure({ deadline: 500_000 });
   expect(state()).toMatchObject({ status: 'running', runs: 0, done: 0 });
 });
@@ -78,9 +79,9 @@ test('the comparison of consistency levels can be stopped, and later resumes whe
   grid.stop();
   expect(busy()).toEqual([]);
   workers[0]!.answer();
-  expect(state()).toMatchObject({ status: 'stopped', runs: 2, done: 72 });
+  expect(state()).toMatchObject({ status: 'stopped', runs: 2, done: 96 });
   measure();
-  expect(await finish()).toBe(720 - 72);
+  expect(await finish()).toBe(960 - 96);
 });
 
 test('the grid that compares consistency levels gets the status `failed` if one of its workers dies', async () => {

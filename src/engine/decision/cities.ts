@@ -1,3 +1,5 @@
+import type { DecisionSite } from './decision.ts';
+
 export interface City {
   readonly name: string;
   readonly lon: number;
@@ -35,9 +37,23 @@ export const foldedName = (name: string): string =>
 
 /** Looks up a city by name or cloud region, such as `Mumbai`, `ap-south-1` or `Asia Pacific (Mumbai)`. */
 export function cityNamed(name: string): City | undefined {
-  const parts = name.split(/[(),/]/).map(foldedName);
+  const parts = [...name.split(/[(),/]/), ...name.split(/[(),/\s]/)].map(foldedName);
   const found = CITIES.find(([own, , , others = '']) =>
     [own, ...others.split(',')].some((one) => one !== '' && parts.includes(foldedName(one))),
   );
   return found && { name: found[0], lon: found[1], lat: found[2] };
+}
+
+/** Further words that place a data centre in India, though not on the map. */
+const INDIAN_WORDS = new Set(
+  `india bharat भारत gurugram gurgaon manesar faridabad ghaziabad thane nashik surat vadodara gandhinagar chandigarh
+  mohali bhopal raipur patna ranchi kanpur siliguri goa coimbatore madurai mysuru mysore mangaluru visakhapatnam vizag
+  vijayawada thiruvananthapuram trivandrum bom blr hyd maa ccu pnq`.split(/\s+/),
+);
+
+/** Also recognises names such as `mumbai-dc2`, and zones such as `ap-south-1a`. An unknown place is not in India. */
+export function isInIndia({ id, inIndia }: DecisionSite): boolean {
+  const words = id.toLowerCase().split(/[^\p{L}\p{M}]+/u);
+  const names = [id, id.replace(/(\d)-?[a-z]\b/i, '$1'), ...words];
+  return inIndia ?? names.some((name) => INDIAN_WORDS.has(name) || cityNamed(name));
 }

@@ -2,65 +2,130 @@
  * Estimates costs in rupees: prices the simulated refusals, lost writes and timeouts, scaled to the real request rate.
  */
 import { sumBy } from './decision.ts';
-import type { DecisionInput, DecisionLevel } from './decision.ts';
+import type { DecisionInput, DecisionLevel, FailureKind } from './decision.ts';
+import { difference, exactly, shareEstimate, twoFigures, weightedSum } from './estimate.ts';
+import type { Estimate } from './estimate.ts';
 import type { CellSummary, GridCells, GridPlan, SiteSummary } from './grid.ts';
-import { breakEvenOf, hourlyOf, yearOf } from './year.ts';
+import { isConflictFree, usesPaxos } from './placement.ts';
+import { columnHoursOf, hoursLeftFor } from './year.ts';
 import type { Crossing } from './year.ts';
 
+/** A link that flaps fails several requests at once, though a few runs may not show it. */
+const STORM_DESIGN_EFFECT = 4;
+
 export interface OutcomeCosts {
-  readonly refused: number;
-  readonly lost: number;
-  readonly late: number;
+  readonly refused: Estimate;
+  readonly lost: Estimate;
+  readonly late: Estimate;
 }
 
-/** Estimates the money lost in one hour of a failure, from its simulated results (`cell`) at one consistency level. */
+/**
+ * The money lost in one hour of a failure. A conflict costs one level a lost write and another a missed deadline, so
+ * both count only for the traffic on busy keys. The rest fares like the requests that met no rival.
+ */
 export function hourCostOf(
-  { sites, prices, data }: DecisionInput,
+  { decision, keyRateRatio }: GridPlan,
+  level: DecisionLevel,
+  kind: FailureKind,
   cell: CellSummary,
 ): OutcomeCosts {
-  const anHour = (share: (site: SiteSummary) => number): number =>
-    sumBy(cell.sites, (site, i) => (site.exposed === 0 ? 0 : sites[i]!.rate * 3600 * share(site)));
+  const { sites, prices, data } = decision;
+  const busy = (prices.busyKeysPercent / 100) * Math.min(1, keyRateRatio);
+  const isStorm = kind === 'storm';
+  const anHour = (price: number, share: (site: SiteSummary) => Estimate): Estimate =>
+    weightedSum(
+      cell.sites.map(share),
+      sites.map(({ rate }) => rate * 3600 * price),
+    );
+  const blended = (site: SiteSummary, all: number, contended: number): Estimate => {
+    const effect = Math.max(site.designEffect, isStorm ? STORM_DESIGN_EFFECT : 1);
+    const share = (count: number, of: number, byChance: boolean) =>
+      shareEstimate(count / (of || 1), of / effect, byChance);
+    const onBusyKeys = share(
+      all,
+      site.requests,
+      isStorm || (usesPaxos(level) && site.availability !== 0),
+    );
+    const onQuietKeys = share(all - contended, site.requests - site.contended, isStorm);
+    return weightedSum([onBusyKeys, onQuietKeys], [busy, 1 - busy]);
+  };
+  const canLose = !isConflictFree(decision, level);
   const aLostWrite = prices.writeAmount + (prices.handlingMinutes / 60) * prices.handlingHour;
   const aTimeout = data === 'money' ? (prices.latePercent / 100) * prices.latePenalty : 0;
   const aRefusal = (prices.neverReturnPercent / 100) * prices.margin;
   return {
-    refused: anHour(({ availability }) => 1 - (availability ?? 1)) * aRefusal,
-    lost:
-      anHour((site) => site.lostWrites / site.exposed) *
-      (prices.busyKeysPercent / 100) *
-      aLostWrite,
-    late: anHour((site) => site.timedOutWrites / site.exposed) * aTimeout,
+    refused: anHour(aRefusal, (site) => blended(site, site.misses, site.contendedMisses)),
+    // Writes that are destroyed with a data centre are lost once, not every hour.
+    lost: anHour(busy * aLostWrite, ({ lostWrites, destroyedWrites, exposed }) =>
+      shareEstimate((lostWrites - destroyedWrites) / (exposed || 1), exposed, canLose),
+    ),
+    late: anHour(aTimeout, (site) => blended(site, site.timedOutWrites, site.contendedTimeouts)),
   };
 }
 
-export const totalOf = ({ refused, lost, late }: OutcomeCosts): number => refused + lost + late;
+export const totalOf = ({ refused, lost, late }: OutcomeCosts): Estimate =>
+  weightedSum([refused, lost, late]);
+
+export const machineCostOf = ({ prices, sites }: DecisionInput): number =>
+  12 * prices.machineMonth * sumBy(sites, ({ replicas }) => replicas);
+
+/** What a level's outcomes cost in a year, without its machines. */
+export function yearLossesOf(
+  plan: GridPlan,
+  level: DecisionLevel,
+  row: readonly CellSummary[],
+  hours = plan.decision.hours,
+): OutcomeCosts {
+  const hourly = row.map((cell, i) => hourCostOf(plan, level, plan.columns[i]!.kind, cell));
+  const weights = columnHoursOf(plan, hours);
+  const year = (part: keyof OutcomeCosts) =>
+    weightedSum(
+      hourly.map((costs) => costs[part]),
+      weights,
+    );
+  return { refused: year('refused'), lost: year('lost'), late: year('late') };
+}
 
 export interface YearCost extends OutcomeCosts {
   readonly level: DecisionLevel;
   readonly machines: number;
-  readonly total: number;
-  /** The hours of data centre isolation per year at which this consistency level and the baseline cost the same. */
-  readonly breakEven: Crossing | null;
+  readonly total: Estimate;
+  /** How it compares with the baseline. Null if their ranges overlap. */
+  readonly ranking: 'cheaper' | 'dearer' | null;
+  /** The hours of data centre isolation a year at which the ranking turns, if it does so beyond the noise. */
+  readonly breakEven: (Crossing & { readonly range: readonly [number, number] }) | null;
+}
+
+/** Compares the ranges as they are printed, so that a reader can see the gap between them. */
+const isCheaper = (a: Estimate, b: Estimate): boolean =>
+  twoFigures(Math.round(a.high)) < twoFigures(Math.round(b.low));
+
+/** `gapAt` is how much more the rival costs, which is linear in the hours of isolation. */
+function breakEvenOf(gapAt: (hours: number) => Estimate, most: number): YearCost['breakEven'] {
+  const [first, last] = [gapAt(0), gapAt(most)];
+  const more = first.low > 0 && last.high < 0;
+  if (!more && !(first.high < 0 && last.low > 0)) return null;
+  const zero = (bound: keyof Estimate) => (most * first[bound]) / (first[bound] - last[bound]);
+  const ends = [zero('low'), zero('high')];
+  return { kind: 'off', hours: zero('value'), more, range: [Math.min(...ends), Math.max(...ends)] };
 }
 
 export function yearCostsOf(plan: GridPlan, cells: GridCells, against: DecisionLevel): YearCost[] {
   const { decision, rows } = plan;
-  const { hours, sites, prices } = decision;
-  const machines = 12 * prices.machineMonth * sumBy(sites, ({ replicas }) => replicas);
-  const hourly = (row: number, part: (costs: OutcomeCosts) => number) =>
-    hourlyOf(plan, cells[row]!, (cell) => part(hourCostOf(decision, cell)));
-  const own = hourly(
-    rows.findIndex(({ level }) => level === against),
-    totalOf,
-  );
+  const { hours } = decision;
+  const machines = machineCostOf(decision);
+  const losses = (row: number, off = hours.off) =>
+    yearLossesOf(plan, rows[row]!.level, cells[row]!, { ...hours, off });
+  const baseline = rows.findIndex(({ level }) => level === against);
+  const theirs = totalOf(losses(baseline));
   return rows.map(({ level }, row) => {
-    const year = (part: keyof OutcomeCosts) =>
-      yearOf(
-        hourly(row, (costs) => costs[part]),
-        hours,
-      );
-    const costs = { refused: year('refused'), lost: year('lost'), late: year('late') };
-    const breakEven = breakEvenOf(own, hourly(row, totalOf), hours, 'off');
-    return { level, ...costs, machines, total: totalOf(costs) + machines, breakEven };
+    const costs = losses(row);
+    const own = totalOf(costs);
+    const ranking = isCheaper(own, theirs) ? 'cheaper' : isCheaper(theirs, own) ? 'dearer' : null;
+    const gapAt = (off: number) =>
+      difference(totalOf(losses(row, off)), totalOf(losses(baseline, off)));
+    const breakEven = ranking && breakEvenOf(gapAt, hoursLeftFor(hours, 'off'));
+    const total = weightedSum([own, exactly(machines)]);
+    return { level, ...costs, machines, total, ranking, breakEven };
   });
 }

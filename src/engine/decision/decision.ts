@@ -1,7 +1,6 @@
 /** Input for choosing a consistency level (a "decision"): the user's data centres, traffic and kind of data. */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import type { FailureKind } from '../scenario/failures.ts';
 
 /** The consistency levels that can be compared. The first four are the default selection. */
 export const DECISION_LEVELS = [
@@ -21,13 +20,15 @@ export type DecisionLevel = (typeof DECISION_LEVELS)[number];
 
 export const DECISION_DATA = ['money', 'stock', 'merges'] as const;
 
+export type FailureKind = 'none' | 'off' | 'apart' | 'slow' | 'storm' | 'lost';
 export type TroubleKind = Exclude<FailureKind, 'none'>;
 
 /**
  * Assumed hours per year of each kind of failure. Partitions (`off`: one data centre is isolated; `apart`: two cannot
- * reach each other) total 5 hours, or two to three 10-minute outages a month.
+ * reach each other) total 5 hours, or two to three 10-minute outages a month. A data centre that is `lost` for good
+ * is too rare to have usual hours.
  */
-export const DEFAULT_HOURS = { off: 3, apart: 2, slow: 10, storm: 5 };
+export const DEFAULT_HOURS = { off: 3, apart: 2, slow: 10, storm: 5, lost: 0 };
 export const HOURS_A_YEAR = 8760;
 
 /**
@@ -40,7 +41,7 @@ export const DEFAULT_PRICES = {
   writeAmount: 500,
   handlingMinutes: 15,
   handlingHour: 300,
-  /** The percentage of traffic assumed to hit contended keys. Only that traffic can lose writes. */
+  /** The percentage of traffic assumed to hit contended keys. Only that traffic has conflicts. */
   busyKeysPercent: 0.1,
   /** Percentage of timed-out payments whose debit is refunded a day late. */
   latePercent: 1,
@@ -58,7 +59,7 @@ export const DECISION_LIMITS = {
   roundTripMs: 1000,
   deadlineMin: 10_000,
   deadline: 5 * SECOND,
-  keys: 1000,
+  keys: 1_000_000_000,
   /** With more data centres than this, partitions between each pair of them are not simulated by default. */
   sitesWithPairs: 4,
 } as const;
@@ -69,9 +70,12 @@ export const LOCAL_ROUND_TRIP_MS = 0.5;
 export interface DecisionSite {
   /** The data centre's name; it need not be a known city. */
   readonly id: string;
+  /** At least 1 in a file; 0 where `keepInIndia` has taken them away. */
   readonly replicas: number;
   /** Requests per second from this data centre's clients; 0 if it only hosts replicas. */
   readonly rate: number;
+  /** Overrides what the name suggests. */
+  readonly inIndia?: boolean;
 }
 
 export interface DecisionInput {
@@ -82,7 +86,9 @@ export interface DecisionInput {
   readonly roundTripsMs: readonly (readonly number[])[];
   readonly levels: readonly DecisionLevel[];
   readonly allPairs: boolean;
-  /** Number of keys to simulate. The default is chosen so that each key gets a request about every 2 s. */
+  /** If true, only data centres in India hold replicas. */
+  readonly keepInIndia?: boolean;
+  /** The number of keys that the real traffic shares. By default each key gets a request about every 2 s. */
   readonly keys?: number;
   /** Machine capacity: a standalone machine serves `rate` requests per second at `busyPercent` utilization. */
   readonly machine: { readonly rate: number; readonly busyPercent: number };
@@ -121,6 +127,13 @@ export const DEFAULT_DECISION = {
 export const FAILURE_SPAN = { from: 5 * SECOND, to: 20 * SECOND };
 /** Measurement of availability and latency starts here, once elections and failure detection have finished. */
 export const SETTLED_AT = 8 * SECOND;
+/**
+ * When the machines of a lost data centre die. Its links fail first, at the start of the failure. If both failed at once,
+ * only the writes in flight would be at risk, and a sample of the traffic would seldom have one.
+ */
+export const DESTROYED_AT = 8 * SECOND;
+/** The share of its reads, and of its writes, that a city must get to count as served. */
+export const SERVED = 0.5;
 export const GRID_RUN_END = 25 * SECOND;
 /** Number of seeds for a quick preliminary result. The final result uses `DECISION_RUNS` seeds. */
 export const FIRST_LOOK_RUNS = 4;
@@ -128,6 +141,11 @@ export const DECISION_RUNS = 20;
 
 export const sumBy = <T>(items: readonly T[], value: (item: T, index: number) => number): number =>
   items.reduce((sum, item, index) => sum + value(item, index), 0);
+
+export const totalRateOf = ({ sites }: DecisionInput): number => sumBy(sites, ({ rate }) => rate);
+
+export const hasPairs = ({ allPairs, sites }: DecisionInput): boolean =>
+  allPairs || sites.length <= DECISION_LIMITS.sitesWithPairs;
 
 /** A machine's service time per message, derived from its stated capacity. */
 export const serviceMicrosOf = ({ machine }: DecisionInput): Micros =>

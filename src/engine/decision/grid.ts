@@ -1,20 +1,16 @@
 /** The grid of consistency levels (rows) by failures (columns): plans each cell's runs and aggregates them. */
 import { nearestRankQuantile } from '../measure/latency.ts';
-import { failuresOf, placesIn } from '../scenario/failures.ts';
-import type { FailureKind } from '../scenario/failures.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
-import { DECISION_LIMITS, FAILURE_SPAN, sumBy } from './decision.ts';
+import { SERVED, sumBy, totalRateOf } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { GridTask, RunFigures, SiteFigures } from './measure.ts';
-import { gridTrafficOf, keyCountOf, leaderSiteOf, levelRun, rateOf } from './scenario.ts';
-
-export interface GridColumn {
-  /** `none`, `off:SITE` (site cut off), `apart:SITE:SITE` (pair cut apart), `slow` or `storm`. */
-  readonly id: string;
-  readonly kind: FailureKind;
-  /** Indices of the data centres that this failure targets. */
-  readonly sites: readonly number[];
-}
+import { designEffectOf } from './estimate.ts';
+import { columnsOf, interventionsOf } from './failures.ts';
+import type { GridColumn } from './failures.ts';
+import { leaderSiteOf, servingSitesOf } from './placement.ts';
+import { levelRun } from './scenario.ts';
+import type { Recovery } from './site-loss.ts';
+import { rateOf, sampleOf } from './traffic.ts';
 
 export interface GridRow {
   readonly level: DecisionLevel;
@@ -31,34 +27,35 @@ export interface GridPlan {
   /** Requests per second and number of keys in each simulated run. */
   readonly rate: number;
   readonly keys: number;
+  /** A real key's request rate over a simulated key's. 1 unless the keys are busier or quieter than a run allows. */
+  readonly keyRateRatio: number;
 }
 
 export function planGrid(decision: DecisionInput): GridPlan {
-  const { sites, levels, allPairs } = decision;
-  const traffic = gridTrafficOf(decision);
-  const keys = decision.keys ?? keyCountOf(traffic);
+  const { sites, levels } = decision;
+  const { traffic, keys } = sampleOf(decision);
   const leaderSite = leaderSiteOf(decision);
-  const rates = sites.map(({ rate }) => rate);
-  const busiest =
-    rates[leaderSite] === Math.max(...rates) ? leaderSite : rates.indexOf(Math.max(...rates));
-  const hasPairs = allPairs || sites.length <= DECISION_LIMITS.sitesWithPairs;
-  let columns: GridColumn[] = [];
+  const first = servingSitesOf(decision)[0]!;
+  const busiest = sites[leaderSite]!.rate === sites[first]!.rate ? leaderSite : first;
+  const columns = columnsOf(decision);
   const rows = levels.map((level) => {
     const run = levelRun(decision, level, { traffic, keys, readShare: 0.5 });
-    const places = placesIn(run.scenario as Scenario);
     // Slow down the most critical replica: the Raft leader, or else a coordinator in the busiest data centre.
-    const slow = places[level === 'RAFT' ? leaderSite : busiest]!.hosts[0];
-    const failures = failuresOf(run.scenario as Scenario, FAILURE_SPAN, slow).filter(
-      ({ kind }) => hasPairs || kind !== 'apart',
+    const slowSite = level === 'RAFT' ? leaderSite : busiest;
+    const failures = columns.map((column) =>
+      interventionsOf(decision, run.scenario as Scenario, column, slowSite),
     );
-    columns = failures.map(({ kind, places: ids }) => {
-      const named = ids.map((id) => places.findIndex((place) => place.id === id));
-      return { id: [kind, ...named.map((i) => sites[i]!.id)].join(':'), kind, sites: named };
-    });
-    return { level, run, failures: failures.map(({ interventions }) => interventions) };
+    return { level, run, failures };
   });
-  return { decision, rows, columns, leaderSite, rate: rateOf(traffic), keys };
+  const rate = rateOf(traffic);
+  const ratio = decision.keys ? totalRateOf(decision) / decision.keys / (rate / keys) : 1;
+  const keyRateRatio = Math.abs(ratio - 1) < 0.05 ? 1 : ratio;
+  return { decision, rows, columns, leaderSite, rate, keys, keyRateRatio };
 }
+
+/** The number of real keys: as given, or as many as the sample's keys stand for. */
+export const realKeysOf = ({ decision, rate, keys }: GridPlan): number =>
+  decision.keys ?? Math.max(1, Math.round((keys * totalRateOf(decision)) / rate));
 
 export const gridTask = (
   { decision }: GridPlan,
@@ -72,7 +69,19 @@ export interface Percentiles {
   readonly p99: number | null;
 }
 
-const COUNTS = ['exposed', 'staleReads', 'lostWrites', 'doubledWrites', 'timedOutWrites'] as const;
+const COUNTS = [
+  'exposed',
+  'staleReads',
+  'lostWrites',
+  'doubledWrites',
+  'destroyedWrites',
+  'answeredReads',
+  'misses',
+  'timedOutWrites',
+  'contended',
+  'contendedMisses',
+  'contendedTimeouts',
+] as const;
 type Counts = Pick<SiteFigures, (typeof COUNTS)[number]>;
 
 /** One data centre's results for one consistency level and failure. Counts are summed over all seeds. */
@@ -80,6 +89,12 @@ export interface SiteSummary extends Counts {
   readonly requests: number;
   /** Null for a data centre without clients. */
   readonly availability: number | null;
+  readonly readAvailability: number | null;
+  readonly writeAvailability: number | null;
+  /** What the city is judged by: `availability`, or that of its reads or writes alone if most of them fail. */
+  readonly uptime: number | null;
+  readonly designEffect: number;
+  readonly work: SiteFigures['work'];
   readonly readMs: Percentiles;
   readonly writeMs: Percentiles;
   readonly outageMs: number;
@@ -88,7 +103,7 @@ export interface SiteSummary extends Counts {
 export interface CellSummary extends Counts {
   readonly runs: number;
   readonly sites: readonly SiteSummary[];
-  /** The least available data centre: its index, its availability, and that figure's range across runs. */
+  /** The least available data centre: its index, its `uptime`, and that figure's range across runs. */
   readonly worstSite: number;
   readonly availability: number;
   readonly range: readonly [number, number];
@@ -97,6 +112,8 @@ export interface CellSummary extends Counts {
   readonly messagesPerRequest: number;
   /** Index of the run with the most lost writes. Ties go to the run with the lowest availability at `worstSite`. */
   readonly worstRun: number;
+  /** The worst of all runs. Null unless a data centre was lost. */
+  readonly recovery: Recovery | null;
 }
 
 export function percentilesOf(ms: readonly number[]): Percentiles {
@@ -107,28 +124,45 @@ export function percentilesOf(ms: readonly number[]): Percentiles {
 const countsOf = (parts: readonly Counts[]): Counts =>
   Object.fromEntries(COUNTS.map((name) => [name, sumBy(parts, (one) => one[name])])) as Counts;
 
-function availabilityOf(figures: readonly SiteFigures[]): number | null {
-  const all = figures.flatMap(({ readMs, writeMs }) => [...readMs, ...writeMs]);
-  return all.length === 0 ? null : all.filter(Number.isFinite).length / all.length;
+const answeredShare = (ms: readonly number[]): number | null =>
+  ms.length === 0 ? null : ms.filter(Number.isFinite).length / ms.length;
+
+function availabilityOf(figures: readonly SiteFigures[]) {
+  const reads = figures.flatMap(({ readMs }) => readMs);
+  const writes = figures.flatMap(({ writeMs }) => writeMs);
+  const availability = answeredShare([...reads, ...writes]);
+  const [readAvailability, writeAvailability] = [answeredShare(reads), answeredShare(writes)];
+  const worse = Math.min(readAvailability ?? 1, writeAvailability ?? 1);
+  return {
+    availability,
+    readAvailability,
+    writeAvailability,
+    uptime: worse < SERVED ? worse : availability,
+  };
 }
 
 export function summariseCell(runs: readonly RunFigures[]): CellSummary {
   const sites = runs[0]!.sites.map((_, site): SiteSummary => {
     const figures = runs.map((run) => run.sites[site]!);
+    const requests = sumBy(figures, ({ readMs, writeMs }) => readMs.length + writeMs.length);
+    const byRun = figures.flatMap((one) => availabilityOf([one]).availability ?? []);
     return {
       ...countsOf(figures),
-      requests: sumBy(figures, ({ readMs, writeMs }) => readMs.length + writeMs.length),
-      availability: availabilityOf(figures),
+      ...availabilityOf(figures),
+      requests,
+      designEffect: designEffectOf(byRun, requests / runs.length),
+      work: figures[0]!.work.map((__, i) => sumBy(figures, ({ work }) => work[i]!) / runs.length),
       readMs: percentilesOf(figures.flatMap(({ readMs }) => readMs)),
       writeMs: percentilesOf(figures.flatMap(({ writeMs }) => writeMs)),
       outageMs: Math.max(...figures.map(({ outageMs }) => outageMs)),
     };
   });
-  const shares = sites.map(({ availability }) => availability ?? Infinity);
+  const shares = sites.map(({ uptime }) => uptime ?? Infinity);
   const worstSite = shares.indexOf(Math.min(...shares));
-  const byRun = runs.map((run) => availabilityOf([run.sites[worstSite]!]) ?? 1);
+  const byRun = runs.map((run) => availabilityOf([run.sites[worstSite]!]).uptime ?? 1);
   const harm = runs.map((run, i) => countsOf(run.sites).lostWrites - byRun[i]! / 2);
   const counts = countsOf(sites);
+  const worst = (figure: keyof Recovery) => Math.max(...runs.map((run) => run.recovery![figure]));
   return {
     ...counts,
     lostWrites: counts.lostWrites + sumBy(runs, ({ lostMerges }) => lostMerges),
@@ -140,6 +174,7 @@ export function summariseCell(runs: readonly RunFigures[]): CellSummary {
     writeP99: Math.max(...sites.map(({ writeMs }) => writeMs.p99 ?? 0)),
     messagesPerRequest: sumBy(runs, ({ messages }) => messages) / counts.exposed,
     worstRun: harm.indexOf(Math.max(...harm)),
+    recovery: runs[0]!.recovery && { rpoMs: worst('rpoMs'), rtoMs: worst('rtoMs') },
   };
 }
 

@@ -8,7 +8,9 @@ import { serviceMicrosOf, sumBy } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { percentilesOf } from './grid.ts';
 import { latencyMsOf } from './measure.ts';
-import { CLIENTS_MAX, keyCountOf, levelRun, rateOf } from './scenario.ts';
+import { homeSitesOf } from './placement.ts';
+import { levelRun, replicaSitesOf } from './scenario.ts';
+import { CLIENTS_MAX, keyCountOf, rateOf } from './traffic.ts';
 
 const IN_TIME = 0.99;
 const FIRST_RATE = 30;
@@ -42,8 +44,10 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const total = sumBy(sites, ({ rate }) => rate);
   // Spread the load over as many clients as the limit allows; with only a few, requests would arrive in bursts.
   const room = Math.min(CLIENTS_MAX, 2 * offered * Math.max(1, deadline / SECOND));
-  const spare = room - sumBy(sites, ({ replicas }) => replicas);
-  const traffic = sites.map(({ rate, replicas }) => {
+  const coordinators = homeSitesOf(decision).map((home) => sites[home]!.replicas);
+  const spare = room - sumBy(coordinators, Number);
+  const traffic = sites.map(({ rate }, i) => {
+    const replicas = coordinators[i]!;
     const clients = replicas * (1 + Math.max(0, Math.floor((spare * rate) / total / replicas)));
     const gap = Math.min(60 * SECOND, (clients * SECOND * total) / (offered * rate));
     return { clients: rate === 0 ? 0 : clients, gap };
@@ -70,9 +74,10 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const holds = share >= IN_TIME;
   if (!holds && busy < SATURATED && answered.length + cutShort.length >= IN_TIME * sent.length)
     return null;
-  const machines = sites.flatMap(({ replicas }, site) =>
-    Array.from({ length: replicas }, (_, nth) => ({ site, replica: nth + 1 })),
-  );
+  const machines = replicaSitesOf(simulation.scenario).map((site, i, all) => ({
+    site,
+    replica: i - all.indexOf(site) + 1,
+  }));
   return {
     offered,
     answered: share * rateOf(traffic),

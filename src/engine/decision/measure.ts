@@ -5,31 +5,45 @@
 import { LinearizabilityChecker } from '../checker/linearizability.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { eventsOf } from '../history/recorder.ts';
-import type { Flight, Observer } from '../kernel/ports.ts';
 import { isServed } from '../measure/availability.ts';
 import { stalenessOf } from '../measure/read-back.ts';
 import { INITIAL } from '../model.ts';
-import type { HeldVersion, Micros, OperationId, VersionId } from '../model.ts';
+import type { Micros, OperationId, VersionId } from '../model.ts';
 import { branchesOf } from '../reading/branches.ts';
 import { createSimulation } from '../scenario/create.ts';
 import { lostIn } from '../scenario/missing.ts';
 import type { Simulation } from '../scenario/simulation.ts';
-import type { Intervention, Run } from '../scenario/types.ts';
-import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT } from './decision.ts';
+import type { Intervention, Run, Scenario } from '../scenario/types.ts';
+import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT, sumBy } from './decision.ts';
+import { replicaSitesOf } from './scenario.ts';
+import { siteLossOf } from './site-loss.ts';
+import type { Recovery } from './site-loss.ts';
+import { Tally, isDuring } from './tally.ts';
 
 export interface SiteFigures {
   /** The latency in ms of each read between `SETTLED_AT` and the end of the failure; Infinity if unanswered. */
   readonly readMs: readonly number[];
   readonly writeMs: readonly number[];
+  /** Of those requests: the unanswered ones, and the writes among them whose outcome is unknown. */
+  readonly misses: number;
+  readonly timedOutWrites: number;
+  /** The same for the requests that met a rival for their key. */
+  readonly contended: number;
+  readonly contendedMisses: number;
+  readonly contendedTimeouts: number;
   /** The longest outage, measured from an unanswered request to the next answered request. */
   readonly outageMs: number;
   /** Number of requests sent during the failure. The following fields count only these requests. */
   readonly exposed: number;
+  readonly answeredReads: number;
   readonly staleReads: number;
   readonly lostWrites: number;
   /** Double spends: successful writes based on the same version as another successful write. */
   readonly doubledWrites: number;
-  readonly timedOutWrites: number;
+  /** Of the lost writes, those that only a destroyed data centre held. */
+  readonly destroyedWrites: number;
+  /** For each replica, the messages that it processes for an average request. Counted only with no failure. */
+  readonly work: readonly number[];
 }
 
 export interface RunFigures {
@@ -38,6 +52,8 @@ export interface RunFigures {
   readonly messages: number;
   /** Number of acknowledged CRDT updates that were lost: no replica holds them. */
   readonly lostMerges: number;
+  /** Null unless a data centre was lost. */
+  readonly recovery: Recovery | null;
 }
 
 export interface GridTask {
@@ -45,31 +61,6 @@ export interface GridTask {
   /** Number of data centres. They come first in the scenario's list of sites. */
   readonly sites: number;
   readonly failures: readonly (readonly Intervention[])[];
-}
-
-const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
-
-/**
- * An observer that counts messages and records which version each write read. Its `clone` makes no copy: it resets and
- * returns `this`. That is safe because cloned simulations run one at a time.
- */
-class Tally implements Observer {
-  messages = 0;
-  /** Maps each write to the version it read. The history does not record this for unacknowledged writes. */
-  readonly parents = new Map<VersionId, VersionId>();
-
-  clone(): Tally {
-    this.messages = 0;
-    this.parents.clear();
-    return this;
-  }
-
-  sent({ serves, sentAt, messageClass, payload }: Flight): void {
-    if (serves === 0) return;
-    if (isDuring(sentAt)) this.messages++;
-    const version = messageClass === 'copy' && (payload as { version?: HeldVersion }).version;
-    if (version && version.seen) this.parents.set(version.value.id, version.seen.id);
-  }
 }
 
 /** The lost writes: acknowledged writes from which no replica's final version descends. */
@@ -124,39 +115,91 @@ function outageMsOf(requests: readonly OperationRecord[]): number {
 export const latencyMsOf = (one: OperationRecord): number =>
   isServed(one) ? (one.finishedAt - one.invokedAt) / 1000 : Infinity;
 
-function figuresOf(simulation: Simulation, tally: Tally, sites: number): RunFigures {
-  const { history, scenario } = simulation;
+/** The reads that miss a write which was confirmed before they began. Each write adds 1 to a counter that merges. */
+function staleIn(history: readonly OperationRecord[], merges: boolean): Set<OperationId> {
+  if (!merges)
+    return new Set([...stalenessOf(history)].flatMap(([id, { k }]) => (k > 0 ? id : [])));
+  const confirmedAt = new Map<string, Micros[]>();
+  const stale = new Set<OperationId>();
+  for (const { id, op, outcome, invokedAt, finishedAt, seen } of history) {
+    if (outcome !== 'ok') continue;
+    const times = confirmedAt.get(op.key) ?? confirmedAt.set(op.key, []).get(op.key)!;
+    if (op.f !== 'read') times.push(finishedAt);
+    else if ((seen?.data ?? 0) < times.filter((at) => at < invokedAt).length) stale.add(id);
+  }
+  return stale;
+}
+
+const isRead = ({ op }: OperationRecord): boolean => op.f === 'read';
+const isMiss = (one: OperationRecord): boolean => !isServed(one);
+const isTimedOutWrite = (one: OperationRecord): boolean =>
+  !isRead(one) && one.outcome === 'unknown';
+
+/** Reads and writes weigh half each, whatever the run happened to draw. */
+function workOf(requests: readonly OperationRecord[], { processed }: Tally): number[] {
+  const reads = requests.filter(isRead).length;
+  const weights = new Map(
+    requests.map((one) => [one.id, 0.5 / (isRead(one) ? reads : requests.length - reads)]),
+  );
+  return processed.map((ids) => sumBy(ids, (id) => weights.get(id) ?? 0));
+}
+
+function figuresOf(
+  simulation: Simulation,
+  tally: Tally,
+  sites: number,
+  isCalm: boolean,
+): RunFigures {
+  const { history, scenario, replicas } = simulation;
   const merges = Object.values(scenario.services['main']!.keys ?? {}).some(({ join }) => join);
+  const crashed = replicas.find(({ up }) => !up);
+  const loss = crashed && siteLossOf(history, tally, tally.siteOf[crashed.slot]!);
+  const stale = staleIn(history, merges);
   // Skip the register checks for a CRDT: its updates have no total order and do not overwrite each other.
-  const registers = merges ? [] : history;
-  const [staleness, doubled] = [stalenessOf(registers), doubledIn(registers)];
+  const doubled = doubledIn(merges ? [] : history);
   const lost = new Set(merges ? [] : lostWritesIn(simulation, tally));
   const ofSite = (site: number): SiteFigures => {
-    const all = history.filter(({ place }) => place === site);
+    const all = history.filter(({ place, byHand }) => place === site && !byHand);
     const exposed = all.filter(({ invokedAt }) => isDuring(invokedAt));
     const settled = exposed.filter((one) => one.invokedAt >= SETTLED_AT && isDuring(one.deadline));
+    const contended = settled.filter(({ id }) => tally.contended.has(id));
+    const destroyedWrites = all.filter((one) => loss?.destroyed.has(one)).length;
+    // Answered reads do not end an outage of writes.
+    const isReadOnly = settled.some(isServed) && settled.filter(isServed).every(isRead);
     const count = (is: (one: OperationRecord) => unknown): number => exposed.filter(is).length;
     return {
-      readMs: settled.filter(({ op }) => op.f === 'read').map(latencyMsOf),
-      writeMs: settled.filter(({ op }) => op.f !== 'read').map(latencyMsOf),
-      outageMs: outageMsOf(all),
+      readMs: settled.filter(isRead).map(latencyMsOf),
+      writeMs: settled.filter((one) => !isRead(one)).map(latencyMsOf),
+      misses: settled.filter(isMiss).length,
+      timedOutWrites: settled.filter(isTimedOutWrite).length,
+      contended: contended.length,
+      contendedMisses: contended.filter(isMiss).length,
+      contendedTimeouts: contended.filter(isTimedOutWrite).length,
+      outageMs: outageMsOf(isReadOnly ? all.filter((one) => !isRead(one)) : all),
       exposed: exposed.length,
-      staleReads: count(({ id }) => staleness.get(id)?.k),
-      lostWrites: count((one) => lost.has(one)),
+      answeredReads: count((one) => isRead(one) && isServed(one)),
+      staleReads: count(({ id }) => stale.has(id)),
+      lostWrites: destroyedWrites + count((one) => lost.has(one) && !loss?.destroyed.has(one)),
       doubledWrites: count(({ id }) => doubled.has(id)),
-      timedOutWrites: count(({ op, outcome }) => op.f !== 'read' && outcome === 'unknown'),
+      destroyedWrites,
+      work: isCalm ? workOf(exposed, tally) : [],
     };
   };
   return {
     sites: Array.from({ length: sites }, (_, site) => ofSite(site)),
     messages: tally.messages,
-    lostMerges: merges ? lostIn(simulation) : 0,
+    lostMerges: merges && !loss ? lostIn(simulation) : 0,
+    recovery: loss?.recovery ?? null,
   };
 }
 
 export function* measureFailures({ run, sites, failures }: GridTask): Generator<RunFigures> {
-  const tally = new Tally();
+  const tally = new Tally(replicaSitesOf(run.scenario as Scenario));
   const start = createSimulation(run, { measured: false, observers: () => [tally] });
-  for (const branch of branchesOf(start, failures, GRID_RUN_END))
-    yield figuresOf(branch, tally, sites);
+  let nth = 0;
+  for (const branch of branchesOf(start, failures, FAILURE_SPAN.to)) {
+    // The last seconds let the replicas converge after the failure has ended, which a lost data centre never does.
+    if (branch.replicas.every(({ up }) => up)) branch.runUntil(GRID_RUN_END);
+    yield figuresOf(branch, tally, sites, failures[nth++]!.length === 0);
+  }
 }

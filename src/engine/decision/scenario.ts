@@ -7,19 +7,16 @@ import type { Micros } from '../model.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
 import type { ClientSettings, Fibre, LatencyClass, LatencySpec } from '../scenario/types.ts';
 import type { Run, Scenario, ServiceSettings, Site } from '../scenario/types.ts';
-import { LIMITS } from '../validation/limits.ts';
-import { isSerial } from '../validation/level.ts';
 import { cityNamed, foldedName } from './cities.ts';
-import { DECISION_LIMITS, GRID_RUN_END, sumBy } from './decision.ts';
+import { GRID_RUN_END } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
+import { canonicalOrderOf, homeSitesOf, leaderSiteOf, usesPaxos } from './placement.ts';
+import { PHONES } from './traffic.ts';
+import type { Traffic } from './traffic.ts';
 
-const PHONES = ['meera', 'kabir', 'divya'];
-export const CLIENTS_MAX = LIMITS.clients - PHONES.length;
-/** Simulated traffic is scaled down to this many requests per second per active data centre, on average. */
-const MEAN_RATE_MAX = 10;
-/** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
-const RATE_MIN = 3;
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
+/** A key that no workload uses. */
+export const probeKeyOf = ({ data }: DecisionInput): string => `${KEY_PREFIX[data]}0`;
 /** A map position at sea, for a data centre whose city is unknown or already has a data centre. */
 const edge = (nth: number) => ({ lon: (nth % 2 === 0 ? 88 : 66) + (nth % 4), lat: 7 + nth * 0.8 });
 
@@ -49,25 +46,23 @@ function hubsOf({ sites }: DecisionInput): Site[] {
   return hubs;
 }
 
-function networkOf(decision: DecisionInput) {
+function networkOf(decision: DecisionInput, order: readonly number[]) {
   const { sites, roundTripsMs: trips } = decision;
   const hubs = hubsOf(decision);
   const hostsAt = hubs.map(({ id }, i) =>
-    sites[i]!.replicas === 1
-      ? [id]
-      : Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
+    Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
   // One-way latency from a replica to its data centre's hub: a quarter of that data centre's shortest round trip,
   // because a local round trip (replica, hub, replica and back) has four hops. A local round trip of 0 counts as 0.1
   // ms.
   const rackMs = trips.map((row, i) =>
-    sites[i]!.replicas === 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
+    sites[i]!.replicas <= 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
-  const racks = hubs.flatMap((hub, i) =>
-    hostsAt[i]!.filter((id) => id !== hub.id).map((id) => ({ id, hub, ms: rackMs[i]! })),
+  const racks = order.flatMap((i) =>
+    hostsAt[i]!.map((id) => ({ id, hub: hubs[i]!, ms: rackMs[i]! })),
   );
   const oneWay = (i: number, j: number): number => trips[i]![j]! / 2 - rackMs[i]! - rackMs[j]!;
-  const pairs = hubs.flatMap((_, i) => hubs.flatMap((__, j) => (i < j ? [[i, j] as const] : [])));
+  const pairs = order.flatMap((i, nth) => order.slice(nth + 1).map((j) => [i, j] as const));
   const hasShortcut = pairs.some(([i, j]) =>
     hubs.some((_, k) => k !== i && k !== j && oneWay(i, k) + oneWay(k, j) < oneWay(i, j) + 0.01),
   );
@@ -98,48 +93,11 @@ function networkOf(decision: DecisionInput) {
   };
 }
 
-/** Index of the data centre in which a Raft leader gives the lowest mean write latency. */
-export function leaderSiteOf({ sites, roundTripsMs: trips }: DecisionInput): number {
-  const meanFrom = (leader: number): number => {
-    const toReplicas = sites
-      .flatMap(({ replicas }, i) => Array.from({ length: replicas }, () => trips[leader]![i]!))
-      .toSorted((a, b) => a - b);
-    const majority = toReplicas[Math.floor(toReplicas.length / 2)]!;
-    return sumBy(sites, ({ rate }, i) => rate * (majority + trips[leader]![i]!));
-  };
-  const means = sites.map((_, i) => meanFrom(i));
-  return means.indexOf(Math.min(...means));
+/** For each replica of a level's scenario, the index of its data centre. */
+export function replicaSitesOf({ sites, hosts }: Scenario): number[] {
+  const regions = new Map(sites.map(({ id, region }) => [id, region]));
+  return hosts.map(({ site }) => sites.findIndex(({ id }) => id === regions.get(site)));
 }
-
-/** The clients of one data centre. A client sends one request at a time, so `gap` must exceed the request deadline. */
-export interface Traffic {
-  readonly clients: number;
-  /** Mean time between a client's requests. */
-  readonly gap: Micros;
-}
-
-export const rateOf = (traffic: readonly Traffic[]): number =>
-  sumBy(traffic, ({ clients, gap }) => (clients * SECOND) / gap);
-
-/**
- * Computes the traffic to simulate at each site. High request rates are scaled down, which changes no outcome because
- * these runs model no processing time.
- */
-export function gridTrafficOf({ sites, deadline }: DecisionInput): Traffic[] {
-  const active = sites.filter(({ rate }) => rate > 0).length;
-  const scale = Math.min(1, (MEAN_RATE_MAX * active) / sumBy(sites, ({ rate }) => rate));
-  const shortest = 1.2 * deadline;
-  return sites.map(({ rate, replicas }) => {
-    if (rate === 0) return { clients: 0, gap: shortest };
-    const wanted = Math.max(RATE_MIN, rate * scale);
-    const even = replicas * Math.ceil((wanted * shortest) / SECOND / replicas);
-    const clients = Math.min(even, Math.floor(CLIENTS_MAX / active));
-    return { clients, gap: Math.max(shortest, (clients * SECOND) / wanted) };
-  });
-}
-
-export const keyCountOf = (traffic: readonly Traffic[]): number =>
-  Math.min(DECISION_LIMITS.keys, Math.ceil(2 * rateOf(traffic) - 0.001));
 
 function levelSettings(
   { roundTripsMs, deadline }: DecisionInput,
@@ -173,18 +131,20 @@ export interface RunShape {
 export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: RunShape): Run {
   const { data, deadline } = decision;
   const { traffic, readShare, serviceMicros, end } = shape;
-  const { hubs, hostsAt, sites, fibres } = networkOf(decision);
+  const [order, homes] = [canonicalOrderOf(decision), homeSitesOf(decision)];
+  const { hubs, hostsAt, sites, fibres } = networkOf(decision, order);
   const prefix = KEY_PREFIX[data];
   const keys = Array.from({ length: shape.keys }, (_, i) => `${prefix}${i + 1}`);
   const client = (id: string, site: number, nth: number): ClientSettings => ({
     id,
     site: hubs[site]!.id,
     service: 'main',
-    host: hostsAt[site]![nth % hostsAt[site]!.length]!,
+    host: hostsAt[homes[site]!]![nth % hostsAt[homes[site]!]!.length]!,
     access: constant(0),
     deadline,
   });
-  const clients = traffic.flatMap(({ clients: length, gap }, site) => {
+  const clients = order.flatMap((site) => {
+    const { clients: length, gap } = traffic[site]!;
     const gapMin = Math.floor(Math.max(gap / 2, Math.min(deadline + 1, 0.9 * gap)));
     const workload = {
       kind: 'open-loop' as const,
@@ -204,18 +164,21 @@ export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: R
       workload,
     }));
   });
-  const phones = PHONES.slice(0, hubs.length).map((id, site) => ({
-    ...client(id, site, 0),
+  const hosting = order.filter((site) => homes[site] === site);
+  const phones = PHONES.slice(0, hosting.length).map((id, nth) => ({
+    ...client(id, hosting[nth]!, 0),
     key: keys[0]!,
   }));
-  const hosts = hostsAt.flat();
+  const hosts = order.flatMap((site) => hostsAt[site]!);
   // Use no CRDT at the SERIAL levels: Paxos orders a key's updates itself and does not support CRDTs.
-  const merges = data === 'merges' && !(level !== 'RAFT' && isSerial(level));
+  const merges = data === 'merges' && !usesPaxos(level);
   const service: ServiceSettings = {
     ...levelSettings(decision, level, hostsAt[leaderSiteOf(decision)]![0]!),
     switchable: true,
     hosts,
-    initial: Object.fromEntries(keys.map((key) => [key, data === 'merges' ? 0 : 5000])),
+    initial: Object.fromEntries(
+      [...keys, probeKeyOf(decision)].map((key) => [key, data === 'merges' ? 0 : 50_000]),
+    ),
     ...(data !== 'money' && {
       keys: { [prefix]: { kind: 'counter', ...(merges && { join: 'merge' }) } },
     }),

@@ -27,6 +27,7 @@ const site = v.strictObject({
   id: title,
   replicas: v.exactOptional(integer(1, MOST.replicas), DEFAULT_SITE.replicas),
   rate: v.exactOptional(number(0, MOST.rate), DEFAULT_SITE.rate),
+  inIndia: v.exactOptional(v.boolean()),
 });
 
 const roundTrip = v.union([number(0, MOST.roundTripMs), v.null(), v.literal('estimate')]);
@@ -40,6 +41,7 @@ const schema = v.strictObject({
   roundTripsMs: v.exactOptional(listSchema(listSchema(roundTrip, MOST.sites), MOST.sites)),
   levels: v.exactOptional(listSchema(v.picklist(DECISION_LEVELS), LIMITS.strategies), USUAL.levels),
   allPairs: v.exactOptional(v.boolean(), false),
+  keepInIndia: v.exactOptional(v.boolean()),
   keys: v.exactOptional(integer(1, MOST.keys)),
   machine: numbers(USUAL.machine, 1, MOST.rate),
   hours: numbers(USUAL.hours, 0, HOURS_A_YEAR),

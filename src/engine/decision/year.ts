@@ -1,57 +1,47 @@
-/**
- * Computes a metric's yearly total from its hourly rates, weighted by the hours spent in normal operation and in each
- * kind of failure.
- */
-import type { FailureKind } from '../scenario/failures.ts';
+/** Turns the grid's cells into a year, in which each failure lasts its assumed hours. */
 import { HOURS_A_YEAR, sumBy } from './decision.ts';
 import type { DecisionInput, TroubleKind } from './decision.ts';
+import { shareEstimate, weightedSum } from './estimate.ts';
+import type { Estimate } from './estimate.ts';
 import type { CellSummary, GridPlan } from './grid.ts';
 
-export const TROUBLES: readonly TroubleKind[] = ['off', 'apart', 'slow', 'storm'];
+export const TROUBLES: readonly TroubleKind[] = ['off', 'apart', 'slow', 'storm', 'lost'];
 
-export type Hourly = Readonly<Record<FailureKind, number>>;
-
-/**
- * Averages the metric `figure` for each kind of failure. `row` has one result per failure in `columns`. A kind that was
- * not simulated gets the value measured with no failure.
- */
-export function hourlyOf(
-  { columns }: GridPlan,
-  row: readonly CellSummary[],
-  figure: (cell: CellSummary) => number,
-): Hourly {
-  const meanOf = (kind: FailureKind): number => {
-    const cells = row.filter((_, i) => columns[i]!.kind === kind);
-    return cells.length === 0 ? meanOf('none') : sumBy(cells, figure) / cells.length;
-  };
-  return Object.fromEntries(
-    ['none' as const, ...TROUBLES].map((kind) => [kind, meanOf(kind)]),
-  ) as Hourly;
+/** The hours a year of each column. A kind's columns share its hours equally, and the rest of the year has no failure. */
+export function columnHoursOf({ columns, decision }: GridPlan, hours = decision.hours): number[] {
+  const each = Object.fromEntries(
+    TROUBLES.map((kind) => [kind, hours[kind] / columns.filter((one) => one.kind === kind).length]),
+  );
+  const failing = columns.map(({ kind }) => each[kind] ?? 0);
+  return failing.with(0, Math.max(0, HOURS_A_YEAR - sumBy(failing, Number)));
 }
 
-export const yearOf = (hourly: Hourly, hours: DecisionInput['hours']): number =>
-  hourly.none * HOURS_A_YEAR +
-  sumBy(TROUBLES, (kind) => hours[kind] * (hourly[kind] - hourly.none));
+/** The most hours that a year has left for one kind of failure. */
+export const hoursLeftFor = (hours: DecisionInput['hours'], kind: TroubleKind): number =>
+  HOURS_A_YEAR - sumBy(TROUBLES, (other) => (other === kind ? 0 : hours[other]));
+
+/** For each city, its unanswered share of each column. A city without clients has 0. */
+export const unansweredOf = (row: readonly CellSummary[]): Estimate[][] =>
+  row[0]!.sites.map((_, site) =>
+    row.map(({ sites }) => {
+      const { uptime, requests, designEffect } = sites[site]!;
+      return shareEstimate(1 - (uptime ?? 1), requests / designEffect, false);
+    }),
+  );
+
+/** Sums each city's year first: the worst city of one failure is seldom the worst of the next. */
+export function downtimeOf(unanswered: readonly Estimate[][], columnHours: readonly number[]) {
+  const cities = unanswered.map((shares) => weightedSum(shares, columnHours));
+  const most = (bound: keyof Estimate) => Math.max(...cities.map((city) => city[bound]));
+  return { cities, worst: { low: most('low'), value: most('value'), high: most('high') } };
+}
 
 /**
- * A break-even point: two consistency levels cost the same if this `kind` of failure lasts `hours` per year. `more` is
+ * A break-even point: two consistency levels are equal if this `kind` of failure lasts `hours` per year. `more` is
  * true if the rival level wins above that many hours, and false if it wins below.
  */
 export interface Crossing {
   readonly kind: TroubleKind;
   readonly hours: number;
   readonly more: boolean;
-}
-
-/** Finds how many hours a year of this `kind` of failure make `own` and `rival` cost the same, or null. */
-export function breakEvenOf(
-  own: Hourly,
-  rival: Hourly,
-  hours: DecisionInput['hours'],
-  kind: TroubleKind,
-): Crossing | null {
-  const slope = rival[kind] - rival.none - (own[kind] - own.none);
-  const at = hours[kind] - (yearOf(rival, hours) - yearOf(own, hours)) / slope;
-  const room = HOURS_A_YEAR - sumBy(TROUBLES, (other) => (other === kind ? 0 : hours[other]));
-  return at > 0 && at < room ? { kind, hours: at, more: slope < 0 } : null;
 }

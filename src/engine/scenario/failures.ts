@@ -1,7 +1,4 @@
-/**
- * Generates faults for any scenario: network partitions around or between data centres, a slow replica, or a network
- * storm.
- */
+/** Generates faults for any scenario: network partitions around or between data centres, or a network storm. */
 import type { Micros } from '../model.ts';
 import type { Fibre, Intervention, Scenario } from './types.ts';
 
@@ -16,18 +13,6 @@ export interface FailureSpan {
   readonly from: Micros;
   readonly to: Micros;
 }
-
-export type FailureKind = 'none' | 'off' | 'apart' | 'slow' | 'storm';
-
-export interface GeneratedFailure {
-  readonly kind: FailureKind;
-  /** Ids of the data centre that is cut off, or of the two cut off from each other. Otherwise empty. */
-  readonly places: readonly string[];
-  readonly interventions: readonly Intervention[];
-}
-
-/** The delay that a slow replica adds to each message. A slow disk adds twice this to each sync. */
-export const SLOW_BY: Micros = 50_000;
 
 /** Groups sites into data centres: one per region if the hosts span several regions, else one per site. */
 export function placesIn({ sites, hosts }: Scenario): Place[] {
@@ -76,25 +61,6 @@ export function apart(
   ];
 }
 
-/** Slows a replica by delaying its disk. If it is alone at a site with a single link, delays that link instead. */
-export function slowReplica(
-  { hosts, fibres }: Scenario,
-  host: string,
-  { from, to }: FailureSpan,
-): Intervention[] {
-  const { site } = hosts.find(({ id }) => id === host)!;
-  const [link, ...others] = fibres.filter(({ a, b }) => a === site || b === site);
-  const isAlone = hosts.filter((one) => one.site === site).length === 1;
-  const [path, value] =
-    link && isAlone && others.length === 0
-      ? [`fibres.${link.id}.extra`, SLOW_BY]
-      : [`hosts.${host}.disk`, 2 * SLOW_BY];
-  return [
-    { kind: 'set', at: from, path, value },
-    { kind: 'set', at: to, path, value: 0 },
-  ];
-}
-
 /** Ids of the links between data centres. */
 export function longLinksOf(scenario: Scenario): string[] {
   const places = placesIn(scenario);
@@ -107,28 +73,4 @@ export function longLinksOf(scenario: Scenario): string[] {
 export function stormOver(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
   const fibres = longLinksOf(scenario);
   return fibres.length === 0 ? [] : [{ kind: 'storm', at: from, fibres, duration: to - from }];
-}
-
-/** Lists the failure cases: no fault, each data centre isolated, each pair separated, a slow host, and a storm. */
-export function failuresOf(
-  scenario: Scenario,
-  span: FailureSpan,
-  slow = scenario.hosts[0]!.id,
-): GeneratedFailure[] {
-  const places = placesIn(scenario);
-  const pairs = places.flatMap((one, i) =>
-    places.slice(i + 1).map((other) => [one, other] as const),
-  );
-  const failure = (kind: FailureKind, about: readonly Place[], interventions: Intervention[]) => ({
-    kind,
-    places: about.map(({ id }) => id),
-    interventions,
-  });
-  return [
-    failure('none', [], []),
-    ...places.map((place) => failure('off', [place], cutOff(scenario, [place], span))),
-    ...pairs.map((pair) => failure('apart', pair, apart(...pair, span))),
-    failure('slow', [], slowReplica(scenario, slow, span)),
-    failure('storm', [], stormOver(scenario, span)),
-  ].filter(({ kind, interventions }) => kind === 'none' || interventions.length > 0);
 }

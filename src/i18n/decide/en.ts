@@ -34,17 +34,21 @@ export const en = {
     hours: 'Hours a year (assumed)',
     range: (p: P<'least' | 'most'>) => `Type a number from ${p.least} to ${p.most}.`,
     wholeRange: (p: P<'least' | 'most'>) => `Type a whole number from ${p.least} to ${p.most}.`,
+    inIndia: 'Data centres in India',
+    keepInIndia: 'Keep replicas in India',
   },
   never: {
     money: 'Must never happen: money spent twice, or a confirmed payment lost.',
     stock: 'Must never happen: an item sold twice, or a confirmed sale lost.',
-    merges: 'Must never happen: a confirmed update lost. The data is a CRDT counter.',
+    merges:
+      'Must never happen: a confirmed update lost while its site survives. The data is a CRDT counter.',
   },
   troubles: {
     off: 'A city cut off',
     apart: 'Two cities apart',
     slow: 'A slow replica',
     storm: 'A storm',
+    lost: 'A site lost for good',
   } satisfies Record<TroubleKind, string>,
   failures: {
     none: () => 'No failure',
@@ -52,10 +56,13 @@ export const en = {
     apart: (p: P<'a' | 'b'>) => `${p.a}, ${p.b} apart`,
     slow: () => 'Slow replica',
     storm: () => 'Storm',
+    lost: (p: P<'a'>) => `${p.a} lost`,
   },
   /** Display names of consistency levels. Unlisted levels keep Cassandra's upper-case names. */
   levels: { RAFT: 'Raft' } as Partial<Record<DecisionLevel, string>>,
   hours: (p: P<'hours'>) => `${p.hours}\u00a0h`,
+  or: 'or',
+  range: (p: P<'from' | 'to'>) => `${p.from} to ${p.to}`,
   noAnswer: 'no answer',
   verdict: {
     label: 'Recommendation',
@@ -66,38 +73,60 @@ export const en = {
     choose: (p: P<'level'>) => `Choose ${p.level}`,
     none: 'None of these levels fits',
     nearest: (p: P<'levels'>) => `Nearest: ${p.levels}.`,
-    tryOthers:
-      'Raft and SERIAL give the guarantee, if the deadline leaves time for their round trips.',
-    only: 'It is the only level here that guarantees this within the deadline.',
-    mostAvailable: 'Of the levels that guarantee this, it is the most available.',
-    quickest:
-      'Of the levels that guarantee this, the best are about equally available, and it is the quickest.',
+    only: 'It is the only level here that fits your data, deadline and traffic.',
+    mostAvailable: 'Of the levels that fit, it is the most available.',
+    quickest: (p: P<'levels'>) =>
+      `Its hours unanswered tie with ${p.levels} (within 20% or the noise), and it is quicker.`,
     costsLabel: 'What it costs',
     costs: (p: P<'hours' | 'p99'>) =>
-      `The worst city goes unanswered for ${p.hours} a year, and a write’s p99 is ${p.p99}.`,
+      `The worst city goes unanswered for ${p.hours} a year, and a write’s p99 with no failure is ${p.p99}.`,
     forgone: (p: P<'level' | 'hours' | 'p99'>) =>
       `${p.level} has ${p.hours} and ${p.p99}, but not the guarantee.`,
     changesLabel: 'What would change it',
     rival: (p: P<'level' | 'failure' | 'hours' | 'assumed'> & { more: boolean }) =>
-      `${p.level} wins if “${p.failure}” lasts ${p.more ? 'over' : 'under'} ${p.hours} a year (assumed: ${p.assumed}).`,
+      `${p.level} wins if “${p.failure}” lasts ${p.more ? 'over' : 'under'} about ${p.hours} a year (assumed: ${p.assumed}).`,
     ifMerged: (p: P<'level'>) => `Data that merges would allow ${p.level}.`,
     ifNotMerged: 'Data that does not merge, such as money, would need Raft or SERIAL.',
     nothing: 'No change in the hours of one failure would.',
+    tryMachines: 'Faster machines than assumed, fewer replicas, or data split into shards.',
+    tryKeys: 'More keys: under Paxos, requests for one key pre-empt each other.',
+    tryDeadline: 'A longer deadline, or shorter round trips.',
+    tryRaft: 'Raft was not compared, and may fit.',
+    asQuick: (p: P<'levels'>) =>
+      `Its hours unanswered tie with ${p.levels} (within 20% or the noise), and it is no slower.`,
+    missesAlways: (p: P<'share'>) =>
+      `Even with no failure, one city gets only ${p.share} of its answers in time.`,
+    staleShare: (p: P<'stale' | 'of'>) => `${p.stale} of ${p.of}`,
+    stale: (p: P<'calm' | 'worst' | 'failure'>) =>
+      `It gives stale reads: ${p.calm} with no failure, and at worst ${p.worst} (“${p.failure}”).`,
+    nearCeiling: (p: P<'percent'>) =>
+      `Your traffic is ${p.percent}% of its ceiling, so queues will add latency.`,
   },
   steps: {
     title: 'Why: three steps',
     level: 'Level',
-    safe: '1. Strike out the unsafe',
+    safe: '1. Strike out the unsafe, too slow or overloaded',
     available: '2. Fewest hours a year unanswered, in the worst city',
-    quick: '3. If within 20%, the lower write p99',
-    hours: (p: P<'hours'>) => `Assumed for each year – ${p.hours}.`,
-    calm: (p: P<'level' | 'missed' | 'of' | 'hours'>) =>
-      `${p.level} missed ${p.missed} of ${p.of} requests with no failure, which counts as ${p.hours} a year; more runs or more keys may change that.`,
+    quick: '3. If within 20% or the noise, the lower write p99',
+    hours: (p: P<'hours'>) =>
+      `Assumed for each year, and shared equally among the cities or pairs – ${p.hours}. Brackets give the noise: the range that more runs could reach.`,
+    calm: (p: P<'level' | 'name' | 'missed' | 'of' | 'hours'>) =>
+      `With no failure, ${p.level} missed ${p.missed} of ${p.of} requests in ${p.name}, which counts as ${p.hours} a year on keys this busy.`,
     guaranteed: (p: { n: number }) => `Guaranteed; no breach in ${plural(p.n, 'run')}`,
     breaks: (p: P<'lost' | 'doubled'> & { n: number }) =>
       `Writes lost: ${p.lost}, doubled: ${p.doubled}, in ${plural(p.n, 'run')}`,
-    'not-guaranteed': (p: { n: number }) => `No breach in ${plural(p.n, 'run')}, but no guarantee`,
-    'too-slow': () => 'Misses the deadline even with no failure',
+    'not-guaranteed': (p: { n: number }) =>
+      `No conflict in ${plural(p.n, 'run')}, but no guarantee`,
+    'too-slow': (p: P<'name' | 'reads' | 'writes'>) =>
+      `Misses the deadline even with no failure: ${p.name} gets ${p.writes} of writes and ${p.reads} of reads`,
+    byCity: (p: P<'level' | 'cities'>) => `${p.level}, by city: ${p.cities}.`,
+    ceilings: (p: P<'ceilings' | 'rate' | 'busy'>) =>
+      `Ceilings in requests a second, from the busiest machine’s messages: ${p.ceilings} (assumed: one machine alone serves ${p.rate} when ${p.busy}% busy).`,
+    unlessLost: (p: P<'names'>) => `Fits, but can lose confirmed writes if ${p.names} is lost`,
+    'site-loss': (p: P<'names'>) => `Can lose confirmed writes if ${p.names} is lost`,
+    'hot-keys': 'A key gets requests faster than Paxos finishes them',
+    'over-capacity': (p: P<'ceiling' | 'writes' | 'rate'>) =>
+      `Over capacity: its ceiling is about ${p.ceiling} requests a second (${p.writes} writes), and you have ${p.rate}`,
   },
   grid: {
     title: 'Every level under every failure',
@@ -105,15 +134,49 @@ export const en = {
     availability: 'availability in the worst city',
     p99: 'p99 of a write, or cities served',
     worstCity:
-      'Each percentage is the worst city’s alone; the others may keep working. Under 50%, a cell counts the cities still served, which get at least half their answers.',
+      'Each percentage is the worst city’s alone; the others may keep working. A city that gets under half of its writes, or of its reads, is not served, and is judged by those alone.',
     served: (p: { n: number; of: number }) => `${p.n}/${p.of} served`,
     whyLost: (p: { n: number }) =>
-      `Lost writes are totals of ${plural(p.n, 'run')}, and do not affect a cell’s colour. They need no failure: two clients read the same value, both writes are confirmed, and last write wins keeps only one.`,
+      `Counts are totals of ${plural(p.n, 'run')}, and do not affect a cell’s colour. Writes can be lost even with no failure: two clients read the same value, both writes are confirmed, and last write wins keeps only one.`,
     lostMark: 'confirmed writes lost',
     lost: (p: P<'lost'>) => `${p.lost} lost`,
     key: 'Each cell: availability in the worst city · p99 of a write, or cities served · confirmed writes lost in all its runs.',
-    leader: (p: P<'name'>) => `Raft is led from ${p.name}, which makes the mean write shortest.`,
+    leader: (p: P<'name'>) =>
+      `Raft starts with its leader in ${p.name}: no site with clients makes the mean write shorter.`,
     noPairs: 'Pairs apart were not run, and their hours count as calm.',
+    stale: (p: P<'stale'>) => `${p.stale} stale`,
+    staleMark: 'stale reads',
+  },
+  siteLoss: {
+    title: 'If a site is lost for good',
+    key: 'The site is cut off, and destroyed 3 s later; an RPO that is not 0 grows with that gap. RPO: the age of the oldest confirmed write destroyed. RTO: the time until all other sites confirm writes again. Both are the worst run’s. Lost writes include conflicts.',
+    rpo: 'recovery point',
+    rto: 'recovery time',
+    never: 'never',
+    keeps: 'Every confirmed write survives (RPO 0).',
+    loses: (p: P<'names' | 'rpo'>) =>
+      `No guarantee: ${p.names} confirms writes alone, and takes those not yet replicated with it (measured RPO ${p.rpo}).`,
+    others: (p: P<'levels'>) => `${p.levels} would lose none.`,
+    stops: (p: P<'names'>) =>
+      `Without ${p.names}, writes stop or miss the deadline elsewhere too, until an operator steps in.`,
+    continues: 'Writes go on elsewhere (RTO 0).',
+    resumes: (p: P<'rto'>) => `Writes resume elsewhere within ${p.rto} (RTO).`,
+  },
+  extra: {
+    title: 'One more site: add a witness?',
+    add: 'Add this witness',
+    money: (p: P<'cost' | 'saving'> & { replicas: number }) =>
+      `A site with ${plural(p.replicas, 'replica')} and no clients costs ${p.cost} a year, and saves ${p.saving}.`,
+    pays: 'It pays for itself.',
+    doesNotPay: 'At the assumed hours and prices, it does not pay for itself.',
+    unclear: 'These runs cannot tell whether it pays for itself.',
+    effect: (p: P<'level' | 'hours' | 'hoursNow' | 'p99' | 'p99Now'>) =>
+      `Under ${p.level}, the worst city would go unanswered for ${p.hours}, against ${p.hoursNow} today; a write’s p99 would be ${p.p99}, against ${p.p99Now}.`,
+    noLongerFits: 'The level would no longer fit your deadline or traffic.',
+    ifLost: 'If a site is then lost:',
+    assumed: (p: P<'trips'> & { n: number }) =>
+      `From ${plural(p.n, 'run')} of each failure. Assumed: round trips of ${p.trips}, and that it and its links fail as often as the others.`,
+    residency: 'A witness holds the data, so it counts for data residency.',
   },
   cell: {
     city: 'City',
@@ -152,12 +215,10 @@ export const en = {
     late: 'Late reversals',
     machines: 'Machines',
     total: 'A year',
-    breakEven: (p: P<'level' | 'than' | 'hours'> & { more: boolean }) =>
-      `${p.level} is cheaper than ${p.than} ${p.more ? 'once cities are cut off more' : 'while cities are cut off less'} than ${p.hours} a year.`,
-    always: (p: P<'level' | 'than'> & { cheaper: boolean }) =>
-      `${p.level} ${p.cheaper ? 'is cheaper than' : 'costs at least as much as'} ${p.than}, however long cities are cut off.`,
-    weighted:
-      'Each failure counts by its hours a year, so a few writes lost with no failure can cost more than many lost in a rare one.',
+    breakEven: (p: P<'hours'> & { more: boolean }) =>
+      `That reverses if cities are cut off for ${p.more ? 'more' : 'less'} than ${p.hours} a year.`,
+    weighted: (p: P<'percent'>) =>
+      `Each failure counts by its hours, and most hours have none. Conflicts, whether they lose a write or miss a deadline, count for the ${p.percent}% of traffic on busy keys. Stale reads and writes destroyed with a site have no price here. Amounts have two significant figures.`,
     struck: 'It was struck out in step 1.',
     assumed: 'assumed',
     rbi: 'RBI, Harmonisation of Turn Around Time, 20 Sep 2019',
@@ -172,6 +233,13 @@ export const en = {
       latePenalty: 'A debit not reversed by T+1, ₹ a day',
       machineMonth: 'A machine, ₹ a month',
     },
+    losses: 'These three (range)',
+    cheaper: (p: P<'level' | 'than'>) => `${p.level} is cheaper than ${p.than}.`,
+    dearer: (p: P<'level' | 'than'>) => `${p.level} costs more than ${p.than}.`,
+    withinNoise: (p: P<'level' | 'than'>) =>
+      `${p.level} and ${p.than} cannot be ranked by cost: their ranges overlap.`,
+    understated: (p: P<'level'>) =>
+      `${p.level} cannot serve your traffic in time, so its real cost may be far higher.`,
   },
   take: {
     print: 'Print report',
@@ -192,19 +260,22 @@ export const en = {
     roundTrips: 'The last columns are round trips.',
     assumptions: 'Assumptions',
     run: 'A run is 25 s, with the failure from 5 to 20 s. Availability and latency count from 8 s, and an unanswered request counts as infinitely late.',
-    traffic: (p: P<'rate' | 'keys'>) =>
-      `A run has ${p.rate} requests a second, half of them writes, on ${p.keys} keys that all cities share. Rupees use your own rates.`,
+    traffic: (p: P<'rate' | 'keyRate'> & { keys: number }) =>
+      `A run has ${p.rate} requests a second, half of them writes, on ${plural(p.keys, 'key')} that all cities share: ${p.keyRate} a second for each key. Rupees and ceilings use your own rates.`,
     failures:
       'Two cities apart have no way round. A slow replica’s link takes 50 ms longer each way. A storm triples delays, loses 5% of packets, and makes links flap.',
     leftOut: 'Not modelled',
     limits: [
-      'Jitter, disks and garbage collection; processor time only under load.',
-      'Clock skew, crashes, and several failures at once.',
+      'Jitter, disks and garbage collection; processor time only for ceilings. Batching and sharding.',
+      'Clock skew, restarts, and several failures at once.',
       'Clients that retry, or fail over to another city.',
       'Any real product: these are textbook Raft, Paxos and Dynamo. Test your own database too.',
     ],
     repeat: 'To repeat it',
-    footer: 'Measured on a simulation. The same command gives the same numbers.',
+    footer: 'Measured on a simulation. The same command and engine revision give the same numbers.',
+    otherKeyRate: (p: P<'keyRate'> & { more: boolean }) =>
+      `Your keys get ${p.keyRate} each, which a run cannot match, so expect ${p.more ? 'more' : 'fewer'} conflicts than the grid shows.`,
+    provenance: (p: P<'date' | 'revision'>) => `${p.date}, engine revision ${p.revision}`,
   },
   notes: {
     'no-table': () =>
@@ -247,6 +318,14 @@ export const en = {
       `The round trip within ${p.a}, ${p.within} ms, is longer than the one to ${p.b}, so at most ${p.ms} ms is used. Are the cells in the right columns, and in ms?`,
     'even-split': (p: P<'a' | 'total'>) =>
       `${p.a} has exactly half of the ${p.total} replicas, so neither side has a majority when it is cut off. One replica in another data centre, with 0 requests, breaks the tie.`,
+    residency: (p: P<'names'>) =>
+      `Data residency: payment data must be stored only in India (RBI, Storage of Payment System Data, 6 April 2018), and every replica stores it, a witness too. Not known to be in India: ${p.names}. See “Keep replicas in India” (--keep-in-india).`,
+    'replicas-in-india': (p: P<'names'>) =>
+      `Replicas are kept in India, so there are none in ${p.names}; any clients there ask the nearest Indian site. If one of these is in India, mark it so ("inIndia": true).`,
+    'too-few-in-india': (p: P<'names'>) =>
+      `Without replicas in ${p.names}, too few sites or replicas are left. Add a data centre in India, or mark one as being there ("inIndia": true).`,
+    'site-loss': (p: P<'level' | 'names'>) =>
+      `Under ${p.level}, one site (${p.names}) confirms writes alone. If it is lost for good, confirmed writes can be lost too.`,
     estimated: (p: P<'a' | 'b' | 'ms'>) =>
       `${p.a}–${p.b} is assumed: ${p.ms} ms, at 2.4 ms per 100 km.`,
     skipped: (p: P<'name'>) => `“${p.name}” is not taken for a data centre.`,
@@ -256,6 +335,11 @@ export const en = {
       `Name one decision file, table of round trips or link: ${p.usage}`,
     oneFormat: 'Give only one of --json, --csv and --html.',
     useSites: 'Name them with --sites "A,B,C".',
+    perSite: (p: P<'option' | 'given' | 'names'>) =>
+      `${p.option} takes one number for all sites, or one each for ${p.names}, without thousands separators; not "${p.given}".`,
+    badRate: (p: P<'given' | 'most'>) =>
+      `--rate is a site’s requests a second, from 0 to ${p.most}, not "${p.given}".`,
+    badDeadline: (p: P<'given'>) => `--deadline is a time from 10ms to 5s, not "${p.given}".`,
     progress: (p: P<'done' | 'of'>) => `${p.done} of ${p.of} runs`,
   },
 };

@@ -31,17 +31,21 @@ export const hiLatn: DecideMessages = {
     hours: 'Saal mein kitne ghante (maana hua)',
     range: (p) => `${p.least} se ${p.most} tak ka number likhiye.`,
     wholeRange: (p) => `${p.least} se ${p.most} tak ka number likhiye, bina decimal ke.`,
+    inIndia: 'India ke data centres',
+    keepInIndia: 'Replicas India mein hi rakhiye',
   },
   never: {
     money: 'Yeh kabhi na ho: wahi paisa do baar kharch ho, ya confirmed payment kho jaye.',
     stock: 'Yeh kabhi na ho: ek hi cheez do baar bike, ya confirmed sale kho jaye.',
-    merges: 'Yeh kabhi na ho: confirmed update kho jaye. Data ek CRDT counter hai.',
+    merges:
+      'Yeh kabhi na ho: site salaamat rehte confirmed update kho jaye. Data ek CRDT counter hai.',
   },
   troubles: {
     off: 'Ek shehar cut off',
     apart: 'Do shehron ka link toota',
     slow: 'Ek slow replica',
     storm: 'Toofan',
+    lost: 'Ek site hamesha ke liye tabaah',
   },
   failures: {
     none: () => 'Sab theek',
@@ -49,9 +53,12 @@ export const hiLatn: DecideMessages = {
     apart: (p) => `${p.a}, ${p.b} ka link toota`,
     slow: () => 'Slow replica',
     storm: () => 'Toofan',
+    lost: (p) => `${p.a} ki site tabaah`,
   },
   levels: { RAFT: 'Raft' },
   hours: (p) => `${p.hours}\u00a0ghante`,
+  or: 'ya',
+  range: (p) => `${p.from} se ${p.to}`,
   noAnswer: 'jawab nahi',
   verdict: {
     label: 'Salaah',
@@ -62,36 +69,60 @@ export const hiLatn: DecideMessages = {
     choose: (p) => `${p.level} chuniye`,
     none: 'In mein se koi level fit nahi hota',
     nearest: (p) => `Sabse kareeb: ${p.levels}.`,
-    tryOthers:
-      'Raft aur SERIAL guarantee dete hain, agar deadline mein unke round trips ka time ho.',
-    only: 'Yahan sirf yahi level deadline ke andar guarantee deta hai.',
-    mostAvailable: 'Guarantee dene wale levels mein iski availability sabse zyada hai.',
-    quickest:
-      'Guarantee dene wale behtar levels ki availability lagbhag barabar hai, aur un mein yeh sabse tez hai.',
+    only: 'Yahan sirf yahi level aapke data, deadline aur traffic ke liye fit hai.',
+    mostAvailable: 'Fit hone wale levels mein iski availability sabse zyada hai.',
+    quickest: (p) =>
+      `Bina jawab ke ghanton mein yeh ${p.levels} ke barabar hai (fark 20% ya noise ke andar), aur zyada tez hai.`,
     costsLabel: 'Iski keemat',
     costs: (p) =>
-      `Sabse bure haal wale shehar ko saal mein ${p.hours} jawab nahi milta, aur write ka p99 ${p.p99} hai.`,
+      `Sabse bure haal wale shehar ko saal mein ${p.hours} jawab nahi milta, aur bina failure ke write ka p99 ${p.p99} hai.`,
     forgone: (p) => `${p.level} mein yeh ${p.hours} aur ${p.p99} hai, par guarantee nahi hai.`,
     changesLabel: 'Salaah kab badlegi',
     rival: (p) =>
-      `Agar “${p.failure}” saal mein ${p.hours} se ${p.more ? 'zyada' : 'kam'} rahe, toh ${p.level} behtar hai (maana hua: ${p.assumed}).`,
+      `Agar “${p.failure}” saal mein lagbhag ${p.hours} se ${p.more ? 'zyada' : 'kam'} rahe, toh ${p.level} behtar hai (maana hua: ${p.assumed}).`,
     ifMerged: (p) => `Agar data merge ho sake, toh ${p.level} bhi chalega.`,
     ifNotMerged: 'Agar data paise ki tarah merge na ho sake, toh Raft ya SERIAL chahiye.',
     nothing: 'Kisi ek failure ke ghante badalne se salaah nahi badalti.',
+    tryMachines:
+      'Jab machines maani hui speed se tez hon, replicas kam hon, ya data shards mein baanta jaye.',
+    tryKeys: 'Jab keys zyada hon: Paxos mein ek hi key ki requests ek doosre ko rokti hain.',
+    tryDeadline: 'Jab deadline lambi ho, ya round trips chhote.',
+    tryRaft: 'Raft tulna mein nahi tha; woh fit ho sakta hai.',
+    asQuick: (p) =>
+      `Bina jawab ke ghanton mein yeh ${p.levels} ke barabar hai (fark 20% ya noise ke andar), aur dheema nahi hai.`,
+    missesAlways: (p) =>
+      `Bina failure ke bhi ek shehar ko sirf ${p.share} jawab time par milte hain.`,
+    staleShare: (p) => `${p.of} mein se ${p.stale}`,
+    stale: (p) =>
+      `Is mein stale reads milte hain: bina failure ke ${p.calm}, aur sabse bure haal (“${p.failure}”) mein ${p.worst}.`,
+    nearCeiling: (p) =>
+      `Aapka traffic iski capacity ka ${p.percent}% hai, isliye queues se latency badhegi.`,
   },
   steps: {
     title: 'Kyun: teen steps',
     level: 'Level',
-    safe: '1. Jo safe nahi, woh bahar',
+    safe: '1. Jo unsafe, bahut slow ya overloaded hai, woh bahar',
     available: '2. Sabse bure shehar mein, saal ke sabse kam ghante bina jawab',
-    quick: '3. Fark 20% tak ho toh write ka kam p99',
-    hours: (p) => `Har saal ke liye maana gaya hai – ${p.hours}.`,
+    quick: '3. Fark 20% ya noise tak ho toh write ka kam p99',
+    hours: (p) =>
+      `Har saal ke maane hue ghante, jo shehron ya jodiyon mein barabar bante hain – ${p.hours}. Bracket mein noise hai: aur runs se number kahan tak ja sakta hai.`,
     calm: (p) =>
-      `Bina failure ke bhi ${p.level} mein ${p.of} mein se ${p.missed} requests ko jawab nahi mila, jo saal ke ${p.hours} bante hain; zyada runs ya zyada keys se yeh badal sakta hai.`,
+      `Bina failure ke bhi ${p.level} mein ${p.name} ki ${p.of} mein se ${p.missed} requests ko jawab nahi mila; itni busy keys par yeh saal ke ${p.hours} bante hain.`,
     guaranteed: (p) => `Guarantee hai; ${count(p.n)} baar chalaya, kabhi nahi tooti`,
     breaks: (p) => `${count(p.n)} baar chalaya; writes khoye: ${p.lost}, double hue: ${p.doubled}`,
-    'not-guaranteed': (p) => `${count(p.n)} baar chalaya, gadbad nahi hui, par guarantee nahi hai`,
-    'too-slow': () => 'Bina failure ke bhi deadline nikal jaati hai',
+    'not-guaranteed': (p) =>
+      `${count(p.n)} baar chalaya, conflict nahi hua, par guarantee nahi hai`,
+    'too-slow': (p) =>
+      `Bina failure ke bhi deadline nikal jaati hai: ${p.name} mein ${p.writes} writes aur ${p.reads} reads time par hote hain`,
+    byCity: (p) => `${p.level} mein har shehar ka jod: ${p.cities}.`,
+    ceilings: (p) =>
+      `Sabse busy machine ke messages gin kar, har second requests ki capacity: ${p.ceilings} (maana hua: akeli machine ${p.busy}% busy reh kar ${p.rate} sambhalti hai).`,
+    unlessLost: (p) =>
+      `Fit hai, par ${p.names} ki site tabaah ho toh confirmed writes kho sakte hain`,
+    'site-loss': (p) => `${p.names} ki site tabaah ho toh confirmed writes kho sakte hain`,
+    'hot-keys': 'Ek key par requests itni tez aati hain ki Paxos nipta nahi paata',
+    'over-capacity': (p) =>
+      `Capacity kam hai: har second lagbhag ${p.ceiling} requests (${p.writes} writes), jabki aapko ${p.rate} chahiye`,
   },
   grid: {
     title: 'Har level, har failure mein',
@@ -99,17 +130,50 @@ export const hiLatn: DecideMessages = {
     availability: 'sabse bure shehar ki availability',
     p99: 'write ka p99, ya chalu shehar',
     worstCity:
-      'Har percentage sirf sabse bure shehar ka hai; baaki shehar chalte reh sakte hain. 50% se neeche cell batata hai ki kitne shehar chalu hain, yaani kam se kam aadhe jawab paate hain.',
+      'Har percentage sirf sabse bure shehar ka hai; baaki shehar chalte reh sakte hain. Jis shehar ke aadhe writes, ya aadhe reads, bhi na hon, woh chalu nahi gina jaata, aur uska percentage unhi ka hai.',
     served: (p) => `${p.n}/${p.of} chalu`,
     whyLost: (p) =>
-      `Khoye writes ${count(p.n)} run ka jod hain, aur cell ka rang inse nahi badalta. Yeh bina failure ke bhi khote hain: do clients ek hi value padhte hain, dono ke writes confirm hote hain, aur last write wins sirf ek ko rakhta hai.`,
+      `Khoye writes ${count(p.n)} run ka jod hain, aur cell ka rang inse nahi badalta. Yeh bina failure ke bhi kho sakte hain: do clients ek hi value padhte hain, dono ke writes confirm hote hain, aur last write wins sirf ek ko rakhta hai.`,
     lostMark: 'khoye hue confirmed writes',
     lost: (p) => `${p.lost} khoye`,
     key: 'Har cell mein: sabse bure shehar ki availability · write ka p99, ya chalu shehar · kul khoye hue confirmed writes.',
     leader: (p) =>
-      `Raft ka leader ${p.name} mein hai, kyunki wahan se average write sabse tez hota hai.`,
+      `Raft ka pehla leader ${p.name} mein hai: clients wali kisi aur site se average write isse tez nahi hota.`,
     noPairs:
       'Jodiyon ke link tod kar nahi chalaya gaya; woh ghante bina failure ke gine gaye hain.',
+    stale: (p) => `${p.stale} stale`,
+    staleMark: 'stale reads',
+  },
+  siteLoss: {
+    title: 'Agar ek site hamesha ke liye tabaah ho jaye',
+    key: 'Site pehle cut off hoti hai aur 3 s baad tabaah; cut lamba ho toh 0 se upar ka RPO bhi badhega. RPO: mita hua sabse purana confirmed write kitna purana tha. RTO: baaki sab sites kitni der mein phir writes confirm karti hain. Dono sabse bure run ke hain. Khoye writes mein conflicts bhi shaamil hain.',
+    rpo: 'kitni der ka data gaya',
+    rto: 'recovery ka time',
+    never: 'kabhi nahi',
+    keeps: 'Har confirmed write bachta hai (RPO 0).',
+    loses: (p) =>
+      `Guarantee nahi hai: ${p.names} ki site akele writes confirm karti hai, aur jo replicate nahi hue woh uske saath jaate hain (naapa hua RPO ${p.rpo}).`,
+    others: (p) => `${p.levels} mein koi write nahi khota.`,
+    stops: (p) =>
+      `${p.names} ke bina doosri jagah bhi writes rukte hain ya deadline chookte hain, jab tak operator kuch na kare.`,
+    continues: 'Baaki jagah writes chalte rehte hain (RTO 0).',
+    resumes: (p) => `Baaki jagah writes ${p.rto} ke andar phir chalu hote hain (RTO).`,
+  },
+  extra: {
+    title: 'Ek aur site: witness jodein?',
+    add: 'Yeh witness jodiye',
+    money: (p) =>
+      `${p.replicas} replica aur bina clients ki site ka saal ka kharch ${p.cost} hai, aur bachat ${p.saving}.`,
+    pays: 'Iska kharch nikal aata hai.',
+    doesNotPay: 'Maane hue ghanton aur keematon par iska kharch nahi nikalta.',
+    unclear: 'In runs se tay nahi hota ki iska kharch niklega ya nahi.',
+    effect: (p) =>
+      `${p.level} mein sabse bure shehar ko ${p.hours} jawab nahi milega, jo abhi ${p.hoursNow} hai; write ka p99 ${p.p99} hoga, jo abhi ${p.p99Now} hai.`,
+    noLongerFits: 'Tab yeh level aapki deadline ya traffic ke liye fit nahi rahega.',
+    ifLost: 'Tab agar ek site tabaah ho:',
+    assumed: (p) =>
+      `Har failure ${p.n} baar chalaya. Maana hua: round trips ${p.trips} ke hain, aur yeh site aur iske links baakiyon jitna hi fail hote hain.`,
+    residency: 'Witness ke paas bhi data rehta hai, isliye data residency us par bhi laagu hai.',
   },
   cell: {
     city: 'Shehar',
@@ -149,11 +213,9 @@ export const hiLatn: DecideMessages = {
     machines: 'Machines',
     total: 'Saal ka kul',
     breakEven: (p) =>
-      `Agar shehar saal mein ${p.hours} se ${p.more ? 'zyada' : 'kam'} cut off rahein, toh ${p.level} ka kharch ${p.than} se kam hai.`,
-    always: (p) =>
-      `Shehar kitni bhi der cut off rahein, ${p.level} ka kharch ${p.than} se ${p.cheaper ? 'kam hai' : 'kam nahi hai'}.`,
-    weighted:
-      'Har failure saal ke apne ghanton ke hisaab se gina jaata hai. Isliye aam dinon mein khoye thode writes, kabhi-kabhar ke failure mein khoye bahut se writes se mehnge pad sakte hain.',
+      `Shehar saal mein ${p.hours} se ${p.more ? 'zyada' : 'kam'} cut off rahein, toh baat ulat jaati hai.`,
+    weighted: (p) =>
+      `Har failure apne ghanton se gina jaata hai, aur zyadatar ghante bina failure ke hain. Conflict se write khoye ya deadline nikle, dono sirf busy keys wale ${p.percent}% traffic par gine gaye hain. Stale reads aur site ke saath mite writes ki keemat shaamil nahi hai. Rakam do significant figures tak hai.`,
     struck: 'Yeh level step 1 mein bahar ho chuka hai.',
     assumed: 'maana hua',
     rbi: 'RBI, Harmonisation of Turn Around Time, 20 Sep 2019',
@@ -168,6 +230,13 @@ export const hiLatn: DecideMessages = {
       latePenalty: 'T+1 tak reverse na hua debit, ₹ har din',
       machineMonth: 'Ek machine, ₹ har mahina',
     },
+    losses: 'Teenon ka jod (range)',
+    cheaper: (p) => `${p.level} ka kharch ${p.than} se kam hai.`,
+    dearer: (p) => `${p.level} ka kharch ${p.than} se zyada hai.`,
+    withinNoise: (p) =>
+      `${p.level} aur ${p.than} mein sasta kaun hai, yeh tay nahi: dono ki range overlap karti hai.`,
+    understated: (p) =>
+      `${p.level} aapka traffic time par nahi sambhal sakta, isliye asli kharch kahin zyada ho sakta hai.`,
   },
   take: {
     print: 'Report print kijiye',
@@ -188,18 +257,22 @@ export const hiLatn: DecideMessages = {
     assumptions: 'Kya maana gaya hai',
     run: 'Ek run 25 s ka hai, aur failure 5 se 20 s tak rehta hai. Availability aur latency 8 s se gini jaati hain. Bina jawab ki request ki latency infinite maani jaati hai.',
     traffic: (p) =>
-      `Run mein har second ${p.rate} requests aati hain, aadhi writes. Sab shehar wahi ${p.keys} keys share karte hain. Rupayon ka hisaab aapke apne rates se hai.`,
+      `Run mein har second ${p.rate} requests aati hain, aadhi writes. Sab shehar wahi ${count(p.keys)} key share karte hain: har key par har second ${p.keyRate}. Rupaye aur capacity aapke apne rates se hain.`,
     failures:
       'Do shehron ka link toote toh doosra raasta nahi hota. Slow replica ka link har taraf 50 ms zyada leta hai. Toofan mein delay teen guna hota hai, 5% packets khote hain, aur links baar-baar girte hain.',
     leftOut: 'Model mein kya nahi hai',
     limits: [
-      'Jitter, disks aur garbage collection; processor ka time sirf load test mein hai.',
-      'Clock skew, crashes, aur ek saath kai failures.',
+      'Jitter, disks aur garbage collection; processor ka time sirf capacity mein hai. Batching aur sharding.',
+      'Clock skew, restarts, aur ek saath kai failures.',
       'Clients ka retry, ya doosre shehar par failover.',
       'Koi asli product: yeh kitaabi Raft, Paxos aur Dynamo hain. Apna database bhi test kijiye.',
     ],
     repeat: 'Dobara chalane ke liye',
-    footer: 'Yeh simulation par naapa gaya hai. Wahi command wahi numbers deti hai.',
+    footer:
+      'Yeh simulation par naapa gaya hai. Usi engine revision par wahi command wahi numbers deti hai.',
+    otherKeyRate: (p) =>
+      `Aapki har key par ${p.keyRate} aati hain, jo run mein mumkin nahi, isliye asli conflicts grid se ${p.more ? 'zyada' : 'kam'} honge.`,
+    provenance: (p) => `${p.date}, engine revision ${p.revision}`,
   },
   notes: {
     'no-table': () =>
@@ -242,6 +315,14 @@ export const hiLatn: DecideMessages = {
       `${p.a} ke andar ka round trip (${p.within} ms) ${p.b} tak ke round trip se lamba hai, isliye zyada se zyada ${p.ms} ms liya gaya hai. Kya cells sahi columns mein aur ms mein hain?`,
     'even-split': (p) =>
       `${p.total} mein se theek aadhe replicas ${p.a} mein hain, isliye uske katne par kisi bhi taraf majority nahi bachti. Kisi aur data centre mein 0 requests wala ek replica rakhne se yeh barabari toot jaati hai.`,
+    residency: (p) =>
+      `Data residency: payment data sirf India mein store hona chahiye (RBI, Storage of Payment System Data, 6 April 2018), aur har replica use store karta hai, witness bhi. Inka India mein hona pata nahi: ${p.names}. “Replicas India mein hi rakhiye” (--keep-in-india) dekhiye.`,
+    'replicas-in-india': (p) =>
+      `Replicas India mein hi hain, isliye ${p.names} mein koi nahi; wahan ke clients sabse paas ki Indian site se poochhte hain. In mein se koi India mein ho toh mark kijiye ("inIndia": true).`,
+    'too-few-in-india': (p) =>
+      `${p.names} ke replicas hatane par bahut kam sites ya replicas bachte hain. India mein ek data centre jodiye, ya kisi ko India ka mark kijiye ("inIndia": true).`,
+    'site-loss': (p) =>
+      `${p.level} mein ek hi site (${p.names}) akele writes confirm karti hai. Woh tabaah ho toh confirmed writes bhi kho sakte hain.`,
     estimated: (p) =>
       `${p.a}–${p.b} maana hua hai: ${p.ms} ms, har 100 km par 2.4 ms ke hisaab se.`,
     skipped: (p) => `“${p.name}” ko data centre nahi maana gaya.`,
@@ -250,6 +331,11 @@ export const hiLatn: DecideMessages = {
     whatToDecide: (p) => `Ek decision file, round trips ki table ya link bataiye: ${p.usage}`,
     oneFormat: '--json, --csv aur --html mein se sirf ek dijiye.',
     useSites: 'Unke naam --sites "A,B,C" se bataiye.',
+    perSite: (p) =>
+      `${p.option} mein sab sites ke liye ek number dijiye, ya ${p.names} ke liye ek-ek, bina hazaar ke comma ke; "${p.given}" nahi.`,
+    badRate: (p) =>
+      `--rate ek site ki har second ki requests hai, 0 se ${p.most} tak; "${p.given}" nahi.`,
+    badDeadline: (p) => `--deadline 10ms se 5s tak ka time hai; "${p.given}" nahi.`,
     progress: (p) => `${p.of} mein se ${p.done} run`,
   },
 };

@@ -1,18 +1,13 @@
 /** The tables of the consistency-level comparison, shared by the Decide panel and its printed report. */
-import { ceilingOf, yearCostsOf } from '../../engine/internal.ts';
-import type { DecisionInput, LoadPoint } from '../../engine/internal.ts';
+import { ceilingOf, totalOf, yearCostsOf } from '../../engine/internal.ts';
+import type { DecisionInput, GridPlan, LoadPoint } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
-import { count, rupees } from '../../i18n/format.ts';
+import { count } from '../../i18n/format.ts';
 import { el, table } from '../report.ts';
 import type { ReportElement } from '../report.ts';
-import {
-  hoursText,
-  latencyText,
-  decisionLevelName,
-  flooredPercent,
-  siteName,
-  stepRows,
-} from './text.ts';
+import { rough, roughRupees, rupeeEstimate } from './rounding.ts';
+import { latencyText, decisionLevelName, flooredPercent, siteName } from './text.ts';
+import { stepRows } from './verdict.ts';
 import type { MeasuredGrid } from './text.ts';
 
 export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportElement {
@@ -33,35 +28,58 @@ export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportE
   return table([level, safe, available, quick], rows);
 }
 
-/** Tabulates each consistency level's yearly cost, and says when it breaks even with the recommended level. */
+/** Tabulates each consistency level's yearly cost, and compares it with the recommended level's. */
 export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }: MeasuredGrid) {
-  const { rupees: says } = text;
-  const against = (recommendation.chosen ?? recommendation.nearest[0]!).level;
-  const years = yearCostsOf(plan, cells, against);
-  const own = years.find(({ level }) => level === against)!;
-  const parts = ['refused', 'lost', 'late', 'machines', 'total'] as const;
+  const { rupees } = text;
+  const { chosen, nearest, standings } = recommendation;
+  const years = yearCostsOf(plan, cells, (chosen ?? nearest[0]!).level);
+  const parts = ['refused', 'lost', 'late'] as const;
+  const comparisons = years.flatMap(({ level, ranking, breakEven }, i) => {
+    const name = decisionLevelName(text, level);
+    if (standings[i]!.shortfall) return rupees.understated({ level: name });
+    if (!chosen || level === chosen.level) return [];
+    return [
+      rupees[ranking ?? 'withinNoise']({
+        level: name,
+        than: decisionLevelName(text, chosen.level),
+      }),
+      breakEven &&
+        rupees.breakEven({
+          more: breakEven.more === (ranking === 'dearer'),
+          hours: text.hours({ hours: [...new Set(breakEven.range.map(rough))].join('–') }),
+        }),
+      standings[i]!.struck && rupees.struck,
+    ]
+      .filter(Boolean)
+      .join(' ');
+  });
   return {
-    head: [text.steps.level, ...parts.map((part) => says[part])],
+    head: [
+      text.steps.level,
+      ...parts.map((part) => rupees[part]),
+      rupees.losses,
+      rupees.machines,
+      rupees.total,
+    ],
     rows: years.map((year) => [
       decisionLevelName(text, year.level),
-      ...parts.map((part) => rupees(year[part])),
+      ...parts.map((part) => roughRupees(year[part].value)),
+      rupeeEstimate(text, totalOf(year)),
+      roughRupees(year.machines),
+      roughRupees(year.total.value),
     ]),
-    breakEvens: years.flatMap(({ level, total, breakEven }, i) => {
-      if (level === against) return [];
-      const names = {
-        level: decisionLevelName(text, level),
-        than: decisionLevelName(text, against),
-      };
-      const sentence = breakEven
-        ? says.breakEven({
-            ...names,
-            more: breakEven.more,
-            hours: hoursText(text, breakEven.hours),
-          })
-        : says.always({ ...names, cheaper: total < own.total });
-      return recommendation.standings[i]!.struck ? `${sentence} ${says.struck}` : sentence;
-    }),
+    notes: [
+      ...comparisons,
+      rupees.weighted({ percent: String(plan.decision.prices.busyKeysPercent) }),
+    ],
   };
+}
+
+/** Says how the runs' traffic relates to the user's. */
+export function trafficText(text: DecideMessages, { rate, keys, keyRateRatio }: GridPlan): string {
+  const sample = text.report.traffic({ rate: count(rate), keys, keyRate: rough(rate / keys) });
+  if (keyRateRatio === 1) return sample;
+  return `${sample} ${text.report.otherKeyRate({ keyRate: rough((keyRateRatio * rate) / keys), more: keyRateRatio > 1 })}`;
 }
 
 /** For each consistency level, the load test results measured so far. */

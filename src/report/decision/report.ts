@@ -5,21 +5,25 @@ import { count } from '../../i18n/format.ts';
 import { exactTime } from '../../i18n/problems.ts';
 import { bullets, el, section, table } from '../report.ts';
 import type { Report } from '../report.ts';
-import { loadLines, priceSource, rupeeLines, stepsTable } from './parts.ts';
+import { loadLines, priceSource, rupeeLines, stepsTable, trafficText } from './parts.ts';
 import type { LoadPoints } from './parts.ts';
 import {
   basisOf,
   cellFigures,
   columnName,
+  columnsIn,
   gridNotes,
   decisionLevelName,
   decisionNoteText,
 } from './text.ts';
-import { siteName, stepNotes, subtitleOf, toneOf, recommendationText } from './text.ts';
+import { provenanceOf, siteName, subtitleOf, toneOf } from './text.ts';
+import { extraSiteText } from './site-loss.ts';
+import { recommendationText, stepNotes } from './verdict.ts';
 import type { WordedNote, MeasuredGrid } from './text.ts';
 
 export interface ReportExtras {
   readonly language: Language;
+  readonly date: Date;
   readonly warnings: readonly WordedNote[];
   /** The inputs of the consistency level comparison, encoded for a URL query parameter. */
   readonly encoded: string;
@@ -27,16 +31,17 @@ export interface ReportExtras {
 }
 
 /** The results table. Consistency levels are the columns; failure cases, which may be many, are the rows. */
-function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid) {
-  const rows = plan.columns.map((column, i) => [
-    columnName(text, plan.decision, column),
+function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid, isSiteLoss: boolean) {
+  const rows = columnsIn(plan, isSiteLoss).map((i) => [
+    columnName(text, plan.decision, plan.columns[i]!),
     ...cells.map((row) => {
-      const [availability, p99, lost] = cellFigures(text, plan, row[i]!);
+      const [availability, p99, lost, stale] = cellFigures(text, plan, row[i]!);
       return el(
         `td.${toneOf(row[i]!)}`,
         el('b', availability),
-        `\u00a0·\u00a0${p99.replaceAll(' ', '\u00a0')}`,
+        `\u00a0· ${p99.replaceAll(' ', '\u00a0')}`,
         lost && [' ', el('b.finding', `✕\u00a0${lost}`)],
+        stale && ` · ${stale}`,
       );
     }),
   ]);
@@ -72,7 +77,7 @@ export function decisionReport(
   const first = [
     el(
       'div.lead',
-      el('small', basisOf(text, runs)),
+      el('small', `${basisOf(text, runs)} · ${provenanceOf(text, extras.date)}`),
       el('p', el('strong', headline)),
       el('p', `${text.never[decision.data]} ${why}`),
       details.map(([label, detail]) => el('p', el('b', `${label}: `), detail)),
@@ -81,11 +86,14 @@ export function decisionReport(
     section(
       text.grid.title,
       el('p', text.grid.worstCity),
-      gridTable(text, outcome),
+      gridTable(text, outcome, false),
       el('p.note', `${text.grid.key} ${gridNotes(text, plan, outcome.cells)}`),
     ),
+    section(text.siteLoss.title, gridTable(text, outcome, true), el('p.note', text.siteLoss.key)),
   ];
+  const extra = extraSiteText(text, outcome);
   const second = [
+    extra && section(text.extra.title, el('p', extra.result, ' ', el('small', extra.note))),
     section(
       answers.title,
       table(
@@ -102,7 +110,7 @@ export function decisionReport(
     section(
       text.rupees.title,
       table(year.head, year.rows),
-      bullets([text.rupees.weighted, ...year.breakEvens]),
+      bullets(year.notes),
       el('div.columns', priceTables(text, plan)),
     ),
     load &&
@@ -113,14 +121,7 @@ export function decisionReport(
       ),
     el(
       'div.columns',
-      section(
-        says.assumptions,
-        bullets([
-          says.run,
-          says.traffic({ rate: count(plan.rate), keys: count(plan.keys) }),
-          says.failures,
-        ]),
-      ),
+      section(says.assumptions, bullets([says.run, trafficText(text, plan), says.failures])),
       section(says.leftOut, bullets(says.limits)),
     ),
     section(

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { LIMITS } from '../../engine/index.ts';
 import type { Problem } from '../../engine/index.ts';
 import { DEFAULT_DECISION, DEFAULT_SITE, cityNamed } from '../../engine/internal.ts';
-import type { DecisionFile } from '../../engine/internal.ts';
+import type { DecisionFile, DecisionInput } from '../../engine/internal.ts';
 import { decoded } from '../../scenario-io/decode.ts';
 import { isDecisionText, readDecisionFile, withTable } from '../../scenario-io/decision-file.ts';
 import { failed } from '../../scenario-io/decision-notes.ts';
@@ -96,6 +96,24 @@ export function createDraft() {
       const sites = [...file.sites, { id, ...DEFAULT_SITE }];
       const rows = matrixOf(file).map((row): RoundTrip[] => [...row, 'estimate']);
       edit({ sites, roundTripsMs: [...rows, sites.map(() => 'estimate')] });
+      store.setState({ table: null });
+    },
+    /** Adds the last site of `measured`, with the round trips and hours that it was measured with. */
+    addWitness(measured: DecisionInput): void {
+      const { file } = store.getState();
+      const witness = measured.sites.at(-1)!;
+      if (file.sites.some(({ id }) => id === witness.id)) return;
+      const known = measured.roundTripsMs.at(-1)!;
+      // A witness abroad that was left out has no measured round trip, but the file needs one.
+      const trips = file.sites.map(
+        ({ id }) => known[measured.sites.findIndex((site) => site.id === id)] ?? Math.max(...known),
+      );
+      edit({
+        sites: [...file.sites, witness],
+        roundTripsMs: [...matrixOf(file).map((row, i) => [...row, trips[i]!]), [...trips, null]],
+        hours: measured.hours,
+        allPairs: measured.allPairs,
+      });
       store.setState({ table: null });
     },
     removeSite(index: number): void {

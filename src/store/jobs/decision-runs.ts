@@ -1,6 +1,12 @@
 /** Runs and caches the Decide panel's simulations: each consistency level under each failure, and a load test. */
 import { createStore } from 'zustand/vanilla';
-import { DECISION_RUNS, FIRST_LOOK_RUNS, gridTask, summariseCell } from '../../engine/internal.ts';
+import {
+  DECISION_RUNS,
+  EXTRA_SITE_RUNS,
+  FIRST_LOOK_RUNS,
+  gridTask,
+  summariseCell,
+} from '../../engine/internal.ts';
 import type { CellSummary, DecisionInput, GridPlan, LoadPoint } from '../../engine/internal.ts';
 import type { RunFigures, TaskPool } from '../../engine/internal.ts';
 import { startTasks } from '../../worker/batch/client.ts';
@@ -118,6 +124,8 @@ export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
   };
   return { store, measure, stop };
 }
+
+export const createExtraSiteRuns = () => createGridRuns(startTasks, EXTRA_SITE_RUNS);
 
 export interface LoadState {
   /** Identifies the inputs for which the load test `points` were measured (see `loadKeyOf`). */

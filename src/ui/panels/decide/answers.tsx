@@ -17,6 +17,7 @@ import { ToolIcon } from '../../base/icons/icons.tsx';
 import { Checkbox, Radio } from '../../base/inputs.tsx';
 import { draft } from './jobs.ts';
 import { DecisionField } from './number-field.tsx';
+import { Residency } from './residency.tsx';
 
 interface Props {
   readonly text: DecideMessages;
@@ -57,6 +58,7 @@ export function Answers(
         range={[MOST.deadlineMin / 1000, MOST.deadline / 1000]}
         onChange={(ms) => draft.edit({ deadline: Math.round(ms * 1000) })}
       />
+      <Residency text={text} file={file} />
       <More text={text} file={file} keys={props.keys} />
     </>
   );

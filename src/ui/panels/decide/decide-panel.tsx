@@ -2,7 +2,7 @@
 import { useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { DECISION_RUNS, DEFAULT_PRICES } from '../../../engine/internal.ts';
+import { DECISION_RUNS, DEFAULT_PRICES, realKeysOf } from '../../../engine/internal.ts';
 import type { DecisionFile, Prices } from '../../../engine/internal.ts';
 import { LIMITS } from '../../../engine/index.ts';
 import { loadDecide, loadGrid, loadProblems } from '../../../i18n/catalogues.ts';
@@ -12,8 +12,9 @@ import type { ProblemMessages } from '../../../i18n/problems/en.ts';
 import { decisionCsv, decisionData } from '../../../report/decision/data.ts';
 import { priceSource, rupeeLines, stepsTable } from '../../../report/decision/parts.ts';
 import { decisionReport } from '../../../report/decision/report.ts';
-import { decisionProblemText, decisionNoteText, stepNotes } from '../../../report/decision/text.ts';
-import { basisOf, subtitleOf, recommendationText } from '../../../report/decision/text.ts';
+import { decisionProblemText, decisionNoteText } from '../../../report/decision/text.ts';
+import { basisOf, subtitleOf } from '../../../report/decision/text.ts';
+import { recommendationText, stepNotes } from '../../../report/decision/verdict.ts';
 import type { WordedNote, MeasuredGrid } from '../../../report/decision/text.ts';
 import { bullets, table } from '../../../report/report.ts';
 import { decisionText, encodeDecision } from '../../../store/jobs/decision-draft.ts';
@@ -31,6 +32,7 @@ import { Button, QuietButton } from '../../base/buttons.tsx';
 import { GridProgress } from '../grid/grid.tsx';
 import { usePageAddress } from '../share/page-address.ts';
 import { Answers } from './answers.tsx';
+import { ExtraSiteSection } from './extra-site.tsx';
 import { draft, gridRuns, loadRuns } from './jobs.ts';
 import { LoadSection } from './load.tsx';
 import { DecisionField } from './number-field.tsx';
@@ -86,7 +88,13 @@ function Decide(props: {
     </>
   );
   const answers = (
-    <Answers text={text} file={typed} table={pasted} ticked={ticked} keys={plan?.keys} />
+    <Answers
+      text={text}
+      file={typed}
+      table={pasted}
+      ticked={ticked}
+      keys={plan ? realKeysOf(plan) : undefined}
+    />
   );
   return (
     <div className="decide">
@@ -116,16 +124,11 @@ function Decide(props: {
               onStart={() => gridRuns.measure(plan)}
             />
             {status === 'failed' && <p role="alert">{says.broke}</p>}
-            <DecisionGrid {...{ text, says, plan, cells, isWide }} />
-            {outcome && (
-              <>
-                <h3>{text.steps.title}</h3>
-                <Scrolling label={text.steps.title}>
-                  {rendered(stepsTable(text, outcome))}
-                </Scrolling>
-                <p className="second">{stepNotes(text, outcome)}</p>
-              </>
-            )}
+            <DecisionGrid {...{ text, says, plan, cells, isWide }} isSiteLoss={false} />
+            <h3>{text.siteLoss.title}</h3>
+            <DecisionGrid {...{ text, says, plan, cells, isWide }} isSiteLoss />
+            {outcome && <Steps text={text} outcome={outcome} />}
+            {outcome && <ExtraSiteSection text={text} outcome={outcome} />}
             <Fold title={text.load.title}>
               <LoadSection text={text} says={says} decision={plan.decision} />
             </Fold>
@@ -178,6 +181,16 @@ function VerdictCard({ text, outcome, never }: Part & { readonly never: string }
   );
 }
 
+function Steps({ text, outcome }: Part & { readonly outcome: MeasuredGrid }) {
+  return (
+    <>
+      <h3>{text.steps.title}</h3>
+      <Scrolling label={text.steps.title}>{rendered(stepsTable(text, outcome))}</Scrolling>
+      <p className="second">{stepNotes(text, outcome)}</p>
+    </>
+  );
+}
+
 function Fold({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   const [isOpen, setOpen] = useState(false);
   return (
@@ -195,7 +208,7 @@ function Rupees({ text, outcome, prices }: Part & { readonly prices: Prices }) {
       {year && (
         <Scrolling label={text.rupees.title}>{rendered(table(year.head, year.rows))}</Scrolling>
       )}
-      {year && rendered(bullets([text.rupees.weighted, ...year.breakEvens]))}
+      {year && rendered(bullets(year.notes))}
       <div className="decide-columns">
         {(Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => (
           <DecisionField
@@ -258,8 +271,11 @@ function Paper(props: {
   const load = useStore(loadRuns.store, ({ key, points, status }) =>
     status === 'done' && key === loadKeyOf(outcome.plan.decision) ? points : null,
   );
+  const [date] = useState(() => new Date());
   const encoded = useMemo(() => encodeDecision(file), [file]);
   return (
-    <PrintedReport report={decisionReport(text, outcome, { language, warnings, load, encoded })} />
+    <PrintedReport
+      report={decisionReport(text, outcome, { language, date, warnings, load, encoded })}
+    />
   );
 }

@@ -4,9 +4,17 @@ import type { ReactNode } from 'react';
 import { FAILURE_SPAN, SECOND, hourCostOf, totalOf } from '../../../engine/internal.ts';
 import type { CellSummary, GridPlan, Percentiles } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
-import { count, duration, rupees } from '../../../i18n/format.ts';
+import { count, duration } from '../../../i18n/format.ts';
 import type { GridMessages } from '../../../i18n/grid/en.ts';
-import { cellFigures, columnName, gridNotes, latencyText } from '../../../report/decision/text.ts';
+import { trafficText } from '../../../report/decision/parts.ts';
+import { rupeeEstimate } from '../../../report/decision/rounding.ts';
+import {
+  cellFigures,
+  columnName,
+  columnsIn,
+  gridNotes,
+  latencyText,
+} from '../../../report/decision/text.ts';
 import {
   decisionLevelName,
   flooredPercent,
@@ -28,35 +36,47 @@ export function DecisionGrid(props: {
   readonly plan: GridPlan;
   readonly cells: GridState['cells'];
   readonly isWide: boolean;
+  readonly isSiteLoss: boolean;
 }) {
-  const { text, says, plan, cells, isWide } = props;
+  const { text, says, plan, cells, isWide, isSiteLoss } = props;
+  const shown = columnsIn(plan, isSiteLoss);
   const [opened, setOpened] = useState<{ level: string; failure: string } | null>(null);
   const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
-  const failures = plan.columns.map((column) => columnName(text, plan.decision, column));
+  const failures = shown.map((i) => columnName(text, plan.decision, plan.columns[i]!));
+  const stale = plan.decision.data === 'merges' ? [text.grid.staleMark] : [];
+  const labels = isSiteLoss
+    ? [text.siteLoss.rpo, text.siteLoss.rto, text.grid.lostMark]
+    : [text.grid.availability, text.grid.p99, text.grid.lostMark, ...stale];
   // Failures are the columns and consistency levels the rows. If that is too wide, the grid is transposed.
   const isAcross = isWide && failures.length <= COLUMNS_MAX;
   const turned = <T,>(a: T, b: T): [T, T] => (isAcross ? [a, b] : [b, a]);
   const cellAt = (a: number, b: number) => {
     const [row, column] = turned(a, b);
-    return cells[row]?.[column];
+    return cells[row]?.[shown[column]!];
   };
   const row = plan.rows.findIndex(({ level }) => level === opened?.level);
-  const column = plan.columns.findIndex(({ id }) => id === opened?.failure);
-  const cell = cells[row]?.[column];
+  const column = shown.findIndex((i) => plan.columns[i]!.id === opened?.failure);
+  const cell = cells[row]?.[shown[column] ?? -1];
   const [rows, columns] = turned(
     // On a phone, add a zero-width space so that a name such as LOCAL_QUORUM can wrap at the underscore.
     isWide ? levels : levels.map((name) => name.replace('_', '_\u200b')),
     failures,
   );
   return (
-    <div data-long={isWide && !isAcross && levels.length <= 4 ? '' : undefined}>
-      <p className="decide-worst">{text.grid.worstCity}</p>
+    <div
+      data-long={
+        isWide && !isAcross && !isSiteLoss && stale.length === 0 && levels.length <= 4
+          ? ''
+          : undefined
+      }
+    >
+      <p className="decide-worst">{isSiteLoss ? text.siteLoss.key : text.grid.worstCity}</p>
       <Grid
         says={says}
         caption={text.grid.lead}
         rows={rows}
         columns={columns}
-        labels={[text.grid.availability, text.grid.p99, text.grid.lostMark]}
+        labels={labels}
         cell={(a, b) => {
           const one = cellAt(a, b) ?? undefined;
           return (
@@ -77,18 +97,23 @@ export function DecisionGrid(props: {
           setOpened(
             i === row && j === column
               ? null
-              : { level: plan.rows[i]!.level, failure: plan.columns[j]!.id },
+              : { level: plan.rows[i]!.level, failure: plan.columns[shown[j]!]!.id },
           );
         }}
       />
       {cell && (
         <OpenedCell
           key={`${row} ${column}`}
-          {...{ text, plan, cell, row, column }}
+          {...{ text, plan, cell, row }}
+          column={shown[column]!}
           title={`${levels[row]} · ${failures[column]}`}
         />
       )}
-      <p className="second">{gridNotes(text, plan, cells)}</p>
+      {!isSiteLoss && (
+        <p className="second">
+          {gridNotes(text, plan, cells)} {trafficText(text, plan)}
+        </p>
+      )}
     </div>
   );
 }
@@ -120,7 +145,7 @@ function OpenedCell(props: {
     p50 === p99 ? latencyText(text, p50) : `${latencyText(text, p50)} / ${latencyText(text, p99)}`;
   const rows = cell.sites.map((site, i) => [
     siteName(text, plan.decision.sites[i]!.id),
-    flooredPercent(site.availability),
+    flooredPercent(site.uptime),
     both(site.readMs),
     both(site.writeMs),
     site.outageMs > 0 ? duration(site.outageMs * 1000) : '–',
@@ -140,7 +165,12 @@ function OpenedCell(props: {
     n: cell.runs,
     range: [...new Set(cell.range.map(flooredPercent))].join('–'),
     messages: count(cell.messagesPerRequest),
-    rupees: rupees(totalOf(hourCostOf(plan.decision, cell))),
+    rupees: rupeeEstimate(
+      text,
+      totalOf(
+        hourCostOf(plan, plan.rows[props.row]!.level, plan.columns[props.column]!.kind, cell),
+      ),
+    ),
   });
   return (
     <section ref={place} className="decide-cell" tabIndex={-1} aria-label={props.title}>

@@ -7,6 +7,7 @@ import { encodeDecision, resolveDecision } from '../../../store/jobs/decision-dr
 import type { Draft } from '../../../store/jobs/decision-draft.ts';
 import { PAGES } from '../../../store/state/destinations.ts';
 import { useShell } from '../../base/context.ts';
+import { useExtraSite } from './extra-site.tsx';
 import { draft, gridRuns } from './jobs.ts';
 
 /** Debounce in ms between the last keystroke and restarting the simulations. */
@@ -65,5 +66,5 @@ export function useDecisionGrid(typed: DecisionFile, unread: Draft['problem']) {
       ? { plan, cells: all, runs, recommendation: recommend(plan, all) }
       : null;
   }, [plan, cells, runs]);
-  return { file, resolved, problem, plan, outcome };
+  return { file, resolved, problem, plan, outcome: useExtraSite(outcome) };
 }

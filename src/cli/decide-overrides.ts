@@ -1,0 +1,73 @@
+/** The options of `decide` that give what a table of round trips lacks. They also override a decision file. */
+import { microsOf } from '../engine/index.ts';
+import { DECISION_LIMITS as MOST } from '../engine/internal.ts';
+import type { DecisionFile } from '../engine/internal.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import type { DecideMessages } from '../i18n/decide/en.ts';
+import { integerOption } from './options.ts';
+import { UsageError, forTerminal } from './usage.ts';
+
+export const OVERRIDES = {
+  deadline: { type: 'string' },
+  rate: { type: 'string' },
+  replicas: { type: 'string' },
+  'machine-rate': { type: 'string' },
+  'keep-in-india': { type: 'boolean' },
+} as const;
+
+type Values = {
+  readonly [Name in keyof typeof OVERRIDES]?: Name extends 'keep-in-india' ? boolean : string;
+};
+
+export function withOverrides(
+  file: DecisionFile,
+  values: Values,
+  words: CliWords,
+  { cli }: DecideMessages,
+): DecisionFile {
+  const refuse = (message: string): never => {
+    throw new UsageError(forTerminal(message));
+  };
+  const perSite = (name: 'rate' | 'replicas', read: (given: string) => number): number[] => {
+    const given = values[name];
+    if (given === undefined) return file.sites.map((site) => site[name]);
+    const items = given.split(',').map((item) => item.trim());
+    // A leading zero gives away a thousands separator: 1,000 is not the rates of two sites.
+    if ((items.length > 1 && items.length !== file.sites.length) || /,0\d/.test(given))
+      refuse(
+        cli.perSite({
+          option: `--${name}`,
+          given,
+          names: file.sites.map(({ id }) => id).join(', '),
+        }),
+      );
+    return file.sites.map((_, i) => read(items[i] ?? items[0]!));
+  };
+  const rates = perSite('rate', (given) =>
+    /^\d*\.?\d+$/.test(given) && Number(given) <= MOST.rate
+      ? Number(given)
+      : refuse(cli.badRate({ given, most: String(MOST.rate) })),
+  );
+  const replicas = perSite('replicas', (given) =>
+    integerOption(words, '--replicas', given, 1, MOST.replicas),
+  );
+  const deadlineOf = (given: string): number => {
+    const micros = Math.round(microsOf(given) ?? microsOf(`${given} ms`) ?? 0);
+    return micros >= MOST.deadlineMin && micros <= MOST.deadline
+      ? micros
+      : refuse(cli.badDeadline({ given }));
+  };
+  const machineRate = values['machine-rate'];
+  return {
+    ...file,
+    sites: file.sites.map((site, i) => ({ ...site, rate: rates[i]!, replicas: replicas[i]! })),
+    ...(values.deadline !== undefined && { deadline: deadlineOf(values.deadline) }),
+    ...(machineRate !== undefined && {
+      machine: {
+        ...file.machine,
+        rate: integerOption(words, '--machine-rate', machineRate, 1, MOST.rate),
+      },
+    }),
+    ...(values['keep-in-india'] && { keepInIndia: true }),
+  };
+}

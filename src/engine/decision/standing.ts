@@ -1,0 +1,103 @@
+/** Assesses each consistency level from its row of the grid, and strikes out those that do not fit. */
+import { SECOND } from '../model.ts';
+import { SERVED, serviceMicrosOf, sumBy, totalRateOf } from './decision.ts';
+import type { DecisionInput, DecisionLevel } from './decision.ts';
+import type { Estimate } from './estimate.ts';
+import type { CellSummary, GridCells, GridPlan } from './grid.ts';
+import { isConflictFree, soleHoldersOf, usesPaxos } from './placement.ts';
+import { columnHoursOf, downtimeOf, unansweredOf } from './year.ts';
+
+export interface Standing {
+  readonly level: DecisionLevel;
+  /** Why it was ruled out, or null. `site-loss`: it can lose writes with a data centre, and another level cannot. */
+  readonly struck: 'breaks' | 'not-guaranteed' | 'site-loss' | Standing['shortfall'];
+  /**
+   * Why it cannot serve the traffic even with no failure, safe or not. `too-slow`: over half of some city's reads, or of
+   * its writes, miss the deadline. `hot-keys`: a key gets requests faster than Paxos finishes them.
+   */
+  readonly shortfall: 'too-slow' | 'hot-keys' | 'over-capacity' | null;
+  /** The number of runs simulated with this consistency level. `lostWrites` and `doubledWrites` are totals over them. */
+  readonly runs: number;
+  readonly lostWrites: number;
+  readonly doubledWrites: number;
+  /** The data centres that can take confirmed writes with them. */
+  readonly soleHolders: readonly number[];
+  /** Requests a second, in the user's mix of cities, at which the busiest machine has no idle time left. */
+  readonly capacity: number;
+  /** Hours a year unanswered: for each city (null without clients), and for the worst one. */
+  readonly cityHours: readonly (number | null)[];
+  readonly downHours: Estimate;
+  /** The p99 write latency of the slowest data centre when there is no failure. */
+  readonly writeP99: number;
+}
+
+/** Weights each city's messages by its real rate, because the sample overstates quiet cities. */
+function capacityOf(decision: DecisionInput, { sites }: CellSummary): number {
+  const messagesASecond = sites[0]!.work.map((_, replica) =>
+    sumBy(sites, ({ work }, i) => work[replica]! * decision.sites[i]!.rate),
+  );
+  return (
+    (totalRateOf(decision) * SECOND) / (Math.max(...messagesASecond) * serviceMicrosOf(decision))
+  );
+}
+
+/** For keys that are busier than a run can make them: Paxos serves a key's requests one after another. */
+function hasHotKeys({ rate, keys, keyRateRatio }: GridPlan, { sites }: CellSummary): boolean {
+  const quickestMs = Math.min(...sites.map(({ readMs }) => readMs.p50 ?? Infinity));
+  return keyRateRatio > 1 && ((keyRateRatio * rate) / keys) * quickestMs > 1000;
+}
+
+function shortfallOf(
+  plan: GridPlan,
+  level: DecisionLevel,
+  calm: CellSummary,
+): Standing['shortfall'] {
+  if (calm.availability < SERVED) return 'too-slow';
+  if (usesPaxos(level) && hasHotKeys(plan, calm)) return 'hot-keys';
+  return capacityOf(plan.decision, calm) <= totalRateOf(plan.decision) ? 'over-capacity' : null;
+}
+
+export function standingOf(
+  plan: GridPlan,
+  level: DecisionLevel,
+  row: readonly CellSummary[],
+): Standing {
+  const { decision } = plan;
+  const calm = row[0]!;
+  const lostWrites = sumBy(row, (cell) => cell.lostWrites);
+  const doubledWrites = sumBy(row, (cell) => cell.doubledWrites);
+  const conflicts = lostWrites - sumBy(row, (cell) => cell.destroyedWrites) + doubledWrites;
+  const shortfall = shortfallOf(plan, level, calm);
+  const seenToLose = plan.columns.flatMap(({ sites }, i) =>
+    row[i]!.destroyedWrites > 0 ? sites : [],
+  );
+  const { cities, worst } = downtimeOf(unansweredOf(row), columnHoursOf(plan));
+  return {
+    level,
+    struck:
+      conflicts > 0 ? 'breaks' : isConflictFree(decision, level) ? shortfall : 'not-guaranteed',
+    shortfall,
+    runs: sumBy(row, (cell) => cell.runs),
+    lostWrites,
+    doubledWrites,
+    soleHolders: [...new Set([...soleHoldersOf(decision, level), ...seenToLose])],
+    capacity: capacityOf(decision, calm),
+    cityHours: cities.map(({ value }, i) => (decision.sites[i]!.rate > 0 ? value : null)),
+    downHours: worst,
+    writeP99: calm.writeP99,
+  };
+}
+
+export function standingsOf(plan: GridPlan, cells: GridCells): Standing[] {
+  const standings = plan.rows.map(({ level }, row) => standingOf(plan, level, cells[row]!));
+  // If no level survives a lost site, the placement is at fault; and data that merges is meant to be written locally.
+  // In both cases the risk is a warning.
+  const mustSurvive =
+    plan.decision.data !== 'merges' &&
+    standings.some(({ struck, soleHolders }) => !struck && soleHolders.length === 0);
+  return standings.map((one) =>
+    mustSurvive && !one.struck && one.soleHolders.length > 0
+      ? { ...one, struck: 'site-loss' }
+      : one,
+  );
+}

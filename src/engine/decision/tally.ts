@@ -1,0 +1,61 @@
+import type { Flight, Observer, Slot } from '../kernel/ports.ts';
+import type { HeldVersion, Micros, OperationId, VersionId } from '../model.ts';
+import { DESTROYED_AT, FAILURE_SPAN } from './decision.ts';
+
+export const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
+
+/**
+ * Records what a run's history lacks. Its `clone` makes no copy: it goes back to the moment of the first clone and
+ * returns `this`. That is safe because a run's branches all start there, and are simulated one at a time.
+ */
+export class Tally implements Observer {
+  messages = 0;
+  /** Maps each write to the version it read. The history does not record this for unacknowledged writes. */
+  readonly parents = new Map<VersionId, VersionId>();
+  /** The requests that Paxos delayed because another request was using their key. */
+  readonly contended = new Set<OperationId>();
+  /** For each replica, the request behind each message that it had to process. Heartbeats and votes cost no time. */
+  processed: OperationId[][] = [];
+  /** The writes that had reached a second data centre by `DESTROYED_AT`. */
+  replicated = new Set<VersionId>();
+  private replicatedAtFork: ReadonlySet<VersionId> | undefined;
+  /** Each replica's data centre. */
+  readonly siteOf: readonly number[];
+
+  constructor(siteOf: readonly number[]) {
+    this.siteOf = siteOf;
+  }
+
+  clone(): Tally {
+    this.messages = 0;
+    this.parents.clear();
+    this.contended.clear();
+    this.processed = this.siteOf.map(() => []);
+    this.replicated = new Set((this.replicatedAtFork ??= this.replicated));
+    return this;
+  }
+
+  sent({ serves, sentAt, messageClass, payload }: Flight): void {
+    if (serves === 0) return;
+    if (isDuring(sentAt)) this.messages++;
+    const version = messageClass === 'copy' && (payload as { version?: HeldVersion }).version;
+    if (version && version.seen) this.parents.set(version.value.id, version.seen.id);
+  }
+
+  delivered(flight: Flight): void {
+    const { from, to, serves, messageClass, dueAt } = flight;
+    if (to < 0 || messageClass === 'beat' || messageClass === 'vote') return;
+    if (serves !== 0) this.processed[to]?.push(serves);
+    if (dueAt <= DESTROYED_AT && from >= 0 && this.siteOf[from] !== this.siteOf[to])
+      for (const id of flight.carries) this.replicated.add(id);
+  }
+
+  noted(
+    _: Micros,
+    __: Slot,
+    note: { readonly kind: string; readonly operation?: OperationId },
+  ): void {
+    if (note.kind === 'paxos-lost' || note.kind === 'paxos-finishing')
+      this.contended.add(note.operation!);
+  }
+}

@@ -1,0 +1,266 @@
+import { describe, expect, test, vi } from 'vitest';
+import {
+  extraSiteOf,
+  isInIndia,
+  planExtraSite,
+  recommend,
+  totalOf,
+  yearCostsOf,
+} from '../../../src/engine/internal.ts';
+import { en } from '../../../src/i18n/decide/en.ts';
+import { decisionData } from '../../../src/report/decision/data.ts';
+import { rupeeLines, trafficText } from '../../../src/report/decision/parts.ts';
+import { extraSiteText } from '../../../src/report/decision/site-loss.ts';
+import { decisionNoteText } from '../../../src/report/decision/text.ts';
+import type { MeasuredGrid } from '../../../src/report/decision/text.ts';
+import { recommendationText, stepRows } from '../../../src/report/decision/verdict.ts';
+import { createDraft } from '../../../src/store/jobs/decision-draft.ts';
+import { fileOf, measured, planOf, resolved } from './measured.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const THREE = { A: [1, 4], B: [1, 4], C: [1, 4] } as const;
+const plan = (...given: Parameters<typeof fileOf>) => planOf(fileOf(...given));
+const verdictOf = (grid: MeasuredGrid): string =>
+  recommendationText(en, grid).details.flat().join(' ');
+const reasons = (grid: MeasuredGrid) => grid.recommendation.standings.map(({ struck }) => struck);
+
+describe('hours unanswered', () => {
+  test('are summed for each city before the worst is taken', () => {
+    const grid = measured(plan({ ...THREE, B: [1, 5] }, 20, { hours: { off: 6, apart: 9 } }), [
+      'off',
+      'apart',
+    ]);
+    expect(grid.recommendation.chosen).toMatchObject({
+      cityHours: [5, 2, 5],
+      downHours: { value: 5 },
+    });
+  });
+
+  test('count in full for a level that stops writes everywhere, though it answers reads', () => {
+    const grid = measured(plan(THREE, 12, { data: 'merges', levels: ['EACH_QUORUM', 'TWO'] }), [
+      'off',
+    ]);
+    expect(grid.recommendation.standings.map(({ downHours }) => downHours.value)).toEqual([3, 1]);
+    expect(grid.recommendation.chosen?.level).toBe('TWO');
+  });
+
+  test('do not rank two levels whose ranges overlap', () => {
+    const grid = measured(plan(THREE, 12, { data: 'merges', levels: ['ONE', 'ALL'] }));
+    const chosenWith = (requests: number) => {
+      const cells = grid.cells.map(([calm], row) => [
+        {
+          ...calm!,
+          sites: calm!.sites.map((site) => ({ ...site, requests, uptime: 0.98 + row / 100 })),
+        },
+      ]);
+      return recommend(grid.plan, cells).chosen?.level;
+    };
+    expect([chosenWith(100), chosenWith(100_000)]).toEqual(['ONE', 'ALL']);
+  });
+});
+
+describe('a level is struck out', () => {
+  const machine = { rate: 500, busyPercent: 50 };
+
+  test('above its ceiling: at 1 ms a message, a leader of five takes 5 for a write and 1 for a read', () => {
+    const at = (rate: number) =>
+      measured(plan({ A: [2, rate], B: [2, 1], C: [1, 0] }, 20, { machine }));
+    const [below, above] = [at(300), at(360)];
+    expect([reasons(below), reasons(above)]).toEqual([[null], ['over-capacity']]);
+    expect(verdictOf(above)).toContain(
+      'about 330 requests a second (170 writes), and you have 361',
+    );
+    expect(verdictOf(below)).toContain('90% of its ceiling');
+  });
+
+  test('if its writes miss the deadline, though its reads meet it', () => {
+    const grid = measured(
+      plan(THREE, 60, { data: 'merges', levels: ['EACH_QUORUM'], deadline: '50 ms' }),
+    );
+    expect(grid.recommendation.chosen).toBeNull();
+    expect(verdictOf(grid)).toContain('0% of writes and 100% of reads');
+  });
+
+  test('if the real rate for each key is too high for Paxos', () => {
+    const at = (keys: number) =>
+      measured(plan({ A: [1, 200], B: [1, 200], C: [1, 0] }, 40, { levels: ['SERIAL'], keys }));
+    expect([reasons(at(20)), reasons(at(4000))]).toEqual([['too-slow'], [null]]);
+  });
+
+  test('if its one key is busier than a run can make it', () => {
+    const grid = measured(
+      plan({ A: [1, 900], B: [1, 0], C: [1, 0] }, 1, { levels: ['SERIAL'], keys: 1 }),
+    );
+    expect(reasons(grid)).toEqual(['hot-keys']);
+    expect(trafficText(en, grid.plan)).toMatch(/get 900 each.*more conflicts/);
+  });
+});
+
+test.each([
+  [0.1, 3],
+  [70, 11],
+  [500, 20],
+  [90_000, 2_000_000],
+])(
+  'the sample keeps the rate for each key: %d requests a second from each of two cities on %d keys',
+  (rate, keys) => {
+    const sample = plan({ A: [3, rate], B: [2, rate] }, 20, { keys });
+    expect(sample.rate / sample.keys / ((2 * rate) / keys)).toBeCloseTo(1, 2);
+  },
+);
+
+describe('a site that is lost for good', () => {
+  test('strikes out a level that confirms there alone, if another level survives', () => {
+    const grid = measured(
+      plan({ A: [2, 5], B: [2, 0], C: [1, 0] }, 18, {
+        data: 'stock',
+        levels: ['LOCAL_SERIAL', 'RAFT'],
+      }),
+      ['lost'],
+    );
+    const [local, raft] = decisionData(grid, []).levels;
+    expect(reasons(grid)).toEqual(['site-loss', null]);
+    expect(local!.siteLoss[0]!.rpoMs).toBeGreaterThan(2000);
+    expect(raft).toMatchObject({
+      unansweredHours: 0,
+      siteLoss: [{ rpoMs: 0 }, { rtoMs: 0 }, { rtoMs: 0 }],
+    });
+    expect(raft!.siteLoss[0]!.rtoMs).toBeGreaterThan(400);
+  });
+
+  test('takes the guarantee from Raft if it holds the majority, with a warning', () => {
+    const grid = measured(plan({ A: [2, 5], B: [1, 3] }, 18), ['lost']);
+    expect(verdictOf(grid)).toMatch(
+      /No guarantee: A confirms writes alone.*Without A, writes stop/,
+    );
+    expect(stepRows(en, grid).join()).not.toMatch(/guaranteed/i);
+    expect(decisionData(grid, []).warnings).toEqual([
+      { kind: 'site-loss', parameters: { level: 'RAFT', names: 'A' } },
+    ]);
+  });
+});
+
+describe('a witness', () => {
+  test('is not the first leader, even if it is nearest to everybody', () => {
+    const roundTripsMs = [
+      [0, 5, 5],
+      [5, 0, 60],
+      [5, 60, 0],
+    ];
+    const grid = measured(plan({ W: [1, 0], A: [1, 4], B: [1, 5] }, 0, { roundTripsMs }));
+    expect(decisionData(grid, []).leader).toBe('B');
+    expect(grid.cells[0]![0]!.sites[2]!.writeMs.p50).toBeCloseTo(5, 0);
+  });
+
+  test('is measured and offered for two sites, with its cost and its saving', () => {
+    const file = fileOf({ A: [1, 100], B: [1, 100] }, 16, { hours: { off: 4, apart: 0 } });
+    const today = measured(planOf(file), ['off', 'lost']);
+    const larger = measured(planExtraSite(today.plan.decision, 'RAFT')!, ['off', 'lost']);
+    const extraSite = extraSiteOf(today, larger.plan, larger.cells[0]!);
+    // Each city is spared the other's 2 hours, at 100 requests a second and ₹1 for each.
+    expect(extraSite).toMatchObject({
+      cost: 300_000,
+      saving: { value: expect.closeTo(1_440_000) },
+    });
+    expect(extraSiteText(en, { ...today, extraSite })!.result).toMatch(
+      /saves ₹14,00,000\. It pays.* 2\sh, against 4\sh/,
+    );
+    const draft = createDraft();
+    draft.edit(file);
+    draft.addWitness(larger.plan.decision);
+    expect(resolved(draft.store.getState().file).decision).toEqual(larger.plan.decision);
+  });
+
+  test('saves nothing where a majority already outlives any site', () => {
+    const today = measured(plan(THREE, 16), ['off']);
+    const larger = measured(planExtraSite(today.plan.decision, 'RAFT')!, ['off']);
+    expect(extraSiteOf(today, larger.plan, larger.cells[0]!).saving.value).toBeCloseTo(0);
+  });
+});
+
+test('a slow replica that is alone at its site adds 50 ms each way, to its clients and to its followers', () => {
+  const [calm, slow] = measured(plan(THREE, 10), ['slow']).cells[0]!;
+  expect(slow!.sites[0]!.writeMs.p50! - calm!.sites[0]!.writeMs.p50!).toBeCloseTo(200, 0);
+});
+
+describe('costs', () => {
+  test('scale missed deadlines under Paxos by the traffic on busy keys, as they do lost writes', () => {
+    const grid = measured(plan(THREE, 80, { levels: ['SERIAL', 'QUORUM'], keys: 8 }));
+    const at = (busyKeysPercent: number) => {
+      const decision = {
+        ...grid.plan.decision,
+        prices: { ...grid.plan.decision.prices, busyKeysPercent },
+      };
+      return yearCostsOf({ ...grid.plan, decision }, grid.cells, 'SERIAL').map(
+        (year) => totalOf(year).value,
+      );
+    };
+    expect(at(0)).toEqual([0, 0]);
+    expect(at(50).map((cost, i) => cost / at(5)[i]!)).toEqual([
+      expect.closeTo(10),
+      expect.closeTo(10),
+    ]);
+  });
+
+  test('have two significant figures and a range, and a run that happened to lose nothing ranks nothing', () => {
+    const grid = measured(plan(THREE, 2, { levels: ['RAFT', 'LOCAL_ONE'] }), ['off']);
+    expect(grid.cells[1]![0]!.lostWrites).toBe(0);
+    expect(decisionData(grid, []).rupees[1]).toMatchObject({ ranking: null, breakEven: null });
+    const { rows, notes } = rupeeLines(en, grid);
+    expect(rows[0]![1]).toBe('₹43,000');
+    expect(rows[1]![4]!.replaceAll(',', '')).toMatch(/^₹\d\d0* \(₹\d\d0* to ₹\d\d0*\)$/);
+    expect(notes[0]).toContain('cannot be ranked');
+  });
+});
+
+test('the advice for data that merges names its stale reads', () => {
+  const grid = measured(
+    plan(THREE, 30, { data: 'merges', levels: ['LOCAL_ONE', 'QUORUM', 'RAFT'] }),
+    ['off'],
+  );
+  expect(grid.cells.map((row) => row.some(({ staleReads }) => staleReads > 0))).toEqual([
+    true,
+    false,
+    false,
+  ]);
+  expect(verdictOf(grid)).toMatch(
+    /stale reads: \d+ of \d+ with no failure, and at worst \d\d of \d+ \(“. cut off”\)/,
+  );
+});
+
+describe('data residency', () => {
+  const sites = { Pune: [2, 4], 'chennai-dc2': [1, 0], Frankfurt: [1, 4], Dubai: [1, 0] } as const;
+
+  test('is noted for money, with its source, and counts a witness', () => {
+    const notes = (data: string) =>
+      resolved(fileOf(sites, 90, { data })).warnings.map((one) => decisionNoteText(en, one));
+    expect(notes('money')).toEqual([
+      expect.stringMatching(/RBI.*6 April 2018.*: Frankfurt, Dubai\./),
+    ]);
+    expect(notes('stock')).toEqual([]);
+  });
+
+  test('can keep replicas in India, so that clients abroad pay the round trip', () => {
+    const grid = measured(plan(sites, 90, { keepInIndia: true }), ['off']);
+    expect(grid.plan.decision.sites.map(({ replicas }) => replicas)).toEqual([2, 1, 0]);
+    expect(grid.cells[0]![0]!.sites[2]!.writeMs.p50).toBeCloseTo(90, 0);
+    expect(grid.recommendation.chosen!.cityHours).toEqual([0, null, 2]);
+    expect(() => plan(THREE, 20, { keepInIndia: true })).toThrow('too-few-in-india');
+  });
+
+  test('goes by a site’s name unless the file says otherwise', () => {
+    const site = { replicas: 1, rate: 1 };
+    const indian = [
+      'ap-south-1b',
+      'asia-south2-a',
+      'Navi Mumbai',
+      'centralindia',
+      'Gurugram DR',
+      'पुणे',
+    ];
+    const names = [...indian, 'ap-southeast-1', 'Indiana', 'DC2'];
+    expect(names.filter((id) => isInIndia({ ...site, id }))).toEqual(indian);
+    expect(isInIndia({ ...site, id: 'DC2', inIndia: true })).toBe(true);
+  });
+});

@@ -1,0 +1,123 @@
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { DECISION_LEVELS } from '../../../src/engine/internal.ts';
+import type { DecisionFile } from '../../../src/engine/internal.ts';
+import { fileOf, measured, planOf } from './measured.ts';
+import { bestLeaders, losesWrites, predict } from './quorum-model.ts';
+import type { Latencies } from './quorum-model.ts';
+
+const PROVE = Boolean(process.env['PROVE']);
+const LONG = { timeout: 120_000 };
+const HOURS: Record<string, number> = { off: 6, apart: 4, lost: 12 };
+
+/** Two to five sites of uneven size, some of them witnesses. Round trips need not obey the triangle inequality. */
+const topologies = fc
+  .record({
+    length: fc.constantFrom(2, 2, 3, 3, 3, 3, 4, 5),
+    sizes: fc.array(fc.tuple(fc.constantFrom(1, 1, 1, 2, 2, 3, 4), fc.constantFrom(0, 3, 4)), {
+      minLength: 5,
+      maxLength: 5,
+    }),
+    trips: fc.uniqueArray(fc.integer({ min: 5, max: 80 }), { minLength: 25, maxLength: 25 }),
+    data: fc.constantFrom('money', 'stock', 'merges'),
+  })
+  .map(({ length, sizes, trips, data }) => {
+    const sites = sizes.slice(0, length);
+    const roundTripsMs = sites.map((_, i) =>
+      sites.map((__, j) => (i === j ? 0 : trips[5 * Math.min(i, j) + Math.max(i, j)]!)),
+    );
+    return fileOf(Object.fromEntries(sites.map((site, i) => [`dc${i}`, site])), 0, {
+      roundTripsMs,
+      data,
+      hours: HOURS,
+    });
+  })
+  .filter(
+    ({ sites }) =>
+      sites.some(({ rate }) => rate > 0) && sites.reduce((n, site) => n + site.replicas, 0) > 2,
+  );
+
+const drawn = (numRuns: number, seed: number) =>
+  fc.sample(topologies, { numRuns, seed, unbiased: true }).map((file, i) => [i, file] as const);
+
+/** Raft has the most cases, so it gets more of the draws. */
+const LEVELS = [...DECISION_LEVELS, 'RAFT', 'RAFT', 'RAFT', 'SERIAL'] as const;
+const isNear = (ms: number | null, expected: number) =>
+  ms === expected || Math.abs(ms! - expected) <= 1.5;
+
+test.each(drawn(PROVE ? 200 : 4, 1))(
+  'quorum arithmetic predicts the grid of topology %i',
+  LONG,
+  (nth, file) => {
+    const level = LEVELS[nth % LEVELS.length]!;
+    // The model has no contention, so the keys are many.
+    const whole = planOf({ ...file, levels: [level], keys: 400 });
+    const { plan, cells, recommendation } = measured(whole, ['off', 'apart', 'lost'], nth + 1);
+    const { decision, columns, leaderSite } = plan;
+    const { cityHours, downHours, soleHolders } = recommendation.standings[0]!;
+    const cities = [...decision.sites.keys()].filter((i) => decision.sites[i]!.rate > 0);
+    const hours = decision.sites.map(() => 0);
+    expect(bestLeaders(decision)).toContain(leaderSite);
+    for (const [i, column] of columns.entries()) {
+      const { sites, recovery, destroyedWrites } = cells[0]![i]!;
+      const where = JSON.stringify([
+        level,
+        column.id,
+        file,
+        sites.map((site) => [site.readMs.p50, site.writeMs.p50]),
+      ]);
+      const fits = (one: Latencies) =>
+        cities.every(
+          (city) =>
+            isNear(sites[city]!.readMs.p50, one[city]![0]) &&
+            isNear(sites[city]!.writeMs.p50, one[city]![1]),
+        );
+      const predicted = predict(decision, level, column, leaderSite).find(fits)!;
+      expect(predicted, where).toBeDefined();
+      const canWrite = (site: number): boolean => predicted[site]![1] < Infinity;
+      for (const city of cities) {
+        const { readAvailability, writeAvailability } = sites[city]!;
+        expect([readAvailability, writeAvailability], where).toEqual(
+          predicted[city]!.map((ms) => Number(ms < Infinity)),
+        );
+        if (!canWrite(city))
+          hours[city]! +=
+            HOURS[column.kind]! / columns.filter(({ kind }) => kind === column.kind).length;
+      }
+      if (!recovery) continue;
+      const lost = column.sites[0]!;
+      const loses = losesWrites(decision, level, lost, leaderSite);
+      expect(soleHolders.includes(lost), where).toBe(loses);
+      expect([destroyedWrites > 0, recovery.rpoMs > 0], where).toEqual([loses, loses]);
+      expect(recovery.rtoMs < Infinity, where).toBe(
+        sites.every((_, site) => site === lost || canWrite(site)),
+      );
+    }
+    for (const city of cities) expect(cityHours[city]).toBeCloseTo(hours[city]!);
+    expect(downHours.value).toBeCloseTo(Math.max(...hours));
+  },
+);
+
+test.each(drawn(PROVE ? 12 : 1, 2))(
+  'renaming and reordering the sites of topology %i changes no advice',
+  LONG,
+  (_, file) => {
+    const advice = (given: DecisionFile) => {
+      const plan = planOf({ ...given, levels: ['RAFT', 'SERIAL'] });
+      const { chosen, standings } = measured(plan, [
+        'off',
+        'apart',
+        'slow',
+        'storm',
+      ]).recommendation;
+      return [
+        chosen?.level,
+        standings.map((one) => [one.struck, one.downHours.value.toFixed(6), one.writeP99]),
+      ];
+    };
+    const names = ['Pune', 'दिल्ली', 'eu-west-1', 'Zone A', 'Mumbai'];
+    const sites = file.sites.toReversed().map((site, i) => ({ ...site, id: names[i]! }));
+    const roundTripsMs = file.roundTripsMs!.toReversed().map((row) => row.toReversed());
+    expect(advice({ ...file, sites, roundTripsMs })).toEqual(advice(file));
+  },
+);
