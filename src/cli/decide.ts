@@ -40,7 +40,7 @@ import { isDecisionText, readDecisionFile, resolveDecision } from '../scenario-i
 import { withTable } from '../scenario-io/decision-file.ts';
 import { failed } from '../scenario-io/decision-notes.ts';
 import type { DecisionNote, Noted } from '../scenario-io/decision-notes.ts';
-import { readRoundTripTable } from '../scenario-io/round-trip-table.ts';
+import { readRoundTripTable, tableNotes } from '../scenario-io/round-trip-table.ts';
 import { decodeDecision, encodeDecision } from '../share/decision.ts';
 import { OVERRIDES, withOverrides } from './decide-overrides.ts';
 import { choice, integerOption, parsed, COMMON_OPTIONS } from './options.ts';
@@ -89,10 +89,9 @@ function fileOf(
   if (isDecisionText(text)) return sites ? failed('sites-of-file') : readDecisionFile(text);
   const table = readRoundTripTable(text);
   if (!table.ok) return table;
-  warnings.push(
-    ...table.value.skipped.map((name) => ({ kind: 'skipped' as const, parameters: { name } })),
-  );
-  return withTable(DEFAULT_DECISION, table.value, sites ?? table.value.names);
+  const chosen = sites ?? table.value.names;
+  warnings.push(...tableNotes(table.value, chosen));
+  return withTable(DEFAULT_DECISION, table.value, chosen);
 }
 
 async function cellsOf(plan: GridPlan, runs: number, text: DecideMessages): Promise<GridCells> {

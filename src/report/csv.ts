@@ -12,7 +12,8 @@ function cellText(cell: CsvCell): string {
   if (cell === null) return '';
   if (typeof cell === 'number') return String(cell);
   const text = FORMULA.test(cell) ? `'${cell}` : cell;
-  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  // Spreadsheets may also split at semicolons and tabs, which would make a formula of the end of `a;=1+1`.
+  return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
 /** Merges the runs' tables, adding a first column (`heading`) that names each row's run. A single table is unchanged. */

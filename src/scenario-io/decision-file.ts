@@ -14,6 +14,7 @@ import { readJson, TOO_LONG } from './json.ts';
 import { roundTripsAmong } from './round-trip-table.ts';
 import type { RoundTripTable } from './round-trip-table.ts';
 import { withResidency } from './residency.ts';
+import { jsonRows } from './table/json-rows.ts';
 import { greatCircleKm } from './warnings.ts';
 
 /**
@@ -38,9 +39,12 @@ export function estimatedRoundTrip(a: string, b: string): number | null {
   return km === null ? null : Math.max(1, tenths(km * ESTIMATE_MS));
 }
 
-/** True if the text looks like JSON, even malformed, rather than a pasted table. */
+/** True if the text is meant as a decision file, even a malformed one, rather than as a table. */
 export const isDecisionText = (text: string): boolean =>
-  text.trimStart().startsWith('{') || /"(?:kind|sites)" ?:/i.test(text);
+  /"kind"\s*:\s*"decision|"sites"\s*:\s*\[\s*\{|"(?:roundTripsMs|levels|hours|prices)"\s*:/i.test(
+    text,
+  ) ||
+  (/"(?:kind|sites|version)" ?:/i.test(text) && !jsonRows(text).ok);
 
 export function readDecisionFile(text: string): Noted<DecisionFile> {
   if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };

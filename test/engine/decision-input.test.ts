@@ -180,7 +180,8 @@ describe('parsing a table of round-trip times between sites', () => {
       .join('\n');
     expect(pasted(text, ['singapore', 'AP-SOUTH-1']).roundTripsMs[0]).toEqual([20, 30]);
     expect(() => pasted(text)).toThrow('50 data centres. Choose at most 16');
-    expect(() => pasted(text, ['Pune', 'Singapore'])).toThrow('no “Pune”');
+    expect(pasted(text, ['Pune', 'Singapore']).names).toEqual(['Central India', 'Singapore']);
+    expect(() => pasted(text, ['Kochi', 'Singapore'])).toThrow('no “Kochi”');
   });
 
   test('maps the names of India’s cloud regions to cities', () => {

@@ -145,6 +145,10 @@ it('CSV export preserves commas, quotes and newlines, and escapes spreadsheet fo
   ]);
 });
 
+it('CSV export quotes a cell that holds a semicolon or a tab', () => {
+  expect(csvOf([['b;=2*3', 'c\t@d', 'e f']])).toBe('\uFEFF"b;=2*3","c\t@d",e f\r\n');
+});
+
 it('image export converts CSS colours to a hex colour and a separate opacity', () => {
   expect(paintOf('rgb(21, 32, 42)')).toEqual({ colour: '#15202a', opacity: 1 });
   expect(paintOf('rgba(21, 32, 42, 0.5)')).toEqual({ colour: '#15202a', opacity: 0.5 });

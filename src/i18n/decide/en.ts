@@ -21,8 +21,10 @@ export const en = {
     within: (p: P<'name'>) => `Round trip within ${p.name}`,
     between: (p: P<'a' | 'b'>) => `Round trip ${p.a}–${p.b}`,
     paste: 'Paste a table of round trips, or edit below',
-    pasteHint: 'From a spreadsheet, CSV or Markdown',
+    pasteHint: 'From a spreadsheet, web page or JSON',
     tick: (p: { n: number }) => `The table has ${p.n} places. Tick your data centres.`,
+    search: 'Search by city or code',
+    matches: (p: { n: number; ticked: number }) => `${p.n} found · ${p.ticked} ticked in all`,
     open: 'Open a file',
     data: 'What the data is',
     kinds: { money: 'Money', stock: 'Stock', merges: 'Data that merges' },
@@ -279,7 +281,7 @@ export const en = {
   },
   notes: {
     'no-table': () =>
-      'No table of round trips was found. It needs the places’ names in its first row and first column.',
+      'No table of round trips was found. It needs the places’ names in its first row and first column, or two places and a time on each line.',
     'nameless-row': (p: P<'line' | 'text'>) =>
       `Line ${p.line}: the row with “${p.text}” has no name. Name its data centre, or delete the row.`,
     'corner-or-site': (p: P<'line' | 'name'>) =>
@@ -292,6 +294,36 @@ export const en = {
       `Line ${p.line}, ${p.from}–${p.to}: the comma in “${p.text}” could mark decimals or thousands. Write it with a point.`,
     'cell-twice': (p: P<'line' | 'from' | 'to' | 'text'>) =>
       `Line ${p.line}, ${p.from}–${p.to}: “${p.text}” differs from an earlier cell for the same pair.`,
+    'name-mismatch': (p: P<'line' | 'a' | 'b'>) =>
+      `Line ${p.line}: the row “${p.a}” has no column, and the column “${p.b}” has no row. If they are one data centre, spell them alike; if not, give each a row and a column.`,
+    'similar-names': (p: P<'line' | 'a' | 'b'>) =>
+      `Line ${p.line}: are “${p.a}” and “${p.b}” one data centre? If so, spell them alike. If not, give their round trip in both directions.`,
+    'ambiguous-site': (p: P<'name' | 'names'>) =>
+      `“${p.name}” fits several places in the table: ${p.names}. Give the code or the whole name.`,
+    'no-pair': (p: P<'line' | 'text'>) =>
+      `Line ${p.line}: the row with “${p.text}” does not name two data centres. Name both, or delete the row.`,
+    'row-length': (p: P<'line' | 'from' | 'of' | 'n'>) =>
+      `Line ${p.line}, ${p.from}: the row needs ${p.of} times and has ${p.n}. Copying drops empty cells, so write “-” for each time that was not measured.`,
+    'which-column': (p: P<'line'>) =>
+      `Line ${p.line}: which column holds the round trip? Give one column the heading “RTT”.`,
+    'which-table': (p: P<'names'>) =>
+      `The file has several tables: ${p.names}. Keep only the one with the round trips.`,
+    'which-direction': (p: P<'line'>) =>
+      `The times from line ${p.line} on are called both “one-way” and “round trip”. Keep only the right word in the title, headings and footnotes.`,
+    'field-twice': (p: P<'line' | 'name'>) =>
+      `Line ${p.line}: “${p.name}” is given twice, with different values.`,
+    'too-many-places': (p: P<'limit'>) =>
+      `The table names more than ${p.limit} places. Keep only the rows and columns that you need.`,
+    'same-site': (p: P<'a' | 'b'>) => `“${p.a}” and “${p.b}” are read as one data centre.`,
+    'column-used': (p: P<'heading'>) => `Of the table’s several measures, “${p.heading}” is used.`,
+    'one-way': (p: P<'from' | 'to' | 'text' | 'ms'>) =>
+      `One-way times are doubled: ${p.from}–${p.to}, “${p.text}”, is a round trip of ${p.ms} ms.`,
+    'cell-bound': (p: P<'from' | 'to' | 'text' | 'ms'>) =>
+      `An upper bound is taken as the time: ${p.from}–${p.to}, “${p.text}”, counts as ${p.ms} ms.`,
+    'cell-range': (p: P<'from' | 'to' | 'text' | 'ms'>) =>
+      `The middle of a range is used: ${p.from}–${p.to}, “${p.text}”, counts as ${p.ms} ms.`,
+    'cell-summary': (p: P<'from' | 'to' | 'text' | 'ms'>) =>
+      `Of several times in a cell, the average or median is used: ${p.from}–${p.to}, “${p.text}”, counts as ${p.ms} ms.`,
     'unknown-site': (p: P<'name' | 'names'>) => `The table has no “${p.name}”. It has: ${p.names}.`,
     'too-many-sites': (p: P<'n' | 'limit'>) =>
       `That is ${p.n} data centres. Choose at most ${p.limit}.`,

@@ -18,8 +18,10 @@ export const hiLatn: DecideMessages = {
     within: (p) => `${p.name} ke andar ka round trip`,
     between: (p) => `${p.a}–${p.b} ka round trip`,
     paste: 'Round trips ki table paste kijiye, ya neeche bhariye',
-    pasteHint: 'Spreadsheet, CSV ya Markdown se',
+    pasteHint: 'Spreadsheet, web page ya JSON se',
     tick: (p) => `Table mein ${p.n} jagah hain. Apne data centres tick kijiye.`,
+    search: 'Shehar ya code se khojiye',
+    matches: (p) => `${p.n} mile · kul ${p.ticked} chune`,
     open: 'File kholiye',
     data: 'Data kis tarah ka hai',
     kinds: { money: 'Paisa', stock: 'Stock', merges: 'Merge hone wala data' },
@@ -276,7 +278,7 @@ export const hiLatn: DecideMessages = {
   },
   notes: {
     'no-table': () =>
-      'Round trips ki table nahi mili. Pehli row aur pehle column mein jagahon ke naam hone chahiye.',
+      'Round trips ki table nahi mili. Pehli row aur pehle column mein jagahon ke naam hone chahiye, ya har line mein do jagah aur unka time.',
     'nameless-row': (p) =>
       `Line ${p.line}: “${p.text}” wali row ka koi naam nahi hai. Uske data centre ka naam likhiye, ya row hata dijiye.`,
     'corner-or-site': (p) =>
@@ -289,6 +291,36 @@ export const hiLatn: DecideMessages = {
       `Line ${p.line}, ${p.from}–${p.to}: “${p.text}” ka comma decimal ka bhi ho sakta hai, hazaar ka bhi. Point laga kar likhiye.`,
     'cell-twice': (p) =>
       `Line ${p.line}, ${p.from}–${p.to}: “${p.text}” isi jodi ke pichhle cell se alag hai.`,
+    'name-mismatch': (p) =>
+      `Line ${p.line}: row “${p.a}” ka column nahi hai, aur column “${p.b}” ki row nahi hai. Agar dono ek hi data centre hain toh naam ek jaisa likhiye; warna dono ko apni row aur column dijiye.`,
+    'similar-names': (p) =>
+      `Line ${p.line}: kya “${p.a}” aur “${p.b}” ek hi data centre hain? Haan, toh naam ek jaisa likhiye. Nahi, toh dono taraf se unka round trip dijiye.`,
+    'ambiguous-site': (p) =>
+      `“${p.name}” table ki kai jagahon se milta hai: ${p.names}. Code ya poora naam dijiye.`,
+    'no-pair': (p) =>
+      `Line ${p.line}: “${p.text}” wali row mein do data centres ke naam nahi hain. Dono naam likhiye, ya row hata dijiye.`,
+    'row-length': (p) =>
+      `Line ${p.line}, ${p.from}: row mein ${p.of} values chahiye, mili ${p.n}. Copy karne par khaali cells chhoot jaate hain, isliye jo naapa nahi gaya wahan “-” likhiye.`,
+    'which-column': (p) =>
+      `Line ${p.line}: round trip kis column mein hai? Ek column ki heading “RTT” rakhiye.`,
+    'which-table': (p) => `File mein kai tables hain: ${p.names}. Sirf round trips wali rakhiye.`,
+    'which-direction': (p) =>
+      `Line ${p.line} se aage ki values ko “one-way” bhi kaha gaya hai aur “round trip” bhi. Title, heading aur footnote mein sirf sahi shabd rakhiye.`,
+    'field-twice': (p) =>
+      `Line ${p.line}: “${p.name}” do baar diya gaya hai, alag-alag value ke saath.`,
+    'too-many-places': (p) =>
+      `Table mein ${p.limit} se zyada jagah hain. Sirf kaam ki rows aur columns rakhiye.`,
+    'same-site': (p) => `“${p.a}” aur “${p.b}” ko ek hi data centre maana gaya.`,
+    'column-used': (p) =>
+      `Table mein kai tarah ke numbers hain; unmein se “${p.heading}” liya gaya.`,
+    'one-way': (p) =>
+      `One-way time ko double kiya gaya: ${p.from}–${p.to} ke “${p.text}” ka round trip ${p.ms} ms hai.`,
+    'cell-bound': (p) =>
+      `Jahan sirf upper limit di hai, wahi li gayi: ${p.from}–${p.to} ke “${p.text}” ko ${p.ms} ms maana gaya.`,
+    'cell-range': (p) =>
+      `Range ke beech ki value li gayi: ${p.from}–${p.to} ke “${p.text}” ko ${p.ms} ms maana gaya.`,
+    'cell-summary': (p) =>
+      `Cell ki kai values mein se average ya median liya gaya: ${p.from}–${p.to} ke “${p.text}” ko ${p.ms} ms maana gaya.`,
     'unknown-site': (p) => `Table mein “${p.name}” nahi hai. Yeh naam hain: ${p.names}.`,
     'too-many-sites': (p) => `Yeh ${p.n} data centres hain. Zyada se zyada ${p.limit} chuniye.`,
     'too-few-sites': () => 'Kam se kam do data centres chahiye.',

@@ -17,7 +17,9 @@ export {
   estimatedRoundTrip,
   resolveDecision,
 } from '../../scenario-io/decision-file.ts';
-export { roundTripIn } from '../../scenario-io/round-trip-table.ts';
+export { tableNotes } from '../../scenario-io/round-trip-table.ts';
+export { roundTripIn } from '../../scenario-io/table/cell.ts';
+export { searchSites } from '../../scenario-io/table/sites.ts';
 export { encodeDecision } from '../../share/decision.ts';
 
 /** A pasted table with up to this many sites is imported whole; otherwise the user picks the sites. */

@@ -6,11 +6,7 @@ import { LOCAL_ROUND_TRIP_MS, TROUBLES } from '../../../engine/internal.ts';
 import type { DecisionFile, DecisionSite } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { decisionLevelName, siteName } from '../../../report/decision/text.ts';
-import {
-  TAKEN_WHOLE,
-  estimatedRoundTrip,
-  roundTripIn,
-} from '../../../store/jobs/decision-draft.ts';
+import { estimatedRoundTrip, roundTripIn } from '../../../store/jobs/decision-draft.ts';
 import { shownRoundTrip } from '../../../store/jobs/decision-draft.ts';
 import type { Draft } from '../../../store/jobs/decision-draft.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
@@ -18,6 +14,7 @@ import { Checkbox, Radio } from '../../base/inputs.tsx';
 import { draft } from './jobs.ts';
 import { DecisionField } from './number-field.tsx';
 import { Residency } from './residency.tsx';
+import { TableImport } from './table-import.tsx';
 
 interface Props {
   readonly text: DecideMessages;
@@ -34,7 +31,7 @@ export function Answers(
   const { answers: says } = text;
   return (
     <>
-      <Paste {...props} />
+      <TableImport {...props} />
       <Sites text={text} file={file} />
       <RoundTrips text={text} file={file} />
       <fieldset className="decide-kinds">
@@ -61,57 +58,6 @@ export function Answers(
       <Residency text={text} file={file} />
       <More text={text} file={file} keys={props.keys} />
     </>
-  );
-}
-
-function Paste({ text, table, ticked }: Props & Pick<Draft, 'table' | 'ticked'>) {
-  const { answers: says } = text;
-  return (
-    <div className="decide-paste">
-      <label>
-        <b>{says.paste}</b>
-        <textarea
-          rows={2}
-          wrap="off"
-          spellCheck={false}
-          placeholder={says.pasteHint}
-          onChange={({ target }) =>
-            target.value.trim() === '' ? draft.edit({}) : draft.read(target.value)
-          }
-          // If the field already holds a table, select it so that the pasted text replaces it.
-          onPaste={({ currentTarget }) =>
-            currentTarget.value.includes('\n') && currentTarget.select()
-          }
-        />
-      </label>
-      <label className="file link">
-        {says.open}
-        <input
-          type="file"
-          className="sr-only"
-          onChange={({ target }) => {
-            const [chosen] = target.files ?? [];
-            if (chosen) void draft.readFile(chosen).finally(() => (target.value = ''));
-          }}
-        />
-      </label>
-      {table && table.names.length > TAKEN_WHOLE && (
-        <fieldset>
-          <legend>{says.tick({ n: table.names.length })}</legend>
-          <div className="decide-ticks">
-            {table.names.slice(0, 500).map((name) => (
-              <Checkbox
-                key={name}
-                checked={ticked.includes(name)}
-                onChange={() => draft.tick(toggled(table.names, ticked, name))}
-              >
-                {name}
-              </Checkbox>
-            ))}
-          </div>
-        </fieldset>
-      )}
-    </div>
   );
 }
 

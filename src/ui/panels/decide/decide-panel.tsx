@@ -17,7 +17,7 @@ import { basisOf, subtitleOf } from '../../../report/decision/text.ts';
 import { recommendationText, stepNotes } from '../../../report/decision/verdict.ts';
 import type { WordedNote, MeasuredGrid } from '../../../report/decision/text.ts';
 import { bullets, table } from '../../../report/report.ts';
-import { decisionText, encodeDecision } from '../../../store/jobs/decision-draft.ts';
+import { decisionText, encodeDecision, tableNotes } from '../../../store/jobs/decision-draft.ts';
 import { loadKeyOf } from '../../../store/jobs/decision-runs.ts';
 import { PAGES } from '../../../store/state/destinations.ts';
 import { useShell } from '../../base/context.ts';
@@ -67,10 +67,8 @@ function Decide(props: {
   const { file: typed, table: pasted, ticked, problem: unread } = useStore(draft.store);
   const { file, resolved, problem, plan, outcome } = useDecisionGrid(typed, unread);
   const { cells, done, status } = useStore(gridRuns.store);
-  const warnings: WordedNote[] = [
-    ...(pasted?.skipped ?? []).map((name) => ({ kind: 'skipped' as const, parameters: { name } })),
-    ...(resolved.ok ? resolved.value.warnings : []),
-  ];
+  const imported = useMemo(() => (pasted ? tableNotes(pasted, ticked) : []), [pasted, ticked]);
+  const warnings: WordedNote[] = [...imported, ...(resolved.ok ? resolved.value.warnings : [])];
   const notices = (
     <>
       {problem && (

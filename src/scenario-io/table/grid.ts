@@ -1,0 +1,152 @@
+/** Reads a matrix, whole or a triangle, with the sites' names in its first row and column. */
+import { cityNamed, foldedName } from '../../engine/internal.ts';
+import { failed } from '../decision-notes.ts';
+import type { Noted } from '../decision-notes.ts';
+import { WITHIN_SITE_MS, isName, isTime, roundTripIn, scaleOf } from './cell.ts';
+import type { Scale } from './cell.ts';
+import { MAX_PLACES, isSummary } from './entries.ts';
+import type { Entries, Entry, Row } from './entries.ts';
+import { tagsOf } from './places.ts';
+
+interface Block {
+  readonly head: readonly string[];
+  readonly captions: readonly string[];
+  readonly rows: Row[];
+}
+
+/** A column's name, without a remark such as "(one-way)" or "(s)". */
+const columnName = (cell: string): string =>
+  cell
+    .replace(/(?<=.) [([](?:(?:one[- ]way|rtt)(?:,? ms)?|[µμ]?s)[)\]]$/i, '')
+    .replace(/^to /i, '');
+
+/** Groups the rows under their headers, since the text may hold several tables. */
+function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
+  const known = new Set([...labels].flatMap((name) => [foldedName(name), ...tagsOf(name).all]));
+  const isLabel = (name: string): boolean =>
+    known.has(foldedName(name)) || tagsOf(name).all.some((tag) => known.has(tag));
+  const blocks: Block[] = [];
+  let captions: string[] = [];
+  let columns = new Set<string>();
+  for (const [i, row] of rows.entries()) {
+    const { cells } = row;
+    const block = blocks.at(-1);
+    const [first, ...others] = cells.filter(isName);
+    const hasTime = cells.some(isTime);
+    const namesRows = !hasTime && others.slice(0, MAX_PLACES).map(columnName).some(isLabel);
+    if (block && (hasTime || (first && columns.has(foldedName(first)) && !namesRows))) {
+      block.rows.push(row);
+      continue;
+    }
+    if (first === undefined) continue;
+    captions.push([first, ...others].join(', '));
+    const below = rows.slice(i + 1, i + 50);
+    // A header that shares no name with the rows is known only by standing directly above them.
+    const next = below.find((one) => one.cells.some(isName))?.cells ?? [];
+    const isOnTop =
+      !block && others.length > 0 && next.filter(isTime).length > (cells[0] === '' ? 0 : 1);
+    const isOfOneRow = labels.size === 1 && (others.length > 0 || cells[0] === '');
+    if (hasTime || !(namesRows || isOnTop || isOfOneRow)) continue;
+    // If the header row is shorter than the rows below it, it was probably pasted without its empty top-left cell.
+    const isShort = below.some((one) => one.cells.length > cells.length);
+    const head = (isShort && isLabel(cells[0]!) ? ['', ...cells] : cells).map(columnName);
+    columns = new Set(head.slice(1).map(foldedName));
+    blocks.push({ head, captions, rows: [] });
+    captions = [];
+  }
+  return { blocks, footnotes: captions };
+}
+
+const filled = ({ cells }: Row): readonly string[] =>
+  cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
+
+/**
+ * Repairs the header of a triangular round-trip table whose empty top-left cell was lost in pasting. Returns any
+ * captions found in top-left cells, so that the caller does not read them as site names.
+ */
+function restoreCorners(rows: Row[]): Noted<string[]> {
+  const corners: string[] = [];
+  const timed = rows.filter(({ cells }) => cells.some(isTime));
+  let next = 0;
+  for (const [i, row] of rows.entries()) {
+    if (row === timed[next]) {
+      next++;
+      continue;
+    }
+    const [corner = '', ...columns] = filled(row);
+    const below = timed.slice(next, next + columns.length + 1).map(filled);
+    const diagonal = columns.map((name, k) => {
+      const cells = below[k] ?? [];
+      const isInShape = cells.length === k + 2 && foldedName(cells[0]!) === foldedName(name);
+      return isInShape ? Number(roundTripIn(cells.at(-1)!)) : 0;
+    });
+    if (!isName(corner) || columns.length === 0 || !diagonal.every((ms) => ms > 0)) continue;
+    const [further = '', ...times] = below[columns.length] ?? [];
+    const goesOn = times.length > columns.length && !isSummary(further);
+    if (goesOn || cityNamed(corner)) rows[i] = { ...row, cells: ['', ...row.cells] };
+    else if (scaleOf([corner]).unit) continue;
+    else if (diagonal.every((ms) => ms <= WITHIN_SITE_MS)) corners.push(corner);
+    else return failed('corner-or-site', { line: row.line, name: corner });
+  }
+  return { ok: true, value: corners };
+}
+
+export function readGrid(written: readonly Row[]): Noted<Entries> {
+  const rows = [...written];
+  const labels = new Set(
+    rows.flatMap(({ cells }) => (cells.some(isTime) ? (cells.find(isName) ?? '') : [])),
+  );
+  if (labels.size > MAX_PLACES) return failed('too-many-places', { limit: MAX_PLACES });
+  const corners = restoreCorners(rows);
+  if (!corners.ok) return corners;
+  const folded = new Set([...labels].map(foldedName));
+  const entries: Entry[] = [];
+  const [timed, ofRows] = [new Set<string>(), new Set<string>()];
+  const skipped = new Set(corners.value);
+  const isSite = (name: string): boolean => {
+    if (isSummary(name)) skipped.add(name);
+    return !isSummary(name);
+  };
+  const { blocks, footnotes } = blocksOf(rows, labels);
+  let scale: Scale = scaleOf(footnotes);
+  const { unit = 'ms' } = scale;
+  for (const block of blocks) {
+    const { head, captions } = block;
+    scale = {
+      ...scale,
+      unit,
+      ...scaleOf(block === blocks.at(-1) ? [...footnotes, ...captions] : captions),
+    };
+    for (const row of block.rows) {
+      const { cells } = row;
+      const at = cells.findIndex(isName);
+      if (at < 0) return failed('nameless-row', { line: row.line, text: cells.find(isTime)! });
+      const from = cells[at]!;
+      if (!isSite(from)) continue;
+      ofRows.add(from);
+      for (const [column, text] of cells.entries()) {
+        const to = head[column] ?? '';
+        // Skip the row's name, empty cells, and extra cells to the left of the name, such as a row number.
+        if (column === at || text === '' || (column < at && !folded.has(foldedName(to)))) continue;
+        if (to === '' && isTime(text)) return failed('long-row', { line: row.line, from, text });
+        if (to === '' || !isSite(to)) continue;
+        if (isTime(text)) timed.add(to);
+        entries.push({ from, to, text, at: row.positions?.[column] ?? row, scale });
+      }
+    }
+  }
+  if (timed.size === 0) return failed('no-table');
+  // A column without times is one of remarks, unless it has the name of a row or of a known place.
+  const headings = new Set(blocks.flatMap(({ head }) => head).filter(Boolean));
+  const used = new Set(entries.flatMap(({ to, text }) => (isName(text) ? [to] : [])));
+  const columns = [...headings].filter(
+    (name) =>
+      timed.has(name) ||
+      (folded.has(foldedName(name)) && !isSummary(name)) ||
+      (used.has(name) && tagsOf(name).isKnown),
+  );
+  return {
+    ok: true,
+    value: { entries, rows: [...ofRows], columns, isGrid: true, skipped: [...skipped], notes: [] },
+  };
+}

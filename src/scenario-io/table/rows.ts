@@ -1,0 +1,117 @@
+/** Splits a table's text into rows of cells, whatever separates them. */
+import { dsvFormat } from 'd3-dsv';
+import type { Noted } from '../decision-notes.ts';
+import { isName, isTime } from './cell.ts';
+import type { Row } from './entries.ts';
+import { ARROW, pairIn } from './pairs.ts';
+import { isLoneTime, unstacked } from './stacked.ts';
+
+const SIDES = ['start', 'end'] as const;
+const LONGEST_SENTENCE = 200;
+
+/** Cleans a table cell: normalises spaces, and removes Markdown emphasis and a trailing "(ms)". */
+export const tidied = (cell: string): string =>
+  cell
+    .normalize('NFC')
+    .replace(/[\s\p{Cc}\u200b]+/gu, ' ')
+    .trim()
+    .replace(/^(\*\*|__|`)(.+)\1$/, '$2')
+    .replace(/(?<=.) ?[([]ms[)\]]$/i, '');
+
+function delimited(text: string, delimiter: string): Row[] {
+  let line = 1;
+  return dsvFormat(delimiter).parseRows(text, (cells) => {
+    const row = { cells: cells.map(tidied), line };
+    line += cells.join('').split('\n').length;
+    return row;
+  });
+}
+
+const split = (text: string, between: RegExp): Row[] =>
+  text.split('\n').map((line, i) => ({
+    cells: line
+      .trim()
+      .replace(/^\|/, '')
+      .split(between)
+      .map((cell) => tidied(cell.replaceAll('\\|', '|'))),
+    line: i + 1,
+  }));
+
+/**
+ * Parses a table whose columns are separated by two or more spaces. Empty cells are detected by alignment with the
+ * header.
+ */
+function linedUp(text: string): Row[] {
+  const rows = text.split('\n').map((line, i) => {
+    const spans = [...line.matchAll(/\S+(?: \S+)*/g)].map(({ 0: cell, index: start }) => ({
+      cell: tidied(cell),
+      start,
+      end: start + cell.length,
+    }));
+    return { spans, cells: spans.map(({ cell }) => cell), line: i + 1 };
+  });
+  let head: (typeof rows)[number] | undefined;
+  /** Two maps from a character offset to a column: one for where header cells start, one for where they end. */
+  let edges: Map<number, number>[] = [];
+  for (const row of rows) {
+    const [name, ...values] = row.spans;
+    if (!name || !isName(name.cell)) continue;
+    if (!row.cells.some(isTime)) {
+      if (!values.some(({ cell }) => isName(cell))) continue;
+      head = row;
+      edges = SIDES.map((side) => new Map(row.spans.map((span, at) => [span[side], at])));
+    } else if (head) {
+      const corner = head.spans[0]!.start < name.end ? 0 : 1;
+      if (corner && head.cells[0] !== '') head.cells.unshift('');
+      const columns = SIDES.map((side, i) =>
+        values.map((span) => (edges[i]!.get(span[side]) ?? -1) + corner),
+      ).find((all) => all.every((column) => column > 0));
+      if (!columns || values.length + 1 >= head.cells.length) continue;
+      const cells = new Map(columns.map((column, i) => [column, values[i]!.cell]));
+      row.cells = Array.from({ length: columns.at(-1)! + 1 }, (_, at) => cells.get(at) ?? '');
+      row.cells[0] = name.cell;
+    }
+  }
+  return rows;
+}
+
+/** Splits a line such as `- Mumbai to Delhi: 28 ms` into its pair and its time. Any other line stays whole. */
+function sentenceCells(line: string): string[] {
+  const text = tidied(line.replaceAll('**', '')).replace(/^(?:[-*•]|\d+[.)]) /, '');
+  if (text.length > LONGEST_SENTENCE || /[\t|;"]/.test(line.trim())) return [text];
+  const isMarked = /[:=](?!>)/.test(text);
+  for (const { 0: gap, index } of text.matchAll(isMarked ? /[:=](?!>)/g : / (?:[-–—] |is )?/g)) {
+    const [pair, time] = [text.slice(0, index).trim(), text.slice(index + gap.length).trim()];
+    if (!isTime(time) || !pairIn(pair) || /,(?! ?\p{L})/u.test(pair)) continue;
+    // Without a colon, this could also be a row of a grid or of several statistics.
+    const isSentence =
+      (ARROW.test(pair) || / (?:to|[-–—]) /.test(pair)) && !/ [\d.]+(?: ?ms)?$/.test(pair);
+    if (isMarked || isSentence) return [pair, time];
+  }
+  return [text];
+}
+
+function bestBy(ways: readonly Row[][], test: (row: Row) => boolean) {
+  const scored = ways.map((rows) => ({ rows, score: rows.filter(test).length }));
+  return scored.sort((a, b) => b.score - a.score)[0]!;
+}
+
+const isTimed = ({ cells }: Row): boolean => cells.some(isName) && cells.some(isTime);
+
+/** Splits the text in the way that yields the most rows of a name and times. */
+export function rowsOf(text: string): Noted<Row[]> {
+  const sentences = text
+    .split('\n')
+    .map((line, i) => ({ cells: sentenceCells(line), line: i + 1 }));
+  const ways = [
+    ...['\t', ';', ','].flatMap((mark) => (text.includes(mark) ? [delimited(text, mark)] : [])),
+    ...(/[|│]/.test(text) ? [split(text, /(?<!\\)[|│]/)] : []),
+  ];
+  const best = bestBy([sentences, ...ways], isTimed);
+  const stacked = bestBy([...ways, split(text, / {2,}/), delimited(text, '\t')], isLoneTime);
+  if (stacked.score > best.score + 1) return unstacked(stacked.rows);
+  if (best.score > 0 && best.rows !== sentences) return { ok: true, value: best.rows };
+  const spaced = [sentences, linedUp(text), split(text, / +(?!m?s\b)/)];
+  // Split at every space, a title with a year in it would count as one more row than the sentences have.
+  return { ok: true, value: best.score > 1 ? sentences : bestBy(spaced, isTimed).rows };
+}

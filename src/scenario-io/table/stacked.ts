@@ -1,0 +1,86 @@
+/** Restores a table that was copied from a web page, where the browser put each cell on a line of its own. */
+import { failed } from '../decision-notes.ts';
+import type { Noted } from '../decision-notes.ts';
+import { isName, isTime } from './cell.ts';
+import { MAX_PLACES } from './entries.ts';
+import type { Row } from './entries.ts';
+import { agree, tagsOf } from './places.ts';
+
+interface Cell {
+  text: string;
+  readonly line: number;
+}
+
+/** The most lines that one name takes, as in a city above its region's code. */
+const NAME_LINES = 2;
+
+export function isLoneTime({ cells }: Row): boolean {
+  const [first = '', second] = cells.filter(Boolean);
+  return second === undefined && isTime(first);
+}
+
+const rowOf = (cells: readonly Cell[]): Row => ({
+  cells: cells.map(({ text }) => text),
+  line: cells[0]!.line,
+  positions: cells,
+});
+
+const joined = ([first, second]: readonly Cell[]): Cell =>
+  second ? { ...first!, text: `${first!.text} ${second.text}` } : first!;
+
+/** Groups the cells into runs of names, each with the values that follow it. */
+function runsOf(rows: readonly Row[]) {
+  const runs: { names: Cell[]; values: Cell[] }[] = [{ names: [], values: [] }];
+  for (const { cells, line } of rows) {
+    for (const text of cells.filter(Boolean)) {
+      const { names, values } = runs.at(-1)!;
+      const last = values.at(-1);
+      if (last && /^[mµμ]?s$/.test(text)) last.text += text;
+      else if (!isName(text)) values.push({ text, line });
+      else if (last) runs.push({ names: [{ text, line }], values: [] });
+      else names.push({ text, line });
+    }
+  }
+  return runs;
+}
+
+export function unstacked(rows: readonly Row[]): Noted<Row[]> {
+  const runs = runsOf(rows);
+  const below = runs.at(-1)!.values.length === 0 ? runs.pop()!.names : [];
+  const [first, second] = runs;
+  if (!first || first.names.length === 0) return failed('no-table');
+  const above = first.names.splice(0, first.names.length - (second?.names.length ?? 1));
+  const captions = (cells: readonly Cell[]): Row[] => cells.map((cell) => rowOf([cell]));
+  if (runs.length > 2 && runs.every(({ values }) => values.length === 1)) {
+    const pairs = runs.map(({ names, values }) => rowOf([...names, ...values]));
+    return { ok: true, value: [...captions(above), ...pairs, ...captions(below)] };
+  }
+  if (Math.max(runs.length, above.length / NAME_LINES) > MAX_PLACES)
+    return failed('too-many-places', { limit: MAX_PLACES });
+  const labels = runs.map(({ names }) => joined(names.slice(-NAME_LINES)));
+  const tags = labels.map(({ text }) => tagsOf(text));
+  const rowNamed = ({ text }: Cell): number => {
+    const own = tagsOf(text);
+    return tags.findIndex((label) => agree(label, own));
+  };
+  const width = Math.max(...runs.map(({ values }) => values.length));
+  const named = above.findIndex((cell) => rowNamed(cell) >= 0);
+  const start = Math.max(0, Math.min(named < 0 ? Infinity : named, above.length - width));
+  const heads = above.splice(start);
+  const size =
+    first.names.length === NAME_LINES && heads.length >= NAME_LINES * width ? NAME_LINES : 1;
+  const columns = heads.flatMap((_, at) => (at % size ? [] : [joined(heads.slice(at, at + size))]));
+  if (columns.length === 0) return failed('no-table');
+  // Empty cells leave no trace. Only an empty diagonal, which shortens every row by one, can be put back.
+  const diagonal = columns.length === width + 1 ? columns.map(rowNamed) : [];
+  const grid = [rowOf([{ ...columns[0]!, text: '' }, ...columns])];
+  for (const [i, { values }] of runs.entries()) {
+    const { text: from, line } = labels[i]!;
+    const n = values.length;
+    if (diagonal.includes(i)) values.splice(diagonal.indexOf(i), 0, { text: '', line });
+    if (values.length !== columns.length)
+      return failed('row-length', { line, from, n, of: columns.length });
+    grid.push(rowOf([labels[i]!, ...values]));
+  }
+  return { ok: true, value: [...captions(above), ...grid, ...captions(below)] };
+}

@@ -1,0 +1,207 @@
+import { describe, expect, test } from 'vitest';
+import { en } from '../../src/i18n/decide/en.ts';
+import { en as problems } from '../../src/i18n/problems/en.ts';
+import { decisionProblemText } from '../../src/report/decision/text.ts';
+import { isDecisionText } from '../../src/scenario-io/decision-file.ts';
+import type { Noted } from '../../src/scenario-io/decision-notes.ts';
+import { readRoundTripTable, roundTripsAmong } from '../../src/scenario-io/round-trip-table.ts';
+import { roundTripIn } from '../../src/scenario-io/table/cell.ts';
+import { searchSites } from '../../src/scenario-io/table/sites.ts';
+
+function valueOf<T>(result: Noted<T>): T {
+  if (result.ok) return result.value;
+  throw new Error(decisionProblemText(en, problems, result.problem));
+}
+
+function read(text: string, sites?: readonly string[]) {
+  expect(isDecisionText(text)).toBe(false);
+  const table = valueOf(readRoundTripTable(text));
+  const { names, matrix, notes } = valueOf(roundTripsAmong(table, sites ?? table.names));
+  const times = matrix.flatMap((row, i) =>
+    row.flatMap((ms, j) => (j > i ? [ms ?? matrix[j]![i]] : [])),
+  );
+  return { places: table.names.length, names, times, notes: notes.map(({ kind }) => kind) };
+}
+
+const SITES = ['Pune', 'Kolkata', 'Tokyo'];
+const EXPECTED = { places: 3, times: [36, 120, 95.5] };
+const GRID = ',Pune,Kolkata,Tokyo\nPune,1,36,120\nKolkata,36,1,95.5\nTokyo,120,95.5,1';
+const HALVES = ',Pune,Kolkata,Tokyo\nPune,0,18,60\nKolkata,18,0,47.75\nTokyo,60,47.75,0';
+const PAIRS = 'Pune,Kolkata,36\nPune,Tokyo,120\nKolkata,Tokyo,95.5';
+const pairs = (line: string): string => PAIRS.replace(/(.+),(.+),(.+)/g, line);
+const STACKED = GRID.replace(/,([\d.]+)/g, '\n$1ms');
+
+const FORMS: readonly (readonly [form: string, csv: string, ...notes: string[]])[] = [
+  ['a grid', GRID],
+  ['a grid with former names', GRID.replace('Kolkata', 'Calcutta'), 'same-site'],
+  [
+    'a grid with codes above cities',
+    GRID.replace(/.*/, ',centralindia,CCU,ap-northeast-1'),
+    'same-site',
+    'same-site',
+    'same-site',
+  ],
+  ['a grid with longer names in its rows', GRID.replace(/^(\w)\w+/gm, '$& (dc-$1)')],
+  ['a grid with two columns of labels', `City,Owner${GRID.replace(/^\w+/gm, '$&,ops')}`],
+  ['one-way times, by the corner', `one way ms${HALVES}`, 'one-way'],
+  ['one-way times, by the title', `Delay (RTT/2)\n${HALVES}`, 'one-way'],
+  ['one-way times, by a footnote', `${HALVES}\nAll times are one-way`, 'one-way'],
+  ['round trips that are said not to be one-way', `RTT (not one-way)${GRID}`],
+  ['approximate times', GRID.replace(/,(?=\d\d)/g, ',~').replace(/,1\b/g, ',<1'), 'cell-bound'],
+  ['ping summaries', GRID.replace(/[\d.]+/g, '0.5/$&/200/0.4'), 'cell-summary'],
+  ['percentiles', `p50/p95/p99${GRID.replace(/[\d.]+/g, '$&/150/200')}`, 'cell-summary'],
+  ['pairs', `src,dst,latency\n${PAIRS}`],
+  ['pairs without a header', PAIRS],
+  ['pairs with an alias', PAIRS.replace('Kolkata', 'Calcutta'), 'same-site'],
+  [
+    'pairs with statistics',
+    `probe,min,avg,max,to,from\n${pairs('icmp,9,$3,300,$2,$1')}`,
+    'column-used',
+  ],
+  [
+    'pairs, one-way in µs',
+    'a,b,one_way_us\nPune,Kolkata,18000\nPune,Tokyo,60000\nKolkata,Tokyo,47750',
+    'one-way',
+  ],
+  ['pairs in one cell', `Link,Ping,Remark\n${pairs('$1 <-> $2,$3 ms,leased')}`],
+  ['hyphenated pairs', pairs('$1-$2,$3')],
+  ['a copied web page', `From / To${STACKED}`],
+  ['a copied web page with an empty diagonal', STACKED.replaceAll('\n1ms', '')],
+  ['one cell on each line', `Region${GRID.replaceAll(',', '\n')}`],
+];
+
+const SAVED: Readonly<Record<string, (csv: string) => string>> = {
+  unchanged: (csv) => csv,
+  tabs: (csv) => csv.replaceAll(',', '\t'),
+  'decimal commas': (csv) => csv.replaceAll(',', ';').replaceAll('.', ','),
+  quoted: (csv) => csv.replace(/[^,\n]+/g, '"$&"'),
+  Windows: (csv) => `\uFEFF${csv.replaceAll('\n', '\r\n')}\r\n`,
+  'empty rows and columns': (csv) => csv.replace(/.+/g, ',$&,,\n,,,'),
+  'title and footer': (csv) => `Network survey 2025\n\n${csv}\n\nMeasured by the platform team`,
+  'spaces around cells': (csv) => csv.replaceAll(',', ' ,\u00a0'),
+  Markdown: (csv) => csv.replaceAll(',', ' | ').replace(/.+/g, '| $& |'),
+};
+
+test.each(FORMS)('%s: every way of saving it gives the same matrix', (_, csv, ...notes) => {
+  for (const [way, save] of Object.entries(SAVED))
+    expect(read(save(csv), SITES), way).toMatchObject({ ...EXPECTED, notes });
+});
+
+const MAP = { Pune: { Kolkata: 36, Tokyo: '120 ms' }, Tokyo: { Kolkata: 95.5, Tokyo: null } };
+const json = (value: unknown): string => JSON.stringify(value, null, 1);
+
+test.each([
+  pairs('- $1 to $2: $3 ms'),
+  pairs('$1 → $2 $3ms'),
+  pairs('$1 – $2 = $3').replace('.', ','),
+  pairs('$1 $2 $3'),
+  pairs('$1 -> $2: rtt min/avg/max/mdev = 1.0/$3/300.1/0.2 ms'),
+  GRID.replace(/(\w)[a-z]+/g, '$&\n(dc$1)').replaceAll(',', '\t\n'),
+  json(MAP),
+  json({
+    version: 2,
+    metadata: { samples: 10 },
+    result: { p99: { Pune: { Tokyo: 400 } }, p50: MAP },
+  }),
+  json({
+    unit: 's',
+    oneWay: true,
+    data: { 'Pune-Kolkata': 0.018, 'Pune-Tokyo': 0.06, 'Tokyo-Kolkata': 0.04775 },
+  }),
+  json(MAP).replace(/36|95.5|"120 ms"/g, '{"min": 2, "avg": $&}'),
+  json({
+    sites: SITES,
+    rtt: [
+      [0, 36, 120],
+      [36, 0, 95.5],
+      [120, 95.5, 0],
+    ],
+  }),
+  `[${pairs('{"from": "$1", "to": "$2", "rttMs": $3},')}]`,
+  `\`\`\`json\n${json(MAP)}\n\`\`\``,
+])('reads typed lines and JSON: %j', (text) => {
+  expect(read(text, SITES)).toMatchObject(EXPECTED);
+});
+
+test.each([
+  ['≈ 12', 12],
+  ['< 2 ms', 2],
+  ['10–14 ms', 12],
+  ['12 ± 3 ms', 12],
+  ['12¹', 12],
+  ['6 ms (one-way)', 12],
+  ['Minimum = 9ms, Maximum = 20ms, Average = 12ms', 12],
+  ['12/9/20', 'bad-cell'],
+  ['12/14', 'bad-cell'],
+  ['~1,200', 'ambiguous-cell'],
+])('the cell %s is read as %s', (cell, ms) => {
+  expect(roundTripIn(cell)).toBe(ms);
+});
+
+test.each([
+  [
+    GRID.replace('\nKolkata', '\nKolkatta'),
+    'Line 3: the row “Kolkatta” has no column, and the column “Kolkata”',
+  ],
+  [HALVES.replace('Tokyo', 'Backup'), 'the row “Tokyo” has no column, and the column “Backup”'],
+  [
+    ',Pune,Kolkata\nKolkta,36\nTokyo,120,95',
+    'the row “Kolkta” has no column, and the column “Kolkata”',
+  ],
+  [GRID.replace(/.*/, ',P,K,T'), 'the row “Pune” has no column, and the column “P”'],
+  [PAIRS.replace('\nKolkata', '\nKolkaat'), 'Line 3: are “Kolkaat” and “Kolkata” one'],
+  [PAIRS.replace('120', '>300'), 'Line 2, Pune–Tokyo: “>300”'],
+  [PAIRS.replace('36', 'slow'), 'Line 1, Pune–Kolkata: “slow”'],
+  [PAIRS.replace('Pune,Tokyo', ',Tokyo'), 'Line 2: the row with “120” does not name two'],
+  [`from,to,rtt\n${PAIRS.replace('.', ',')}`, 'Line 4, Kolkata: “5” has no name above it'],
+  [`from,to,May,June\n${pairs('$&,7')}`, 'Line 1: which column'],
+  [`from,to,km\n${PAIRS}`, 'Line 1: which column'],
+  [`One-way RTT${GRID}`, 'both “one-way” and “round trip”'],
+  [STACKED.replace('\n120ms', ''), 'Line 2, Pune: the row needs 3 times and has 2'],
+  [STACKED.replace('120ms', '-120ms'), 'Line 5, Pune–Tokyo'],
+  [json(MAP).replace('95.5', '"down"'), 'Line 7, Tokyo–Kolkata: “down”'],
+  [json({ may: MAP, june: MAP }), 'several tables: may, june'],
+  ['{"Pune": {"Tokyo": 1, "Tokyo": 2}}', '“Pune.Tokyo” is given twice'],
+  [Array.from({ length: 1001 }, (_, i) => `hub,s${i},9`).join('\n'), 'more than 1000 places'],
+])('a table that cannot be read gets a message that says where (%#)', (text, message) => {
+  expect(() => read(text)).toThrow(message);
+});
+
+test.each([
+  ',Pune,Tokyo\nTokyo,120\nPune (DR),2,121',
+  ',ap-south-1,Tokyo\nTokyo,120\nMumbai,2,121',
+  'Mumbai,ap-south-1,2\nMumbai,asia-south1,3\nap-south-1,asia-south1,2',
+  ',dc-a,dc-b\ndc-b,1\ndc-c,2,1',
+  ',Site A,Site B,Site C\nSite A,,2,3\nSite B,,,2',
+  ',Mumbai DC,Mumbai DR\nMumbai DR,1\nMumbai Lab,2,1',
+])('sites in one city stay apart: %j', (text) => {
+  expect(read(text).places).toBe(3);
+});
+
+describe('finding a site', () => {
+  const names = [
+    'us-east-1',
+    'EU (London) eu-west-2',
+    'asia-south1',
+    'ap-south-1',
+    'Our Kochi rack',
+  ];
+  const text = [['', ...names], ...names.map((name) => [name, ...names.map(() => 50)])].join('\n');
+
+  test('by its code, its city or a word of its name', () => {
+    expect(read(text, ['N. Virginia', 'EU-WEST-2', 'kochi']).names).toEqual([
+      names[0],
+      names[1],
+      names[4],
+    ]);
+    expect(() => read(text, ['Bombay'])).toThrow(
+      'several places in the table: ap-south-1, asia-south1',
+    );
+    expect(() => read(text, ['europe-west2'])).toThrow('no “europe-west2”');
+  });
+
+  test('a search matches part of a city’s name, and sorts what it finds', () => {
+    const { sites } = valueOf(readRoundTripTable(text));
+    expect(searchSites(sites, 'mum')).toEqual(['ap-south-1', 'asia-south1']);
+  });
+});
