@@ -1,9 +1,11 @@
 import { createReadStream, statSync } from 'node:fs';
+import { ISOLATION_MODELS } from '../engine/internal.ts';
 import { StreamingDecoder } from '../scenario-io/decode.ts';
 import { judgeRecord, recordVerdict } from '../history-io/check.ts';
 import type { JudgedRecord } from '../history-io/check.ts';
 import { MODELS } from '../history-io/models.ts';
 import { RecordReader } from '../history-io/reader.ts';
+import { initialValueOf } from '../history-io/record.ts';
 import type { ReadOptions, ReadRecord } from '../history-io/record.ts';
 import { loadJudge, loadRecords } from '../i18n/catalogues.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
@@ -14,12 +16,13 @@ import type { CommandResult, CommandPrefix } from './usage.ts';
 
 export const checkUsage = (invocation: CommandPrefix): string =>
   `${invocation('check')} <file> [--format jsonl|edn|log|auto] ` +
-  `[--model ${MODELS.join('|')}|causal|auto] [--init VALUE] [--json] [--lang en|hi-Latn|hi] [--help]`;
+  `[--model ${MODELS.join('|')}|causal|auto] [--consistency-models serializable,snapshot-isolation,...] [--init VALUE] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
 const OPTIONS = {
   ...COMMON_OPTIONS,
   format: { type: 'string' },
   model: { type: 'string' },
+  'consistency-models': { type: 'string' },
   init: { type: 'string' },
   json: { type: 'boolean' },
 } as const;
@@ -33,6 +36,11 @@ export async function check(
   const { values, positionals, language, words: cli } = parsed(argv, OPTIONS);
   const format = choice(cli, '--format', values.format ?? 'auto', FORMATS);
   const model = choice(cli, '--model', values.model ?? 'auto', ['auto', ...MODELS, 'causal']);
+  const promised = values['consistency-models']
+    ?.split(',')
+    .map((name) =>
+      choice(cli, '--consistency-models', name.trim().replace(/^:/, ''), ISOLATION_MODELS),
+    );
   if (values.help) return `${checkUsage(invocation)}\n`;
   const [path, ...others] = positionals;
   if (path === undefined)
@@ -44,10 +52,10 @@ export async function check(
     name: path.split(/[/\\]/).at(-1)!,
     format: format === 'auto' ? null : format,
     model: MODELS.find((known) => known === model) ?? null,
-    ...(values.init !== undefined && { init: valueOf(values.init) }),
+    ...(values.init !== undefined && { init: initialValueOf(values.init) }),
   };
   for await (const record of recordsOf(path, options, cli)) {
-    judged.push(judgeRecord(record, { causal: model === 'causal' }));
+    judged.push(judgeRecord(record, { causal: model === 'causal', ...(promised && { promised }) }));
   }
   const [words, { rules }] = await Promise.all([loadRecords(language), loadJudge(language)]);
   return {
@@ -55,14 +63,6 @@ export async function check(
     code: exitCode(judged),
     complaint: parseErrorSummary(judged, words, cli),
   };
-}
-
-function valueOf(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
-  }
 }
 
 /** Streams the file's histories, so that only the one being checked is in memory. */

@@ -1,5 +1,9 @@
 /** Engine exports for the UI and the CLI that, unlike index.ts, may change in any release. */
 export { COMMON_READINGS, FAILOVER_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
+export { ISOLATION_MODELS } from './checker/isolation-models.ts';
+export type { IsolationModel } from './checker/isolation-models.ts';
+export { judgePromised, needsRealTime } from './checker/promised-models.ts';
+export type { PromisedJudgement } from './checker/promised-models.ts';
 export type { Readings } from './reading/types.ts';
 export type { FlowTable } from './datatypes/flow/table.ts';
 export type { FlowsSeen, Link, Trail, TrailCall } from './scenario/flows-seen.ts';

@@ -2,6 +2,7 @@
 import { isTransactional } from '../engine/index.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../engine/index.ts';
 import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
+import { balancesOf, withNamedBalances } from './balances.ts';
 import { initialCandidates } from './initial.ts';
 import type { InitialCandidates } from './initial.ts';
 import { RECORD_LIMITS } from './limits.ts';
@@ -16,7 +17,7 @@ import {
 } from './models.ts';
 import type { HistoryFormat } from './models.ts';
 import { RecordError, inputExcerpt, wrongType } from './problem.ts';
-import { saysAbsent } from './status.ts';
+import { isIndefinite, saysAbsent } from './status.ts';
 import { Warnings } from './warnings.ts';
 import type { RecordWarning } from './warnings.ts';
 
@@ -47,6 +48,8 @@ export interface BuiltHistory {
   /** The data models (register, set, …) that the history's operations fit. Empty if a model was specified. */
   readonly fits: readonly RecordedModel[];
   readonly isDeclared: boolean;
+  /** Indexes of the `fail` events of writes whose error is a time-out. */
+  readonly timeouts: readonly number[];
   readonly warnings: readonly RecordWarning[];
 }
 
@@ -74,6 +77,7 @@ export class HistoryBuilder {
   private keyed = false;
   /** Indexes of `fail` events that report a missing key. */
   private readonly absences = new Set<number>();
+  private readonly timeouts: number[] = [];
   /** The error to throw if an `invoke` event appears in a history that began with a completed transaction. */
   private uninvoked: RecordError | null = null;
 
@@ -115,10 +119,17 @@ export class HistoryBuilder {
 
   private noteOthers(
     others: NonNullable<RawEvent['others']>,
-    { type }: RecordedEvent,
+    { type, f }: RecordedEvent,
     line: number,
   ) {
     if (type === 'fail' && saysAbsent(others['error'])) this.absences.add(this.length);
+    if (
+      type === 'fail' &&
+      f !== 'read' &&
+      f !== 'get' &&
+      isIndefinite(others['error'] ?? others['exception'])
+    )
+      this.timeouts.push(this.length);
     for (const [field, value] of Object.entries(others)) {
       const isReason = REASONS.has(field) && (type === 'fail' || type === 'info');
       if (value === null || isReason || NEUTRAL.has(field)) continue;
@@ -160,6 +171,7 @@ export class HistoryBuilder {
     const isUntimed = this.uninvoked !== null;
     if (this.uninvoked && !isTransactional(model)) throw this.uninvoked;
     if (isUntimed) this.warnings.add('no-invocations', null);
+    if (model === 'bank') this.events = withNamedBalances(this.events, this.lines);
     const events = this.events.map((event) => spelledOut(model, event));
     events.forEach((event, at) => this.check(model, event, at));
     compareAnswers(events, this.lines, this.warnings);
@@ -170,7 +182,7 @@ export class HistoryBuilder {
     if (possible.some(({ values }) => values.length === 0)) {
       throw new RecordError('no-beginning', line, { model });
     }
-    const first = hasInit ? ordered(init) : firstOf(possible);
+    const first = hasInit ? ordered(model === 'bank' ? balancesOf(init) : init) : firstOf(possible);
     const expected = misfitFirst(model, first);
     if (model === 'bank' && first === null) this.warnings.add('unknown-balances', null);
     else if (expected) {
@@ -185,6 +197,7 @@ export class HistoryBuilder {
       beginnings: possible,
       fits: named ? [] : MODELS.filter(isFit),
       isDeclared,
+      timeouts: this.timeouts,
       warnings: this.warnings.all,
     };
   }

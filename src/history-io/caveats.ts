@@ -8,6 +8,7 @@ import type {
   RecordedModel,
   Verdict,
 } from '../engine/index.ts';
+import type { Explanation } from './explain.ts';
 import type { InitialCandidates } from './initial.ts';
 import { isTransaction, misfit } from './models.ts';
 import { inputExcerpt } from './problem.ts';
@@ -31,13 +32,33 @@ export function initialWarnings(
   verdict: Verdict,
 ): readonly RecordWarning[] {
   const warnings = new Warnings();
-  for (const { key, value, isRejected } of beginnings.flatMap(({ doubts = [] }) => doubts)) {
+  for (const { key, value, isRejected, isOfOtherKey } of beginnings.flatMap(
+    ({ doubts = [] }) => doubts,
+  )) {
     const parameters = { what: inputExcerpt(key === null ? value : { [key]: value }) };
     const isChosen = JSON.stringify(firstUnder(init, key)) === JSON.stringify(value);
     if (isRejected && verdict === 'violated') warnings.add('initial-rejected', null, parameters);
-    if (isChosen && verdict === 'ok') warnings.add('initial-of-other-key', null, parameters);
+    if (isChosen && verdict === 'ok')
+      warnings.add(
+        isOfOtherKey ? 'initial-of-other-key' : 'initial-written-later',
+        null,
+        parameters,
+      );
   }
   return warnings.all;
+}
+
+/** Warns of a write that timed out but is recorded as failed: the one that was read, or else the first. */
+export function timeoutWarnings(
+  timeouts: readonly number[],
+  lines: readonly number[] | null,
+  explanation: Explanation | null,
+): readonly RecordWarning[] {
+  const isRefused = explanation?.flaw === 'refused';
+  const event = timeouts.find(
+    (end) => !isRefused || explanation.operations.some(({ at }) => !at || at.end === end),
+  );
+  return event === undefined ? [] : [warning('timeout-as-fail', {}, lines?.[event] ?? null)];
 }
 
 export function answerWarnings(

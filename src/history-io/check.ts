@@ -1,9 +1,5 @@
 import {
-  byKey,
-  isEventualModel,
   isTransactional,
-  judgeConvergence,
-  judgeIsolation,
   judgeLinearizable,
   judgeRecorded,
   judgeRecordedDomain,
@@ -12,7 +8,6 @@ import {
   transactionsOf,
 } from '../engine/index.ts';
 import type {
-  ConvergenceJudgement,
   DomainJudged,
   IsolationJudgement,
   ModelVerdict,
@@ -22,6 +17,8 @@ import type {
   RecordedModel,
   Verdict,
 } from '../engine/index.ts';
+import { needsRealTime } from '../engine/internal.ts';
+import type { IsolationModel } from '../engine/internal.ts';
 import {
   explainCausal,
   explainDivergence,
@@ -31,12 +28,22 @@ import {
   explainUnproven,
 } from './explain.ts';
 import type { Explanation } from './explain.ts';
+import { withFailedWrite } from './failed-writes.ts';
+import { futureReads, hasGuessedOperations, withoutDoubts } from './guesses.ts';
+import { judgementOf, withBestInitialState } from './judge.ts';
+import type { AnyJudgement, RecordOptions } from './judge.ts';
 import { isUnchecked } from './models.ts';
 import { RecordError } from './problem.ts';
 import type { RecordProblem } from './problem.ts';
 import { broken } from './record.ts';
 import type { ReadRecord } from './record.ts';
-import { answerWarnings, convergentModel, initialWarnings, hasResults } from './caveats.ts';
+import {
+  answerWarnings,
+  convergentModel,
+  initialWarnings,
+  hasResults,
+  timeoutWarnings,
+} from './caveats.ts';
 import { warning } from './warnings.ts';
 import type { RecordWarning } from './warnings.ts';
 
@@ -53,6 +60,9 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
         | 'merges'
         | 'unanswered'
         | 'ambiguous'
+        | 'initial'
+        | 'guessed'
+        | 'untimed'
         | 'unsettled'
         | 'behind';
       /** The initial state used for the check. `assumed` is set only if it was inferred from the history. */
@@ -67,6 +77,8 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
         IsolationJudgement,
         'verdict' | 'anomalies' | 'holds' | 'isUnproven'
       > | null;
+      /** If models were promised: those of them that the verdict is about. */
+      readonly promised?: readonly IsolationModel[];
       /** The first violation of each domain invariant, regardless of the consistency model. */
       readonly breaches: readonly FirstBreach[];
       readonly explanation: Explanation | null;
@@ -90,28 +102,48 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
 
 export type FirstBreach = NonNullable<NonNullable<DomainJudged[keyof DomainJudged]>['first']>;
 
-export interface RecordOptions extends JudgeOptions {
-  readonly causal?: boolean;
-}
-
 export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): JudgedRecord {
   if (record.kind === 'broken') return record;
+  const model = record.kind === 'history' ? record.history.model : null;
+  if (options.promised && !(model && isTransactional(model)))
+    return broken(
+      new RecordError('not-transactional', record.line, { model: model ?? 'sessions' }),
+      record.id,
+    );
   if (record.kind === 'transactions') return judgeSessions(record);
   if (isUnchecked(record.history.model)) return uncheckedRecord(record);
   const judged = options.causal ? judgeCausal(record, options) : judgeHistory(record, options);
-  if (judged.kind !== 'history' || judged.judgement.verdict !== 'ok') return judged;
-  // If no operation has a result, the file may have been misparsed. Report `unknown` instead of a trivial pass.
-  const isUnanswered = !hasResults(record.history) && !record.isDeclared;
-  const { ifAnswered } = record;
-  const isAmbiguous = ifAnswered && recordVerdict(judgeRecord(ifAnswered, options)) !== 'ok';
-  if (!isUnanswered && !isAmbiguous) return judged;
+  if (judged.kind !== 'history') return judged;
+  const why = doubtAbout(record, judged, options);
+  if (why === null) return judged;
   return {
     ...judged,
-    why: isUnanswered ? 'unanswered' : 'ambiguous',
-    judgement: { ...judged.judgement, verdict: 'unknown' },
+    why,
+    judgement: { ...judged.judgement, verdict: 'unknown', firstBad: null, witness: null },
     isolation: judged.isolation && { verdict: 'unknown', anomalies: [] },
-    warnings: record.warnings,
+    explanation: null,
+    badLine: null,
+    warnings: why === 'initial' ? judged.warnings : record.warnings,
   };
+}
+
+/** The reason, if there is one, why a verdict says more about how the file was read than about the system. */
+function doubtAbout(
+  record: HistoryRecord,
+  { judgement: { verdict }, init }: JudgedRecord & { readonly kind: 'history' },
+  options: RecordOptions,
+) {
+  if (verdict === 'violated' && hasGuessedOperations(record)) return 'guessed';
+  if (verdict !== 'ok') return null;
+  // If no operation has a result, the file may have been misparsed.
+  if (!hasResults(record.history) && !record.isDeclared) return 'unanswered';
+  const holds = (other: ReadRecord): boolean =>
+    recordVerdict(judgeRecord(other, { ...options, explained: false })) === 'ok';
+  if (record.ifAnswered && !holds(record.ifAnswered)) return 'ambiguous';
+  const doubts = futureReads(record, init);
+  if (doubts.length === 0) return null;
+  const history = { ...record.history, init: withoutDoubts(init, doubts) };
+  return holds({ ...record, history, beginnings: [] }) ? null : 'initial';
 }
 
 /**
@@ -121,7 +153,7 @@ export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): Ju
 const DECISIVE: ReadonlySet<string> = new Set(['total', 'missing', 'counter']);
 const STEPS_TO_LOCATE = 200_000;
 
-function judgeHistory(record: HistoryRecord, options: JudgeOptions): JudgedRecord {
+function judgeHistory(record: HistoryRecord, options: RecordOptions): JudgedRecord {
   const { id, line, lines, beginnings } = record;
   const breachesOf = (history: RecordedHistory): readonly FirstBreach[] =>
     Object.values(judgeRecordedDomain(history)).flatMap(({ first }) => first ?? []);
@@ -129,11 +161,18 @@ function judgeHistory(record: HistoryRecord, options: JudgeOptions): JudgedRecor
   const isBreached = likely.some(({ kind }) => DECISIVE.has(kind));
   const budget = isBreached ? { maxSteps: STEPS_TO_LOCATE, ...options } : options;
   const history = withBestInitialState(record, budget);
-  const found = judged(history, budget);
+  const found = judgementOf(history, budget);
   const judgement: AnyJudgement = isBreached ? { ...found, verdict: 'violated' } : found;
   const { verdict, firstBad } = judgement;
   const { model, init } = history;
-  const undecided = 'why' in judgement ? judgement.why : undefined;
+  const lacksTimes = history.isUntimed && options.promised?.some(needsRealTime);
+  const undecided = lacksTimes ? 'untimed' : 'why' in judgement ? judgement.why : undefined;
+  const proof = verdict === 'violated' ? explanationOf(history, judgement) : null;
+  // A counter's total does not show which additions it contains.
+  const explanation =
+    proof && !model.endsWith('counter')
+      ? withFailedWrite(proof, operationsOf(history.events), init)
+      : proof;
   const isEmpty = EMPTY_AT_FIRST.has(model) || (model === 'bank' && init === null);
   return {
     kind: 'history',
@@ -145,18 +184,18 @@ function judgeHistory(record: HistoryRecord, options: JudgeOptions): JudgedRecor
     judgement,
     isolation: 'anomalies' in judgement ? isolationOf(judgement) : null,
     breaches: history === record.history ? likely : breachesOf(history),
-    explanation: verdict === 'violated' ? explanationOf(history, judgement) : null,
+    ...('promised' in judgement && { promised: judgement.promised }),
+    explanation,
     badLine: lineOf(lines, firstBad),
     converges: verdict === 'ok' ? null : convergentModel(history),
     warnings: [
       ...record.warnings,
       ...initialWarnings(beginnings, init, verdict),
+      ...(verdict === 'violated' ? timeoutWarnings(record.timeouts, lines, explanation) : []),
       ...answerWarnings(history, judgement, options),
     ],
   };
 }
-
-type AnyJudgement = Judgement | IsolationJudgement | ConvergenceJudgement;
 
 function explanationOf(history: RecordedHistory, judgement: AnyJudgement): Explanation | null {
   const operations = operationsOf(history.events);
@@ -216,51 +255,6 @@ const isolationOf = ({ verdict, anomalies, holds, isUnproven }: IsolationJudgeme
 
 type HistoryRecord = ReadRecord & { readonly kind: 'history' };
 
-/** If the initial state is unknown, picks the one that fits the history best, so as not to report a false violation. */
-function withBestInitialState(
-  { history, beginnings }: HistoryRecord,
-  options: JudgeOptions,
-): RecordedHistory {
-  const doubtful = beginnings.filter(({ values }) => values.length > 1);
-  const [first] = doubtful;
-  if (!first) return history;
-  if (beginnings.length === 1 && first.key === null) {
-    return { ...history, init: bestOf(history, first.values, options) };
-  }
-  const events = byKey(history.events);
-  const best = doubtful.map(({ key, values }) => {
-    return [
-      String(key),
-      bestOf({ ...history, events: events.get(key)! }, values, options),
-    ] as const;
-  });
-  return { ...history, init: { ...(history.init as object), ...Object.fromEntries(best) } };
-}
-
-/**
- * Returns the initial value, among `values`, under which the history stays valid longest. On a tie the earlier value
- * wins, since `values` is ordered most likely first.
- */
-function bestOf(history: RecordedHistory, values: readonly unknown[], options: JudgeOptions) {
-  let best = values[0];
-  let latest = -1;
-  for (const init of values) {
-    const found = judged({ ...history, init }, { ...options, explained: false });
-    // The score is the number of events before the first violation, or all events if none was found.
-    const until = found.verdict === 'violated' ? (found.firstBad ?? 0) : history.events.length;
-    if (until > latest || found.verdict === 'ok') best = init;
-    latest = Math.max(latest, until);
-    if (found.verdict === 'ok') break;
-  }
-  return best;
-}
-
-function judged(history: RecordedHistory, options: JudgeOptions): AnyJudgement {
-  if (isEventualModel(history.model)) return judgeConvergence(history);
-  if (isTransactional(history.model)) return judgeIsolation(history, options);
-  return judgeLinearizable(history, options);
-}
-
 const EMPTY_AT_FIRST: ReadonlySet<RecordedModel> = new Set(['rw-register', 'list-append', 'mutex']);
 
 function judgeSessions({
@@ -308,7 +302,8 @@ function judgeCausal(record: HistoryRecord, options: JudgeOptions): JudgedRecord
     why,
     init: history.init,
     judgement: unsearched('causal', verdict, operations.length, bad),
-    explanation: proof && explainCausal(proof, operations),
+    explanation:
+      proof && withFailedWrite(explainCausal(proof, operations), operations, history.init),
     badLine: lineOf(lines, bad),
     warnings: [...warnings, ...initialWarnings(record.beginnings, history.init, verdict)],
   };

@@ -21,6 +21,10 @@ export interface SuspectInitialValue {
   readonly value: unknown;
   /** True if `value` cannot be the key's initial value, so reading it shows a bug in the system under test. */
   readonly isRejected: boolean;
+  /** True if a later write, which did not fail, gives the key this value. */
+  readonly isWrittenLater?: boolean;
+  /** True if another key had been given this value before. */
+  readonly isOfOtherKey?: boolean;
 }
 
 /**
@@ -43,6 +47,8 @@ export function initialCandidates(
     if (type === 'invoke' && f !== 'read') origins.written(key, madeBy(event));
     if (type === 'ok' && f !== 'write') origins.read(key, seenBy(event));
   }
+  for (const { type, f, key, asked: value } of operationsOf(events))
+    if (type !== 'fail' && f !== 'read') origins.mayHold(key, madeBy({ f, value }));
   return [...byKey(events)].map(([key, own]) => {
     const candidates = firstValues(own);
     const answers = own.filter(({ type }) => type === 'ok');
@@ -81,6 +87,12 @@ class Origins {
   private readonly unwritten: KeysByValue = new Map();
   /** Values that a read returned before any write of them to any key, such as a shared initial value of 0. */
   private readonly early = new Set<string>();
+  private readonly effective = new Set<string>();
+
+  /** Notes a write that did not fail. */
+  mayHold(key: string | null, value: unknown): void {
+    this.effective.add(JSON.stringify([key, value]));
+  }
 
   written(key: string | null, value: unknown): void {
     const name = JSON.stringify(value);
@@ -114,19 +126,22 @@ class Origins {
   }
 
   /**
-   * Returns a warning if `value`, a candidate initial value of `key`, may have leaked from another key. A leak is
-   * suspected if the value was written to another key before any read returned it.
+   * Returns a doubt if `value`, a candidate initial value of `key`, may have come from a later write, or from another
+   * key that was given it before any read returned it.
    */
   doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
-    if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;
-    return { key, value, isRejected: this.isAnothers(key, value) };
+    if (!this.isUnwritten(key, value)) return null;
+    const isWrittenLater = this.effective.has(JSON.stringify([key, value]));
+    const isOfOtherKey = !this.early.has(JSON.stringify(value));
+    if (!isWrittenLater && !isOfOtherKey) return null;
+    return { key, value, isRejected: this.isAnothers(key, value), isWrittenLater, isOfOtherKey };
   }
 }
 
 const seenBy = ({ f, value }: RecordedEvent): unknown =>
   f === 'read' ? value : Array.isArray(value) ? (value[0] as unknown) : null;
 
-const madeBy = ({ f, value }: RecordedEvent): unknown =>
+const madeBy = ({ f, value }: Pick<RecordedEvent, 'f' | 'value'>): unknown =>
   f === 'cas' && Array.isArray(value) ? (value[1] as unknown) : value;
 
 const OWN: ReadonlySet<RecordedModel> = new Set([
@@ -184,10 +199,17 @@ function firstValues(events: readonly RecordedEvent[]): readonly unknown[] {
 function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
   const isChange = ({ f }: RecordedEvent): boolean => f === 'write' || f === 'cas';
   const open = new Map<number | string, string>();
+  const tried = new Set<string>();
   const [failed, others] = [new Set<string>(), new Set<string>()];
   for (const event of events) {
     const { process, type, f } = event;
-    if (type === 'invoke' && isChange(event)) open.set(process, JSON.stringify(madeBy(event)));
+    if (type === 'invoke' && isChange(event)) {
+      open.set(process, JSON.stringify(madeBy(event)));
+      tried.add(open.get(process)!);
+    } else if (type === 'ok' && f === 'read' && !tried.has(JSON.stringify(event.value))) {
+      // It was there before any write tried to store it.
+      others.add(JSON.stringify(event.value));
+    }
     const value = open.get(process);
     if (type === 'invoke' || value === undefined) continue;
     open.delete(process);
@@ -199,6 +221,8 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
   return failed;
 }
 
+type Steps = readonly (readonly [f: string, key: string | number, value: unknown])[];
+
 /** Infers each register's initial value: one that a transaction read before any transaction wrote it. */
 function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
   const origins = new Origins();
@@ -206,7 +230,7 @@ function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
   for (const { type, value } of events) {
     // `fail` and `info` events may carry an error instead of the transaction's reads and writes.
     if (type !== 'invoke' && type !== 'ok') continue;
-    for (const [f, name, of] of value as readonly (readonly [string, string | number, unknown])[]) {
+    for (const [f, name, of] of value as Steps) {
       const key = String(name);
       if (f.startsWith('w')) origins.written(key, of);
       else if (type === 'ok' && of !== null) {
@@ -214,6 +238,10 @@ function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
         if (!origins.wasGiven(key, of) && !table.has(key)) table.set(key, of);
       }
     }
+  }
+  for (const { type, asked } of operationsOf(events)) {
+    for (const [f, key, of] of type === 'fail' ? [] : (asked as Steps))
+      if (f.startsWith('w')) origins.mayHold(String(key), of);
   }
   const possible = [...table].filter(([key, of]) => !origins.isAnothers(key, of));
   const doubts = [...table].flatMap(([key, of]) => origins.doubtOf(key, of) ?? []);

@@ -25,6 +25,8 @@ export type RecordProblemKind =
   | 'unknown-operation'
   | 'unsuited'
   | 'not-causal'
+  | 'not-transactional'
+  | 'no-account'
   | 'busy'
   | 'gone'
   | 'completes-nothing'

@@ -65,3 +65,12 @@ export function buildRecord(
     return broken(error, name);
   }
 }
+
+/** Parses an initial value as a user types it: JSON, EDN's `nil`, or else a text. */
+export function initialValueOf(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text === 'nil' ? null : text;
+  }
+}

@@ -35,3 +35,7 @@ export function saysAbsent(error: unknown): boolean {
   const first: unknown = Array.isArray(error) ? error[0] : error;
   return first === MAELSTROM_NO_KEY || (typeof first === 'string' && statusOf(first) === 'absent');
 }
+
+/** True if an error, of any shape, mentions a time-out or an unknown outcome. */
+export const isIndefinite = (error: unknown): boolean =>
+  /time[d\s_-]{0,2}out|deadline|indeterminate/i.test(JSON.stringify(error) ?? '');

@@ -9,6 +9,8 @@ export type RecordWarningKind =
   | 'absent-after-read'
   | 'initial-rejected'
   | 'initial-of-other-key'
+  | 'initial-written-later'
+  | 'timeout-as-fail'
   | 'no-invocations'
   | 'unknown-balances'
   | 'no-answers'

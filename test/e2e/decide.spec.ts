@@ -69,6 +69,29 @@ test('the consistency-level advisor reports a missing round-trip time and waits 
   await expect(page.getByRole('columnheader', { name: 'A, C apart' })).toBeVisible();
 });
 
+test('a long table’s places are sorted, and can be searched by city', async ({ page }) => {
+  const names = [
+    'us-west-2',
+    'eu-west-2',
+    'sa-east-1',
+    'eu-west-1',
+    'us-east-1',
+    'me-south-1',
+    'af-south-1',
+  ];
+  const rows = names.map((from) => [from, ...names.map((to) => (from === to ? '' : 40))]);
+  await page.goto('./?decide');
+  await paste(page, [['One-way', ...names], ...rows].join('\n'));
+  const places = page.getByRole('group', { name: text.answers.tick({ n: names.length }) });
+  await expect(places.locator('label')).toHaveText(names.toSorted());
+  for (const city of ['lond', 'Dublin']) {
+    await places.getByRole('searchbox').fill(city);
+    await places.getByRole('checkbox').check();
+  }
+  await expect(page.getByLabel('Round trip eu-west-2–eu-west-1')).toHaveValue('80');
+  await expect(page.getByText('One-way times are doubled').first()).toBeVisible();
+});
+
 test('on a phone, a result in the consistency-level advisor’s table opens its run, and Back returns to the table', async ({
   page,
 }) => {

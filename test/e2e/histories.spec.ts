@@ -4,6 +4,7 @@ import { check as commandCheck } from '../../src/cli/check.ts';
 import type { Mode } from '../../src/engine/index.ts';
 import { runText } from '../../src/history-io/run-histories.ts';
 import type { WrittenFormat } from '../../src/history-io/write.ts';
+import { edn } from '../history-io/history-files.ts';
 import {
   expectHash,
   fragmentOf,
@@ -182,3 +183,26 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     await expectAccessible(page);
   });
 }
+
+test('an initial value settles a doubtful history, and transactions are judged by the promised model', async ({
+  page,
+}) => {
+  await page.goto('./?playground');
+  const panel = await openHistories(page);
+  const lead = panel.locator('.panel-lead').first();
+  await check(
+    panel,
+    'future.edn',
+    edn('0 invoke read nil', '0 ok read 4', '1 invoke write 4', '1 ok write 4'),
+  );
+  await expect(lead).toHaveText(says.verdicts.unknown);
+  await panel.getByLabel(says.options.init).fill('nil');
+  await page.keyboard.press('Enter');
+  await expect(lead).toHaveText(says.verdicts.violated);
+
+  await panel.getByRole('button', { name: says.another }).click();
+  await check(panel, 'stale.edn', edn('0 ok txn [[:w :x 1]]', '0 ok txn [[:r :x nil]]'));
+  await expect(lead).toHaveText(says.verdicts.violated);
+  await panel.getByLabel(says.options.promised).selectOption('serializable');
+  await expect(lead).toHaveText('The promised model holds: serializable.');
+});

@@ -45,7 +45,7 @@ function record(init: number, acts: readonly ClientStep[]): unknown[] {
   return rows;
 }
 
-test('a linearizable register history passes the check even if its file does not declare the initial value', () => {
+test('a linearizable register history passes without a declared initial value, or asks for it if that value is written again', () => {
   const value = fc.nat(3);
   const act = fc.tuple(
     fc.nat(2),
@@ -58,7 +58,13 @@ test('a linearizable register history passes the check even if its file does not
     const text = JSON.stringify({ id: 'a', events: record(init, acts) });
     const verdict = text.includes('"ok"') ? 'ok' : 'unknown';
     const [judged] = read(text).map((one) => judgeRecord(one));
-    expect(judged).toMatchObject({ judgement: { verdict } });
+    const isDoubted = judged?.kind === 'history' && judged.why === 'initial';
+    const isRewritten =
+      init !== 0 && acts.some(([, f, a, b]) => f !== 'read' && (f === 'cas' ? b : a) === init);
+    expect(isDoubted && !isRewritten).toBe(false);
+    expect(isDoubted ? judgedText(text, { init }) : judged).toMatchObject({
+      judgement: { verdict },
+    });
   });
 });
 
@@ -116,14 +122,14 @@ describe('inference of a key’s initial value from a history', () => {
     expect(verdictAndWarnings(mixed)).toEqual(['violated', 'initial-rejected']);
     expect(verdictAndWarnings(mixed, { init: 6 })).toEqual(['ok']);
     expect(verdictAndWarnings([...mixed, ...writes('rice', 6)])).toEqual([
-      'ok',
+      'unknown',
       'initial-of-other-key',
     ]);
     expect(verdictAndWarnings([...mixed, ...writes('rice', 6)], { init: null })).toEqual([
       'violated',
     ]);
     const table = asTable('[:write "tea" 6]', '[:read "rice" 6]', '[:write "rice" 6]');
-    expect(verdictAndWarnings(table)).toEqual(['ok', 'initial-of-other-key']);
+    expect(verdictAndWarnings(table)).toEqual(['unknown', 'initial-of-other-key']);
   });
 
   test('a read of nil is ignored with a warning if the data model treats nil as an unknown result', () => {

@@ -84,7 +84,7 @@ const SETS: readonly Case[] = [
   [
     'a read of an element whose add failed',
     [add(1, 'fail'), reads(1, '[1]')],
-    ['violated', 'unexpected-element'],
+    ['violated', 'refused'],
   ],
   ['an add after the last read', [add(1), reads(1, '[1]'), add(2)], ['ok', 'unchecked']],
   ['the history ends while a replica is behind', [add(1), reads(1, '[]'), add(2)], ['unknown']],

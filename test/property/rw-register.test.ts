@@ -1,6 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { historyOf, JUDGED_MODELS } from '../../src/cli/bench/workloads.ts';
+import { judgePromised } from '../../src/engine/checker/promised-models.ts';
+import { strongestDespite, weaker } from '../../src/engine/checker/serial/anomalies.ts';
 import { transactionOf } from '../../src/engine/checker/steps.ts';
 import type { RecordedTransaction } from '../../src/engine/checker/steps.ts';
 import {
@@ -76,10 +78,13 @@ test('the checker reports the strongest isolation level for which a brute-force 
       ([isFirst, isSnapshot], at) => at >= from && hasOrder(all, isFirst, isSnapshot),
     );
     found.add(level);
-    const { verdict, holds, isUnproven } = judgeIsolation({
+    const { verdict, holds, isUnproven, anomalies } = judgeIsolation({
       ...history,
       ...(isUntimed && { isUntimed }),
     });
+    // The named anomalies account for the level: none is too grave, and one is grave enough.
+    const named = anomalies.map(({ name }) => strongestDespite(name));
+    expect(named.reduce(weaker, ISOLATION[from]!)).toBe(holds);
     const reported = ISOLATION.slice(0, LEVELS.length).findIndex((model) => model === holds);
     expect([verdict, reported, isUnproven]).toEqual([
       level === from ? 'ok' : 'violated',
@@ -89,6 +94,54 @@ test('the checker reports the strongest isolation level for which a brute-force 
   });
   expect(found.size).toBe(LEVELS.length + 1);
 });
+
+/** True if snapshots and commits can be interleaved so that no transaction starts before one that `isFirst` commits. */
+function hasOrderedSnapshots(
+  left: readonly RecordedTransaction[],
+  isFirst: (a: RecordedTransaction, b: RecordedTransaction) => boolean,
+  done: readonly (readonly [RecordedTransaction | null, State])[] = [[null, new Map()]],
+): boolean {
+  const [, now] = done.at(-1)!;
+  return (
+    left.every(({ type }) => type !== 'ok') ||
+    left.some((next) => {
+      if (next.type === 'fail' || left.some((one) => one.type === 'ok' && isFirst(one, next)))
+        return false;
+      const writes = next.steps.filter(({ f }) => f === 'w');
+      const isPossible = done
+        .slice(done.findLastIndex(([one]) => !one || isFirst(one, next)))
+        .some(
+          ([, state]) =>
+            after(next, state) && writes.every(({ key }) => state.get(key) === now.get(key)),
+        );
+      const state = new Map([...now, ...writes.map(({ key, value }) => [key, value] as const)]);
+      return (
+        isPossible &&
+        hasOrderedSnapshots(
+          left.filter((one) => one !== next),
+          isFirst,
+          [...done, [next, state]],
+        )
+      );
+    })
+  );
+}
+
+test.each([
+  ['strong-snapshot-isolation', LEVELS[0][0]],
+  ['strong-session-snapshot-isolation', LEVELS[1][0]],
+  ['snapshot-isolation', LEVELS[2][0]],
+] as const)(
+  'the verdict under a promise of %s agrees with a brute-force search',
+  (model, isFirst) => {
+    const numbers = fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 130, size: 'max' });
+    forAll(process.env['PROVE'] ? 10_000 : 500, numbers, (ns) => {
+      const history = recordedFrom('rw-register', ns, { operations: 6, lies: 50 });
+      const holds = hasOrderedSnapshots(operationsOf(history.events).map(transactionOf), isFirst);
+      expect(judgePromised(history, [model]).verdict).toBe(holds ? 'ok' : 'violated');
+    });
+  },
+);
 
 test('the fast read/write-register check gives the same verdict as the general search on highly concurrent histories', () => {
   const verdicts = new Set<string>();

@@ -1,11 +1,12 @@
 import { operationsOf } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../history/recorded.ts';
+import { blindWriteAnomaly } from './blind-writes.ts';
 import type { Judgement, Witness } from './judgement.ts';
 import { judgeLinearizable } from './search/judge.ts';
 import type { JudgeOptions } from './search/judge.ts';
 import { operationsUntil } from './search/objects.ts';
-import { SerialOrder } from './search/serial-order.ts';
-import { ISOLATION } from './serial/anomalies.ts';
+import { SerialOrder, stepsFor } from './search/serial-order.ts';
+import { ISOLATION, rulesOut, strongestDespite, weaker } from './serial/anomalies.ts';
 import type { Isolation } from './serial/anomalies.ts';
 import { hasAnomaly, isolationOf } from './serial/judge.ts';
 import type { Anomaly } from './serial/judge.ts';
@@ -31,9 +32,8 @@ export interface IsolationJudgement extends Judgement {
 /** In a history with more operations than this, skip the search for the event that causes the first violation. */
 const MOST_TO_DATE = 20_000;
 const STEPS_TO_DATE = 100_000;
-/** The search for a serial order may take this many steps per transaction, plus `LEAST_STEPS`. */
-const STEPS_A_TRANSACTION = 20;
-const LEAST_STEPS = 100_000;
+/** A proof without a cycle to follow is shown only up to this many transactions. */
+const MOST_TO_SHOW = 50;
 
 export const isTransactional = (model: RecordedModel): boolean =>
   model === 'list-append' || model === 'rw-register';
@@ -48,6 +48,35 @@ const recordsOf = (
 export function judgeIsolation(
   history: RecordedHistory,
   options: JudgeOptions = {},
+): IsolationJudgement {
+  const found = judgeByGraphAndSearch(history, options);
+  const { verdict, holds, anomalies, witness } = found;
+  if (
+    verdict !== 'violated' ||
+    !holds ||
+    history.model !== 'rw-register' ||
+    options.explained === false
+  )
+    return found;
+  const violated = ISOLATION[ISOLATION.indexOf(holds) - 1]!;
+  if (anomalies.some(({ name }) => rulesOut(name, violated))) return found;
+  const anomaly = blindWriteAnomaly(
+    operationsOf(history.events).map(transactionOf),
+    history.init,
+    violated,
+  );
+  if (!anomaly) return found;
+  return {
+    ...found,
+    anomalies: [...anomalies, anomaly],
+    holds: weaker(holds, strongestDespite(anomaly.name)),
+    witness: witness ?? witnessOf(anomaly),
+  };
+}
+
+function judgeByGraphAndSearch(
+  history: RecordedHistory,
+  options: JudgeOptions,
 ): IsolationJudgement {
   const { model, init, events, isUntimed = false } = history;
   const operations = operationsOf(events);
@@ -105,9 +134,7 @@ function strongestSatisfied(
     if (units === 'impossible') continue;
     if (holds === 'serializable') for (const unit of units) unit.after = null;
     const parts = holds === 'snapshot-isolation' ? readsApartFromWrites(units) : units;
-    const found = new SerialOrder(parts, false).run(
-      LEAST_STEPS + STEPS_A_TRANSACTION * parts.length,
-    );
+    const found = new SerialOrder(parts, false).run(stepsFor(parts.length));
     if (found !== false) return found ? { holds } : { holds, isUnproven: true };
   }
   return { holds: null };
@@ -131,12 +158,15 @@ function firstBadOf(
   return judgeLinearizable(before, options).firstBad ?? firstBad;
 }
 
-const witnessOf = ({ operations, edges }: Anomaly): Witness => ({
-  operations: operations.toSorted((a, b) => a - b),
-  edges,
-  blame: operations.at(-1)!,
-  fine: [],
-});
+export function witnessOf({ operations, edges }: Anomaly): Witness | null {
+  if (edges.length === 0 && operations.length > MOST_TO_SHOW) return null;
+  return {
+    operations: operations.toSorted((a, b) => a - b),
+    edges,
+    blame: operations.at(-1)!,
+    fine: [],
+  };
+}
 
 function firstOf(length: number, holds: (at: number) => boolean): number {
   let [before, at] = [-1, length - 1];

@@ -76,6 +76,11 @@ export const en = {
   /** Says that from event `at` onwards, no order of the operations can explain the history. */
   since: (p: { at: string }) => `No order is left since ${p.at}.`,
   undecided: {
+    initial:
+      'It holds only if a value that is written later was also the initial one. Give the initial value below: null if there was none.',
+    guessed:
+      'It has a violation if the numbered operations are get, put and append, but some of their fields were ignored, so they may be others.',
+    untimed: 'The promised model depends on real time, and the history has no invocations.',
     ambiguous:
       'It holds if the statuses that are not understood mean “unanswered”, but not if they are answers.',
     behind:
@@ -89,6 +94,12 @@ export const en = {
   },
   inWords: 'Who did what, in words',
   why: 'Why',
+  options: {
+    promised: 'Consistency model that the database promises',
+    init: 'Initial value',
+    again: 'Check again',
+    confirm: 'Yes, they are get, put and append',
+  },
   judgedAs: 'Judged as',
   guessed: 'The file does not name its data model. Its operations fit each one in this list.',
   models: {

@@ -57,6 +57,12 @@ export const hiLatn: JudgeMessages = {
   about: (p) => `${p.id}: ${p.what}.`,
   since: (p) => `${p.at} ke baad koi order nahi bachta.`,
   undecided: {
+    initial:
+      'History tabhi sahi hai jab baad mein likhi gayi value shuru se maujood thi. Neeche initial value dijiye: koi nahi thi toh null.',
+    guessed:
+      'Number wale operations get, put aur append hon toh violation hai, par unke kuch fields chhod diye gaye, isliye woh kuch aur bhi ho sakte hain.',
+    untimed:
+      'Is model ki jaanch ke liye real time chahiye, aur history mein invocations nahi hain.',
     ambiguous:
       'Jo status samajh nahi aaye, unka matlab “jawab nahi aaya” ho toh history sahi hai; woh jawab hon toh nahi.',
     behind:
@@ -71,6 +77,12 @@ export const hiLatn: JudgeMessages = {
   },
   inWords: 'Kisne kya kiya, shabdon mein',
   why: 'Kyun',
+  options: {
+    promised: 'Database kis consistency model ki guarantee deta hai',
+    init: 'Shuru ki value',
+    again: 'Dobara jaanchiye',
+    confirm: 'Haan, yeh get, put aur append hi hain',
+  },
   judgedAs: 'Kya maan kar jaancha',
   guessed:
     'File mein data model ka naam nahi hai. Iske operations is list ke har model mein baithte hain.',

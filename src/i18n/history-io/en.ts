@@ -51,6 +51,10 @@ export const en = {
       `The model ${p.model} has no operation ${p.f}, only ${p.known}. Name the right model, or rename the operation.`,
     unsuited: (p: { f: string; expected: string; found: string }) =>
       `${p.f} needs ${p.expected} here, not ${p.found}.`,
+    'not-transactional': (p: { model: string }) =>
+      `--consistency-models applies to list-append and rw-register transactions, not to ${p.model}. Leave it out, or name one of those with --model.`,
+    'no-account': (p: { account: string; last: string }) =>
+      `The balances are a list of accounts 0 to ${p.last}, but this transfer names account ${p.account}. Record the balances as a map by account.`,
     'not-causal': (p: { model: string }) =>
       `Causal consistency can be checked for registers, not for a ${p.model}.`,
     busy: (p: { process: string } & At) =>
@@ -78,6 +82,10 @@ export const en = {
       `${p.what} was seen before any write of it to that key. It counts as a violation, because the key was first read as nil or other keys had been given that value. If it is the initial value, give it with --init.`,
     'initial-of-other-key': (p: { what: string }) =>
       `${p.what} was taken for an initial value, but another key had been given that value before. The store may have mixed keys up: give the initial value with --init to check that.`,
+    'initial-written-later': (p: { what: string }) =>
+      `${p.what} was taken for an initial value, but it is also written later. If it was not there at first, it was read from the future.`,
+    'timeout-as-fail':
+      'This operation timed out, yet is recorded as :fail, which means that it had no effect. If it may have taken effect, record it as :info and check again.',
     'final-reads-differ':
       'The final reads differ. Unanswered additions can explain that, but the replicas were not seen to agree.',
     'unread-field': (p: { field: string }) =>
@@ -129,6 +137,10 @@ export const en = {
     ok: (p: { property: string }) => `${p.property}: one order explains every answer.`,
     /** `at` names the event at which the history became invalid, with its line if it has one. */
     violated: (p: { property: string; at: string }) => `not ${p.property}: a violation at ${p.at}.`,
+    promised: {
+      ok: (p: { models: string }) => `The promised model holds: ${p.models}.`,
+      violated: (p: { models: string }) => `The promised model is violated: ${p.models}.`,
+    },
     violatedSomewhere: (p: { property: string }) =>
       `not ${p.property}. The first violating event was not determined.`,
     causal: 'causally consistent: nobody saw an effect without its cause.',
@@ -138,6 +150,12 @@ export const en = {
     converges: (p: { model: string }) =>
       `Its replicas do converge. If the system guarantees only eventual consistency, as in Maelstrom’s workloads, check it as ${p.model} (--model ${p.model}).`,
     unknown: {
+      initial:
+        'undecided, which is not a pass. It holds only if a value that is written later was also the initial one. Give the initial value with --init (--init null if there was none).',
+      guessed:
+        'undecided, which is not a pass. It has a violation if the numbered operations are get, put and append, but some of their fields were ignored, so they may be others. If the guess is right, confirm it with --model kv-append.',
+      untimed:
+        'undecided, which is not a pass. The promised model depends on real time, and the history has no invocations.',
       ambiguous:
         'undecided, which is not a pass. It holds if the statuses that are not understood mean “unanswered”, but not if they are answers.',
       behind:

@@ -43,6 +43,10 @@ export const hiLatn: RecordMessages = {
     'unknown-operation': (p) =>
       `${p.model} mein ${p.f} naam ka operation nahi hota, sirf ${p.known}. Sahi model bataiye, ya operation ka naam badaliye.`,
     unsuited: (p) => `${p.f} ke saath yahan ${p.expected} chahiye, ${p.found} nahi.`,
+    'not-transactional': (p) =>
+      `--consistency-models sirf list-append aur rw-register transactions ke liye hai, ${p.model} ke liye nahi. Isko hata dijiye, ya --model se in dono mein se ek chuniye.`,
+    'no-account': (p) =>
+      `Balances ki list mein account 0 se ${p.last} tak hain, par is transfer mein account ${p.account} hai. Balances ko account ke naam wale map mein likhiye.`,
     'not-causal': (p) =>
       `Causal consistency sirf register ke liye jaanchi ja sakti hai, ${p.model} ke liye nahi.`,
     busy: (p) =>
@@ -70,6 +74,10 @@ export const hiLatn: RecordMessages = {
       `${p.what} us key par likhe jaane se pehle hi dikh gaya. Isko violation maana gaya, kyunki key ka pehla read nil tha ya yeh value doosri keys par likhi gayi thi. Agar yahi initial value hai, toh --init se dijiye.`,
     'initial-of-other-key': (p) =>
       `${p.what} ko initial value maana gaya, par yeh value pehle doosri key par likhi ja chuki thi. Ho sakta hai store ne keys mila di hon: jaanchne ke liye initial value --init se dijiye.`,
+    'initial-written-later': (p) =>
+      `${p.what} ko initial value maana gaya, par yahi value baad mein likhi bhi gayi hai. Agar yeh shuru mein nahi thi, toh likhe jaane se pehle hi padh li gayi.`,
+    'timeout-as-fail':
+      'Yeh operation time out hua, phir bhi :fail likha hai, jiska matlab hai ki koi asar nahi hua. Agar asar ho sakta tha, toh :info likhkar dobara jaanchiye.',
     'final-reads-differ':
       'Aakhri reads alag-alag hain. Wajah bina jawab wale adds ho sakte hain, par replicas ek jaise nahi dikhe.',
     'unread-field': (p) =>
@@ -119,6 +127,10 @@ export const hiLatn: RecordMessages = {
     transactions: (p) => `${p.id}: ${p.levels}`,
     ok: (p) => `${p.property} hai: ek hi order mein har jawab sahi baithta hai.`,
     violated: (p) => `${p.property} nahi hai: ${p.at} par violation hai.`,
+    promised: {
+      ok: (p) => `History ${p.models} par khari utarti hai.`,
+      violated: (p) => `History mein ${p.models} ka violation hai.`,
+    },
     violatedSomewhere: (p) =>
       `${p.property} nahi hai. Pehla violation kis event par hai, yeh tay nahi hua.`,
     causal: 'causally consistent hai: kisi ne asar uski wajah ke bina nahi dekha.',
@@ -128,6 +140,12 @@ export const hiLatn: RecordMessages = {
     converges: (p) =>
       `Iske replicas converge zaroor karte hain. Agar system sirf eventual consistency ki guarantee deta ho, jaise Maelstrom ke workloads mein, toh isko ${p.model} maankar jaanchiye (--model ${p.model}).`,
     unknown: {
+      initial:
+        'faisla nahi hua. Isko pass mat samajhiye. History tabhi sahi hai jab baad mein likhi gayi value shuru se maujood thi. Initial value --init se dijiye (koi nahi thi toh --init null).',
+      guessed:
+        'faisla nahi hua. Isko pass mat samajhiye. Number wale operations get, put aur append hon toh violation hai, par unke kuch fields chhod diye gaye, isliye woh kuch aur bhi ho sakte hain. Andaza sahi hai toh --model kv-append dijiye.',
+      untimed:
+        'faisla nahi hua. Isko pass mat samajhiye. Is model ki jaanch ke liye real time chahiye, aur history mein invocations nahi hain.',
       ambiguous:
         'faisla nahi hua. Isko pass mat samajhiye. Jo status samajh nahi aaye, unka matlab “jawab nahi aaya” ho toh history sahi hai; woh jawab hon toh nahi.',
       behind:

@@ -40,6 +40,10 @@ export const hi: RecordMessages = {
     'unknown-operation': (p) =>
       `${p.model} में ${p.f} नाम का ऑपरेशन नहीं होता, सिर्फ़ ${p.known}। सही मॉडल बताइए, या ऑपरेशन का नाम बदलिए।`,
     unsuited: (p) => `${p.f} के साथ यहाँ ${p.expected} चाहिए, ${p.found} नहीं।`,
+    'not-transactional': (p) =>
+      `--consistency-models सिर्फ़ list-append और rw-register ट्रांज़ैक्शन के लिए है, ${p.model} के लिए नहीं। इसे हटा दीजिए, या --model से इन दोनों में से एक चुनिए।`,
+    'no-account': (p) =>
+      `बैलेंस की लिस्ट में खाते 0 से ${p.last} तक हैं, पर इस transfer में खाता ${p.account} है। बैलेंस को खाते के नाम वाले map में लिखिए।`,
     'not-causal': (p) =>
       `Causal consistency सिर्फ़ register के लिए जाँची जा सकती है, ${p.model} के लिए नहीं।`,
     busy: (p) =>
@@ -67,6 +71,10 @@ export const hi: RecordMessages = {
       `${p.what} उस key पर लिखे जाने से पहले ही दिख गया। इसे violation माना गया, क्योंकि key का पहला read nil था या यह वैल्यू किसी दूसरी key पर लिखी गई थी। अगर यही शुरुआती वैल्यू है, तो --init से दीजिए।`,
     'initial-of-other-key': (p) =>
       `${p.what} को शुरुआती वैल्यू माना गया, पर यह वैल्यू पहले दूसरी key पर लिखी जा चुकी थी। हो सकता है स्टोर ने एक key की वैल्यू दूसरी में दिखा दी हो: जाँचने के लिए शुरुआती वैल्यू --init से दीजिए।`,
+    'initial-written-later': (p) =>
+      `${p.what} को शुरुआती वैल्यू माना गया, पर यही वैल्यू बाद में लिखी भी गई है। अगर यह शुरू में नहीं थी, तो लिखे जाने से पहले ही पढ़ ली गई।`,
+    'timeout-as-fail':
+      'इस ऑपरेशन का timeout हुआ, फिर भी :fail लिखा है, जिसका मतलब है कि कोई असर नहीं हुआ। अगर असर हो सकता था, तो :info लिखकर दोबारा जाँचिए।',
     'final-reads-differ':
       'आख़िरी read अलग-अलग हैं। वजह बिना जवाब वाले add हो सकते हैं, पर replica एक जैसे नहीं दिखे।',
     'unread-field': (p) =>
@@ -113,6 +121,10 @@ export const hi: RecordMessages = {
     transactions: (p) => `${p.id}: ${p.levels}`,
     ok: (p) => `${p.property} है: एक ही क्रम में हर जवाब सही बैठता है।`,
     violated: (p) => `${p.property} नहीं है: ${p.at} पर violation है।`,
+    promised: {
+      ok: (p) => `हिस्ट्री ${p.models} पर खरी उतरती है।`,
+      violated: (p) => `हिस्ट्री में ${p.models} का violation है।`,
+    },
     violatedSomewhere: (p) => `${p.property} नहीं है। पहला violation किस इवेंट पर है, यह तय नहीं हुआ।`,
     causal: 'causally consistent है: किसी ने असर उसकी वजह के बिना नहीं देखा।',
     unchecked: 'linearizability की जाँच नहीं हुई: CRDT और पेमेंट register नहीं हैं।',
@@ -121,6 +133,12 @@ export const hi: RecordMessages = {
     converges: (p) =>
       `इसके replica converge ज़रूर करते हैं। अगर सिस्टम सिर्फ़ eventual consistency की guarantee देता हो, जैसे Maelstrom के वर्कलोड में, तो इसे ${p.model} मानकर जाँचिए (--model ${p.model})।`,
     unknown: {
+      initial:
+        'फ़ैसला नहीं हुआ। इसे पास मत समझिए। हिस्ट्री तभी सही है जब बाद में लिखी गई वैल्यू शुरू से मौजूद थी। शुरुआती वैल्यू --init से दीजिए (कोई नहीं थी तो --init null)।',
+      guessed:
+        'फ़ैसला नहीं हुआ। इसे पास मत समझिए। नंबर वाले ऑपरेशन get, put और append हों तो violation है, पर उनके कुछ फ़ील्ड छोड़ दिए गए, इसलिए वे कुछ और भी हो सकते हैं। अंदाज़ा सही है तो --model kv-append दीजिए।',
+      untimed:
+        'फ़ैसला नहीं हुआ। इसे पास मत समझिए। इस मॉडल की जाँच के लिए असली समय चाहिए, और हिस्ट्री में invocation नहीं हैं।',
       ambiguous:
         'फ़ैसला नहीं हुआ। इसे पास मत समझिए। जो स्टेटस समझ नहीं आए, उनका मतलब “जवाब नहीं आया” हो तो हिस्ट्री सही है; वे जवाब हों तो नहीं।',
       behind:

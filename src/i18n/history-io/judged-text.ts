@@ -10,6 +10,7 @@ export interface JudgedHistoryLike {
     readonly verdict: Verdict;
     readonly firstBad: number | null;
   };
+  readonly promised?: readonly string[];
   readonly why: keyof RecordMessages['judged']['unknown'] | null;
   /** The violation's line number. Available only if the file has one event per line; otherwise null. */
   readonly badLine: number | null;
@@ -29,6 +30,8 @@ export function verdictText(words: RecordMessages, judged: JudgedHistoryLike): s
   const { judgement, why, badLine } = judged;
   const say = words.judged;
   if (why !== null) return say.unknown[why];
+  if (judged.promised && judgement.verdict !== 'unknown')
+    return say.promised[judgement.verdict]({ models: judged.promised.join(', ') });
   if (judgement.model === 'unchecked') return say.unchecked;
   if (isEventualModelName(judgement.model)) {
     const { firstBad } = judgement;

@@ -6,6 +6,7 @@ import { decoded } from '../../scenario-io/decode.ts';
 import { openJudge } from '../../worker/check/client.ts';
 import type { OpenJudge } from '../../worker/check/client.ts';
 import type {
+  CheckChoices,
   CheckFailure,
   FileQuestion,
   HistoryFinding,
@@ -56,6 +57,8 @@ export interface HistoryCheck {
   readonly putAway: () => void;
   readonly choose: (place: number | null) => void;
   readonly judgeAs: (model: RecordedModel) => void;
+  /** Checks the selected history again, with these choices added to the earlier ones. */
+  readonly recheck: (choices: CheckChoices) => void;
 }
 
 const NOTHING: HistoryCheckState = {
@@ -105,7 +108,7 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
   const check = (file: File, again = false): void => {
     one.leave();
     store.setState({ ...NOTHING, file, progress: BEGUN });
-    const question = { kind: 'file', file, name: file.name, model: null, only: null } as const;
+    const question = { kind: 'file', file, name: file.name, choices: {}, only: null } as const;
     askAbout(
       all,
       question,
@@ -127,15 +130,12 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
     );
   };
 
-  /**
-   * Re-reads the file to check one history in detail. `place` is the history's position in the file, and `model`, if
-   * given, overrides its data model.
-   */
-  const checkInDetail = (place: number, model: RecordedModel | null, again = false): void => {
+  /** Re-reads the file to check one history in detail. `place` is the history's position in the file. */
+  const checkInDetail = (place: number, choices: CheckChoices, again = false): void => {
     const { file } = store.getState();
     if (!file) return;
     store.setState({ chosen: place, again: BEGUN, promises: null });
-    const question = { kind: 'file', file, name: file.name, model, only: place } as const;
+    const question = { kind: 'file', file, name: file.name, choices, only: place } as const;
     askAbout(
       one,
       question,
@@ -150,7 +150,7 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
         }));
       },
       (failure) => store.setState({ again: null, failure }),
-      again ? null : () => checkInDetail(place, model, true),
+      again ? null : () => checkInDetail(place, choices, true),
     );
   };
 
@@ -158,7 +158,13 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
     one.leave();
     store.setState((now) => ({ chosen, left: now.chosen, again: null, promises: null }));
     const history = store.getState().histories.find(({ place }) => place === chosen);
-    if (history && history.finding !== 'broken') checkInDetail(history.place, modelOf(history));
+    if (history && history.finding !== 'broken') checkInDetail(history.place, history.choices);
+  };
+
+  const recheck = (choices: CheckChoices): void => {
+    const { chosen, histories } = store.getState();
+    const history = histories.find(({ place }) => place === chosen);
+    if (history) checkInDetail(history.place, { ...history.choices, ...choices });
   };
 
   return {
@@ -174,17 +180,9 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
       store.setState(NOTHING);
     },
     choose,
-    judgeAs: (model) => {
-      const { chosen } = store.getState();
-      if (chosen !== null) checkInDetail(chosen, model);
-    },
+    judgeAs: (model) => recheck({ model, promised: undefined }),
+    recheck,
   };
-}
-
-/** The data model (such as register or set) that the checker inferred for the history, or null if one was specified. */
-function modelOf({ fits, judged }: JudgedHistory): RecordedModel | null {
-  const model = judged.kind === 'history' ? judged.judgement.model : null;
-  return fits.find((each) => each === model) ?? null;
 }
 
 /** Replaces a history's result after a recheck, and updates the counts of each kind of result. */

@@ -2,6 +2,7 @@
 import { StreamingDecoder } from '../../scenario-io/decode.ts';
 import { findingOf, judgeRecord } from '../../history-io/check.ts';
 import { RecordReader } from '../../history-io/reader.ts';
+import { initialValueOf } from '../../history-io/record.ts';
 import type { ReadRecord } from '../../history-io/record.ts';
 import type { FileQuestion, HistoryFinding, FromJudge, JudgedHistory } from './messages.ts';
 import { explainedReportOfImported } from './explained-report.ts';
@@ -56,17 +57,26 @@ class ProgressReporter {
 }
 
 export async function judgeFile(question: FileQuestion, ports: JudgePorts): Promise<void> {
-  const { file, name, model, only } = question;
-  const reader = new RecordReader({ name, format: null, model });
+  const { file, name, choices, only } = question;
+  const { model = null, init, promised } = choices;
+  const reader = new RecordReader({
+    name,
+    format: null,
+    model,
+    ...(init && { init: initialValueOf(init) }),
+  });
   const progress = new ProgressReporter(ports);
   let place = 0;
   const judge = (records: readonly ReadRecord[]): void => {
     for (const record of records) {
       const here = place++;
       if (only !== null && only !== here) continue;
-      const judged = judgeRecord(record, { progress: (share) => progress.report(share) });
+      const judged = judgeRecord(record, {
+        progress: (share) => progress.report(share),
+        ...(promised && { promised: [promised] }),
+      });
       const fits = record.kind === 'history' ? record.fits : [];
-      progress.add({ place: here, finding: findingOf(judged), judged, fits });
+      progress.add({ place: here, finding: findingOf(judged), judged, fits, choices });
       progress.report(0);
       if (only === null) continue;
       const rules = record.kind === 'history' ? invariantsOfImported(record.history) : [];

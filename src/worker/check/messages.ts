@@ -7,6 +7,7 @@ import type {
   Scenario,
   Verdict,
 } from '../../engine/index.ts';
+import type { IsolationModel } from '../../engine/internal.ts';
 import type { Explanation } from '../../history-io/explain.ts';
 import type { JudgedRecord } from '../../history-io/check.ts';
 import type { WrittenFormat } from '../../history-io/write.ts';
@@ -19,12 +20,19 @@ export type { Explanation, JudgedRecord, WrittenFormat };
 /** The verdict on one history in an imported file; `broken` if it could not be parsed. */
 export type HistoryFinding = Verdict | 'broken';
 
+/** What the user said about a history, in place of what the file declares or its operations suggest. */
+export interface CheckChoices {
+  readonly model?: RecordedModel;
+  /** The initial value, as typed. */
+  readonly init?: string;
+  readonly promised?: IsolationModel | undefined;
+}
+
 export interface FileQuestion {
   readonly kind: 'file';
   readonly file: Blob;
   readonly name: string;
-  /** The data model to check against. Null means the one that the file declares or its operations suggest. */
-  readonly model: RecordedModel | null;
+  readonly choices: CheckChoices;
   /** If set, only the history with this index is checked, but against every consistency model. */
   readonly only: number | null;
 }
@@ -48,6 +56,7 @@ export interface JudgedHistory {
   readonly place: number;
   readonly finding: HistoryFinding;
   readonly judged: JudgedRecord;
+  readonly choices: CheckChoices;
   /** The data models (such as register) that support this history's operations. Empty if the user chose a model. */
   readonly fits: readonly RecordedModel[];
 }

@@ -75,9 +75,13 @@ export function unitsOf(
 
 /**
  * Reduces snapshot isolation to serializability (Biswas & Enea, OOPSLA 2019). Each transaction is split into a read
- * step and a later write step. Between the two, it locks the keys that it will write.
+ * step and a later write step. Between the two, it locks the keys that it will write. With `isOrdered`, the steps
+ * keep their session's order, and a snapshot may be taken at any time during its transaction.
  */
-export function readsApartFromWrites(units: readonly SerialUnit[]): readonly SerialUnit[] {
+export function readsApartFromWrites(
+  units: readonly SerialUnit[],
+  isOrdered = false,
+): readonly SerialUnit[] {
   const [data, lock] = [(key: string) => `data ${key}`, (key: string) => `lock ${key}`];
   const commits = new Map(
     units.map((unit): [SerialUnit, SerialUnit] => {
@@ -85,15 +89,16 @@ export function readsApartFromWrites(units: readonly SerialUnit[]): readonly Ser
       return [unit, { call, end, after: null, reads: [], writes: writes.map(data) }];
     }),
   );
-  return [...commits].flatMap(([{ call, reads, writes }, commit]) => {
+  return [...commits].flatMap(([{ call, end, after, reads, writes }, commit]) => {
     const snapshot: SerialUnit = {
       call,
-      end: call,
-      after: null,
+      end: isOrdered ? end : call,
+      after: isOrdered && after ? commits.get(after)! : null,
       reads: reads.map(({ key, from }) => ({ key: data(key), from: from && commits.get(from)! })),
       writes: writes.map(lock),
     };
     commit.reads.push(...writes.map((key) => ({ key: lock(key), from: snapshot })));
+    if (isOrdered) commit.after = snapshot;
     return [snapshot, commit];
   });
 }

@@ -10,6 +10,9 @@ const NOBODY = -1;
 /** Inspecting this many transactions is charged to the budget as one search step. */
 const LOOKS_A_STEP = 10;
 
+/** The budget of a search among this many transactions. */
+export const stepsFor = (transactions: number): number => 100_000 + 20 * transactions;
+
 /** A sorted list of transactions that can quickly find the first one not yet placed in the serial order. */
 class Waiting {
   readonly members: number[] = [];
@@ -87,6 +90,11 @@ export class SerialOrder implements IncrementalSearch {
 
   get steps(): number {
     return Math.ceil(this.looks / LOOKS_A_STEP);
+  }
+
+  /** The order found, as each transaction's invocation index. */
+  get calls(): readonly number[] {
+    return this.order.map((at) => this.nodes[at]!.call);
   }
 
   run(steps: number): boolean | null {

@@ -127,3 +127,13 @@ export function weaker(a: Isolation | null, b: Isolation | null): Isolation | nu
   if (a === null || b === null) return null;
   return ISOLATION.indexOf(a) > ISOLATION.indexOf(b) ? a : b;
 }
+
+/** The strongest isolation level that permits an anomaly; null if none does. */
+export function strongestDespite(anomaly: AnomalyName): Isolation | null {
+  if (anomaly === 'lost-update') return 'read-committed';
+  const cycle = SEARCHES.find(({ name, counted }) => `${name}${counted}` === anomaly);
+  return cycle ? cycle.leaves : STRONGEST_DESPITE[anomaly as ReadAnomaly];
+}
+
+export const rulesOut = (anomaly: AnomalyName, level: Isolation): boolean =>
+  weaker(strongestDespite(anomaly), level) !== level;

@@ -18,7 +18,7 @@ export interface Anomaly {
   readonly count: number;
   /** Operation indices of one example, with the blamed operation last. */
   readonly operations: readonly number[];
-  /** The edges of the dependency cycle in one example of this anomaly. Empty if a read alone shows the anomaly. */
+  /** The cycle in one example. Empty if a read alone shows the anomaly, or the cycle depends on the order of blind writes. */
   readonly edges: readonly JudgedEdge[];
 }
 
@@ -38,7 +38,7 @@ export interface Records {
   depend(graph: DependencyGraph, isTimed: boolean): void;
 }
 
-function dependenciesOf(
+export function dependenciesOf(
   transactions: readonly RecordedTransaction[],
   records: Records,
   isTimed: boolean,

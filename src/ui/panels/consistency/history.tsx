@@ -6,9 +6,11 @@ import {
   isolationSentences,
   levelsText,
   placeText,
+  verdictText,
 } from '../../../i18n/history-io/judged-text.ts';
 import { noteSentences, recordProblemText } from '../../../i18n/history-io/problem-text.ts';
 import { RecordPicture } from '../../proof/record-picture.tsx';
+import { CheckOptions } from './check-options.tsx';
 import { useHistoryCheck } from './history-check-context.ts';
 import type { HistoryCheckContextValue } from './history-check-context.ts';
 import { CheckingModels, ModelReportView } from './model-report.tsx';
@@ -35,7 +37,9 @@ export function HistoryDetail({ history }: { readonly history: JudgedHistory }) 
       <div className="judge-verdict" data-finding={finding}>
         <FindingMark finding={finding} />
         <p className="panel-lead" ref={lead} tabIndex={-1} aria-live="polite">
-          {leadOf(text, history)}
+          {judged.kind === 'history' && judged.promised && judged.why === null
+            ? verdictText(context.records, judged)
+            : leadOf(text, history)}
         </p>
       </div>
       <p className="second">{aboutText(context, judged)}</p>
@@ -47,6 +51,7 @@ export function HistoryDetail({ history }: { readonly history: JudgedHistory }) 
         </ul>
       )}
       <ModelChoice history={history} />
+      <CheckOptions history={history} />
       {judged.kind !== 'broken' && judged.explanation && (
         <>
           <h3>{text.why}</h3>
@@ -103,6 +108,8 @@ function ModelResults({ history }: { readonly history: JudgedHistory }) {
   const { judge, says: text } = useHistoryCheck();
   const { promises, again } = useStore(judge.store);
   if (history.judged.kind === 'broken') return null;
+  // The other models' results would rest on the same doubtful initial value.
+  if (history.judged.kind === 'history' && history.judged.why === 'initial') return null;
   if (!promises) return again && <CheckingModels />;
   const { ladder: report, rules } = promises;
   // For a history of transactions, isolation levels are reported instead of consistency models.

@@ -1,0 +1,62 @@
+/** The page's counterparts of `check --consistency-models`, `--init` and a confirming `--model`. */
+import { useState } from 'react';
+import { ISOLATION_MODELS } from '../../../engine/internal.ts';
+import type { JudgedHistory } from '../../../store/jobs/history-check.ts';
+import { QuietButton } from '../../base/buttons.tsx';
+import { Select } from '../../base/inputs.tsx';
+import { useHistoryCheck } from './history-check-context.ts';
+
+export function CheckOptions({
+  history: { judged, choices },
+}: {
+  readonly history: JudgedHistory;
+}) {
+  const {
+    judge,
+    says: { options: text },
+  } = useHistoryCheck();
+  const [init, setInit] = useState(choices.init ?? '');
+  const checked = judged.kind === 'history' ? judged : null;
+  const needsInit =
+    judged.kind === 'broken' ? judged.problem.kind === 'no-beginning' : Boolean(checked?.assumed);
+  return (
+    <>
+      {checked?.isolation && (
+        <label className="field judge-model">
+          {text.promised}
+          <Select
+            value={choices.promised ?? 'strict-serializable'}
+            options={ISOLATION_MODELS.map((model) => [model, model])}
+            onChange={(promised) => judge.recheck({ promised })}
+          />
+        </label>
+      )}
+      {checked?.why === 'guessed' && (
+        <QuietButton onClick={() => judge.judgeAs('kv-append')}>{text.confirm}</QuietButton>
+      )}
+      {(needsInit || choices.init !== undefined) && (
+        <form
+          className="judge-init"
+          onSubmit={(event) => {
+            event.preventDefault();
+            judge.recheck({ init: init.trim() });
+          }}
+        >
+          <label className="field judge-model">
+            {text.init}
+            <input
+              value={init}
+              placeholder={'null, 0, {"x": 5}'}
+              autoCapitalize="off"
+              spellCheck={false}
+              onChange={({ target }) => setInit(target.value)}
+            />
+          </label>
+          <button type="submit" className="button quiet">
+            {text.again}
+          </button>
+        </form>
+      )}
+    </>
+  );
+}
