@@ -20,7 +20,7 @@ export interface CellTime {
 export const WITHIN_SITE_MS = 5;
 const LONGEST_CELL = 100;
 
-const NOT_MEASURED = /^(?:[-\u2010-\u2015\u2212:]*|x|#?n\/?a|nan|null|none)$/i;
+const NOT_MEASURED = /^(?:[-\u2010-\u2015\u2212:]*|x|#?n\/?a|nan|null|none|self)$/i;
 const NUMBER = String.raw`([+-]?(?:\d+(?:[.,]\d*)?|[.,]\d+)(?:e[+-]?\d+)?)`;
 const TIME = String.raw`${NUMBER} ?((?:[muμ]|milli|micro)?s(?:ecs?|econds?)?)?`;
 const whole = (pattern: string): RegExp => new RegExp(`^${pattern}$`, 'i');
@@ -28,8 +28,8 @@ const SINGLE = whole(TIME);
 const BOUND = whole(`(?:<=?|≤|&lt;|under|less than) ?${TIME}`);
 const RANGE = whole(`${TIME} ?(?:[-–—~]|to) ?${TIME}`);
 const ABOUT = /^(?:\\?[~∼≈]|about|approx\.?|ca\.) ?/i;
-/** A deviation or a footnote's mark. */
-const ASIDE = / ?(?:(?:±|\+\/?-) ?[\d.,]+|[*†‡]+$|\[\^?\w\]$)/g;
+/** What may follow a time: a deviation, a footnote's mark, a full stop or its statistic. */
+const ASIDE = / ?(?:(?:±|\+\/?-) ?[\d.,]+|[*†‡]+$|(?<=s)\.$|\((?:p50|avg|median)\)$|\[\^?\w\]$)/g;
 const DIRECTION = /(?<=[\ds]) \(?(?:(one[- ]way)|rtt|round[- ]trip)\)?$/i;
 const PING_LABEL = /^(?:rtt |round-trip )?min\/avg\/max(?:\/\w+)? ?[=:] ?/i;
 const WINDOWS_PING = /^minimum = (\w+), maximum = (\w+), average = (\w+)$/i;
@@ -95,7 +95,7 @@ export function typicalOf(headings: readonly string[]): number {
 
 /** Matches "(s)", "in seconds" and "rtt_us", but neither the country in "in US" nor "Region(s)". */
 const UNIT =
-  /(?:(?:^| )[([]|\b(?:[Ii]n|IN|[Uu]nits?:?) |_|(?<=[a-z])(?=Us|Sec|Micro))(?:([μuU]s(?:ec)?|[Mm]icros(?:econds)?|MICROSECONDS)|[Ss](?:ecs?|econds|ECS?|ECONDS)?)(?=[)\].,:]| \(|$)/;
+  /(?:(?:^| )[([]|\b(?:[Ii]n|IN|[Uu]nits?:?),? |_|(?<=[a-z])(?=Us|Sec|Micro))(?:([μuU]s(?:ec)?|[Mm]icros(?:econds)?|MICROSECONDS)|[Ss](?:ecs?|econds|ECS?|ECONDS)?)(?=[)\].,:]| \(|$)/;
 const ONE_WAY = String.raw`(?:\b(?:(?:one|1|each) ?way|owd|unidirectional|ek ?tarfa)\b|एक ?तरफ)`;
 const ROUND_TRIP = String.raw`\b(?:rtts?|round ?trips?)\b`;
 const HALF_TRIP = new RegExp(
@@ -114,7 +114,9 @@ const STATISTICS = new RegExp(String.raw`\b${STATISTIC}(?: ?/ ?${STATISTIC})+`);
 /** What a table's title, headings and footnotes say about its numbers. */
 export function scaleOf(captions: readonly string[]): Scale {
   const unit = captions.map((caption) => UNIT.exec(plain(caption))).findLast(Boolean);
-  const words = wordsOf(captions.join('\n')).replace(HALF_TRIP, 'one way').replace(CONTRAST, '');
+  const words = wordsOf(captions.join('\n').replaceAll(', ', ' '))
+    .replace(HALF_TRIP, 'one way')
+    .replace(CONTRAST, '');
   const [isOneWay, isRoundTrip] = DIRECTIONS.map((direction) => direction.test(words));
   const statistics = STATISTICS.exec(words)?.[0].split('/');
   return {

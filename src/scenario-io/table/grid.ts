@@ -100,6 +100,7 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
   const corners = restoreCorners(rows);
   if (!corners.ok) return corners;
   const folded = new Set([...labels].map(foldedName));
+  const isPlace = (name: string): boolean => folded.has(foldedName(name)) || tagsOf(name).isKnown;
   const entries: Entry[] = [];
   const [timed, ofRows] = [new Set<string>(), new Set<string>()];
   const skipped = new Set(corners.value);
@@ -124,10 +125,11 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
       const from = cells[at]!;
       if (!isSite(from)) continue;
       ofRows.add(from);
+      const isNameLast = !head.slice(at + 1).some(Boolean);
       for (const [column, text] of cells.entries()) {
         const to = head[column] ?? '';
         // Skip the row's name, empty cells, and extra cells to the left of the name, such as a row number.
-        if (column === at || text === '' || (column < at && !folded.has(foldedName(to)))) continue;
+        if (column === at || text === '' || (column < at && !isNameLast && !isPlace(to))) continue;
         if (to === '' && isTime(text)) return failed('long-row', { line: row.line, from, text });
         if (to === '' || !isSite(to)) continue;
         if (isTime(text)) timed.add(to);
@@ -145,6 +147,8 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
       (folded.has(foldedName(name)) && !isSummary(name)) ||
       (used.has(name) && tagsOf(name).isKnown),
   );
+  const taken = new Set(columns);
+  for (const name of used) if (!taken.has(name)) skipped.add(name);
   return {
     ok: true,
     value: { entries, rows: [...ofRows], columns, isGrid: true, skipped: [...skipped], notes: [] },

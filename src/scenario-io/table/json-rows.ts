@@ -6,6 +6,7 @@ import { readJson } from '../json.ts';
 import { isTime, typicalOf } from './cell.ts';
 import type { Row } from './entries.ts';
 import { pairIn } from './pairs.ts';
+import { tagsOf } from './places.ts';
 import { tidied } from './rows.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -66,8 +67,11 @@ function tableRows(value: unknown): JsonRow[] {
     const [from, to] = (isTimeValue(inner) || isStatistics(inner) ? pairIn(key) : null) ?? [];
     return from && to ? [{ from, to, time: inner, path: key }] : [];
   });
+  // A map of pairs inside a field such as `data` is found one level down.
+  const isPair = (name: string) =>
+    pairIn(name)?.every((end) => pairs.length > 1 || tagsOf(end).isKnown);
   const isWrapper = pairs.every(
-    ({ from, to }) => from === pairs[0]!.from && pairIn(to) && !pairIn(from),
+    ({ from, to }) => from === pairs[0]!.from && isPair(to) && !pairIn(from),
   );
   if (isWrapper || !pairs.every(({ time }) => isScalar(time) || isStatistics(time))) return [];
   return recordRows(

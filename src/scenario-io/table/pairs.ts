@@ -114,12 +114,16 @@ export function readPairs(rows: readonly Row[]): Noted<Entries> | null {
   // A column may state the direction of each row.
   const isStated = (cell: string): boolean => /^(?:one[- _]?way|rtt|round[- _]?trip)$/i.test(cell);
   const unitColumn = head.findIndex((cell) => /^units?$/i.test(cell));
-  const scale = scaleOf([...captions, heading]);
+  const scale = scaleOf([
+    ...captions,
+    head.filter((_, at) => at === column || !layout.times.includes(at)).join(', '),
+  ]);
   const entries = found.map((entry): Entry => {
     const { cells } = entry.at;
     const unit = cells[unitColumn];
     const text = unit && /\d$/.test(entry.text) ? `${entry.text} ${unit}` : entry.text;
-    return { ...entry, text, scale: { ...scale, ...scaleOf(cells.filter(isStated)) } };
+    const stated = cells.find(isStated);
+    return { ...entry, text, scale: stated ? { ...scale, ...scaleOf([stated]) } : scale };
   });
   const namesAt = (end: 'from' | 'to') => [...new Set(entries.map((entry) => entry[end]))];
   const notes = times.length > 1 ? [{ kind: 'column-used', parameters: { heading } } as const] : [];

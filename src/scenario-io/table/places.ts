@@ -49,7 +49,7 @@ const PLACES: readonly (readonly [names: string, regions?: string])[] = [
 ];
 
 /** Folds a name but keeps the hyphen before a number: AWS's us-east-1 is not Google's us-east1. */
-const regionKey = (name: string): string => foldedName(name.replace(/[-_](?=\d)/, '#'));
+const regionKey = (name: string): string => foldedName(name.replace(/(?<!us)[-_ ](?=\d)/i, '#'));
 
 const BY_NAME = new Map<string, string>();
 const BY_REGION = new Map<string, string>();
@@ -63,6 +63,8 @@ const REGION_CODE = /\b([a-z]{2,12}(?:-[a-z]{3,12}){1,2}-?\d{1,2}(?:-?[a-z])?)\b
 const PROVIDER = /\b(aws|gcp|azure|oci)\b/i;
 /** What providers put before a city, as in `Asia Pacific (Mumbai)`. */
 const AREA = /^(?:asiapacific|eu|europe|us(?:east|west)|middleeast|africa|southamerica|india)$/;
+
+export const isRegionCode = (text: string): boolean => REGION_CODE.exec(text)?.[0] === text;
 
 const placeOf = (part: string): string | undefined =>
   BY_REGION.get(regionKey(part)) ??

@@ -4,7 +4,7 @@ import type { Noted } from '../decision-notes.ts';
 import { isName, isTime } from './cell.ts';
 import type { Row } from './entries.ts';
 import { ARROW, pairIn } from './pairs.ts';
-import { isLoneTime, unstacked } from './stacked.ts';
+import { isLoneTime, unstacked, withWholeNames } from './stacked.ts';
 
 const SIDES = ['start', 'end'] as const;
 const LONGEST_SENTENCE = 200;
@@ -75,20 +75,23 @@ function linedUp(text: string): Row[] {
   return rows;
 }
 
-/** Splits a line such as `- Mumbai to Delhi: 28 ms` into its pair and its time. Any other line stays whole. */
+/** Splits a line such as `- Mumbai to Delhi: 28 ms` into its pair and its time. */
 function sentenceCells(line: string): string[] {
   const text = tidied(line.replaceAll('**', '')).replace(/^(?:[-*•]|\d+[.)]) /, '');
   if (text.length > LONGEST_SENTENCE || /[\t|;"]/.test(line.trim())) return [text];
   const isMarked = /[:=](?!>)/.test(text);
   for (const { 0: gap, index } of text.matchAll(isMarked ? /[:=](?!>)/g : / (?:[-–—] |is )?/g)) {
     const [pair, time] = [text.slice(0, index).trim(), text.slice(index + gap.length).trim()];
+    const listed = isMarked && isTime(time) && !pairIn(pair) ? pair.split(', ') : [];
+    if (listed.length === 2) return [...listed, time];
     if (!isTime(time) || !pairIn(pair) || /,(?! ?\p{L})/u.test(pair)) continue;
     // Without a colon, this could also be a row of a grid or of several statistics.
     const isSentence =
       (ARROW.test(pair) || / (?:to|[-–—]) /.test(pair)) && !/ [\d.]+(?: ?ms)?$/.test(pair);
     if (isMarked || isSentence) return [pair, time];
   }
-  return [text];
+  // A pair with an unreadable time is still split, so that the message can name it.
+  return pairIn(text) ? text.split(': ') : [text];
 }
 
 function bestBy(ways: readonly Row[][], test: (row: Row) => boolean) {
@@ -110,7 +113,8 @@ export function rowsOf(text: string): Noted<Row[]> {
   const best = bestBy([sentences, ...ways], isTimed);
   const stacked = bestBy([...ways, split(text, / {2,}/), delimited(text, '\t')], isLoneTime);
   if (stacked.score > best.score + 1) return unstacked(stacked.rows);
-  if (best.score > 0 && best.rows !== sentences) return { ok: true, value: best.rows };
+  if (best.score > 0 && best.rows !== sentences)
+    return { ok: true, value: withWholeNames(best.rows) };
   const spaced = [sentences, linedUp(text), split(text, / +(?!m?s\b)/)];
   // Split at every space, a title with a year in it would count as one more row than the sentences have.
   return { ok: true, value: best.score > 1 ? sentences : bestBy(spaced, isTimed).rows };

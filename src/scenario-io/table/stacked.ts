@@ -4,7 +4,7 @@ import type { Noted } from '../decision-notes.ts';
 import { isName, isTime } from './cell.ts';
 import { MAX_PLACES } from './entries.ts';
 import type { Row } from './entries.ts';
-import { agree, tagsOf } from './places.ts';
+import { agree, isRegionCode, tagsOf } from './places.ts';
 
 interface Cell {
   text: string;
@@ -27,6 +27,27 @@ const rowOf = (cells: readonly Cell[]): Row => ({
 
 const joined = ([first, second]: readonly Cell[]): Cell =>
   second ? { ...first!, text: `${first!.text} ${second.text}` } : first!;
+
+/** Joins the rows that were broken inside a name, between a city and its region's code. */
+export function withWholeNames(rows: Row[]): Row[] {
+  const whole: { cells: string[]; line: number }[] = [];
+  for (const [i, { cells, line }] of rows.entries()) {
+    const above = whole.at(-1)?.cells ?? [];
+    const [city = '', code = ''] = [above.at(-1), cells[0]];
+    if (
+      isRegionCode(code) &&
+      isName(city) &&
+      !/\d/.test(city) &&
+      !rows[i - 1]!.cells.some(isTime)
+    ) {
+      above[above.length - 1] = `${city} ${code}`;
+      for (const cell of cells.slice(1)) above.push(cell);
+    } else whole.push({ cells: [...cells], line });
+  }
+  // Every name is broken twice, in its row and in its column. Fewer breaks are ordinary ends of lines.
+  const breaks = rows.length - whole.length;
+  return breaks > rows.filter(({ cells }) => cells.some(isTime)).length + 1 ? whole : rows;
+}
 
 /** Groups the cells into runs of names, each with the values that follow it. */
 function runsOf(rows: readonly Row[]) {
