@@ -138,7 +138,11 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     (scenario) => {
       const { plan, all, verdicts } = batteryOf(runOf({ scenario, seed: 1 }));
       expect(all).toHaveLength(plan.cases.length);
-      expect(Object.values(verdicts)).not.toContain('untested');
+      // The first has no quorum to leave behind. In the second, no client asks the leader's side.
+      const cannotSplit = ['microservices', 'migration'].includes(scenario);
+      expect(BATTERY_TESTS.filter((name) => verdicts[name] === 'untested')).toEqual(
+        cannotSplit ? ['split-brain'] : [],
+      );
       const suspect = all.filter(
         ({ incident, verdict }) => incident.classes.unexplained > 0 || verdict === 'broken',
       );
