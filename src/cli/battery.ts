@@ -6,6 +6,7 @@ import {
   availabilityVerdictOf,
   batteryRunsOf,
   checklistOf,
+  isAboutSafety,
   testsOf,
   whyUntested,
 } from '../engine/internal.ts';
@@ -135,7 +136,7 @@ export async function battery(
     ...answers.flatMap((one) => [
       `  ${checklist.questions[one.name]}`,
       `    ${checklist.answers[one.answer]}. ${answerText(w, one, plan, all)}`,
-      ...linkLine(one.run, '    '),
+      ...linkLine(isAboutSafety(one.name) ? one.run : null, '    '),
     ]),
     '',
     checklist.team,

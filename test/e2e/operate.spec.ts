@@ -88,7 +88,7 @@ test('clicking a failed test in the list of fault injection tests opens that tes
   await expect(panel).toContainText(says.checklist.worst.no, SLOW);
   expect(await axeViolations(page)).toEqual([]);
   const broken = says.report.broken({ names: says.guarantees['money-conserved'] });
-  await panel.getByRole('listitem').filter({ hasText: broken }).getByRole('button').click();
+  await panel.getByRole('listitem').filter({ hasText: broken }).getByRole('button').first().click();
   await expect(panel.locator('.lead')).toContainText(broken, SLOW);
   await press(page, says.views.battery);
   await expect(panel).toContainText(says.checklist.worst.no);

@@ -100,6 +100,13 @@ test.each<[ChecklistAnswer['name'], string, BatteryCase['test'], Shop, Shop]>([
     { service: { mode: 'ap', dynamo: { commitLog: 'periodic' } } },
     {},
   ],
+  [
+    'safety',
+    'a minority that commits',
+    'split-brain',
+    { service: { raft: { bug: 'majority-of-reachable', checkQuorum: false } } },
+    {},
+  ],
 ])('the checklist answers `%s` with no for %s', (question, _, name, failing, passing) => {
   expect([failing, passing].map((one) => tested(one, name).answerTo(question))).toEqual([
     'no',

@@ -112,7 +112,13 @@ export const ASKED_OF_RUNS = [
   'conflicts',
   'capacity',
   'recovery',
+  'safety',
 ] as const;
+
+/** True for the questions that a broken guarantee answers with no. The others are about time and availability. */
+export const isAboutSafety = (name: ChecklistAnswer['name']): boolean =>
+  name === 'conflicts' || name === 'recovery' || name === 'safety';
+
 export const ASKED_OF_TEAM = ['response', 'security', 'runbooks', 'on-call', 'budget'] as const;
 
 export interface ChecklistAnswer {
@@ -145,7 +151,7 @@ export function checklistOf(
   const hasWrites = ({ incident }: BatteryRun): boolean => incident.coverage.hasConfirmedWrite;
   /**
    * Answers one checklist question by comparing the worst run's measurement with `limit`. The answer is "no" if a
-   * measurement is missing or a guarantee was broken.
+   * measurement is missing.
    */
   const ask = (
     name: ChecklistAnswer['name'],
@@ -155,7 +161,9 @@ export function checklistOf(
     sign: 1 | -1 = 1,
   ): ChecklistAnswer => {
     const excess = ({ incident, verdict }: BatteryRun): number =>
-      verdict === 'broken' ? Number.MAX_VALUE : sign * ((measure(incident) ?? sign * 1e15) - limit);
+      verdict === 'broken' && isAboutSafety(name)
+        ? Number.MAX_VALUE
+        : sign * ((measure(incident) ?? sign * 1e15) - limit);
     const [run = null] = runs.toSorted((a, b) => excess(b) - excess(a));
     const answer = run ? (excess(run) > 0 ? 'no' : 'yes') : 'unknown';
     return { name, answer, run, value: (run && measure(run.incident)) ?? null, limit };
@@ -192,6 +200,12 @@ export function checklistOf(
       'recovery',
       of('restart').filter(hasWrites),
       (one) => onceConverged(one, one.lostInCrashes),
+      0,
+    ),
+    ask(
+      'safety',
+      all.filter(({ verdict }) => verdict !== 'untested'),
+      ({ broken }) => broken.length,
       0,
     ),
   ];

@@ -270,6 +270,7 @@ export const en = {
       conflicts: 'Do replicas converge after a partition, with nothing lost?',
       capacity: 'Does it meet the SLA at twice the load?',
       recovery: 'Does every confirmed write survive a restart of all machines?',
+      safety: 'Does every guarantee of this mode hold in every run?',
     },
     measured: {
       choice: 'Worst place',
@@ -279,6 +280,7 @@ export const en = {
       conflicts: 'Writes lost',
       capacity: 'Availability',
       recovery: 'Writes lost',
+      safety: 'Guarantees broken',
     },
     target: (p: { limit: string }) => `target ${p.limit}`,
     load: (p: { times: string; share: string; p99: string }) =>

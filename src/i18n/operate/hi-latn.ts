@@ -264,6 +264,7 @@ export const hiLatn: OperateMessages = {
       conflicts: 'Kya partition ke baad replicas bina kuch khoye converge hote hain?',
       capacity: 'Kya dugne load par bhi SLA poora hota hai?',
       recovery: 'Saari machines restart hon, toh kya har confirm hua write bachta hai?',
+      safety: 'Kya is mode ki har guarantee har run mein nibhti hai?',
     },
     measured: {
       choice: 'Sabse kharab jagah',
@@ -273,6 +274,7 @@ export const hiLatn: OperateMessages = {
       conflicts: 'Khoye writes',
       capacity: 'Availability',
       recovery: 'Khoye writes',
+      safety: 'Tooti hui guarantees',
     },
     target: en.checklist.target,
     load: en.checklist.load,

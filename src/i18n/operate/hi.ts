@@ -260,6 +260,7 @@ export const hi: OperateMessages = {
       conflicts: 'क्या partition के बाद replica बिना कुछ खोए converge होते हैं?',
       capacity: 'क्या दुगने लोड पर भी SLA पूरा होता है?',
       recovery: 'सारी मशीनें रीस्टार्ट हों, तो क्या हर पक्का write बचता है?',
+      safety: 'क्या इस mode की हर गारंटी हर रन में निभती है?',
     },
     measured: {
       choice: 'सबसे ख़राब जगह',
@@ -269,6 +270,7 @@ export const hi: OperateMessages = {
       conflicts: 'खोए write',
       capacity: 'Availability',
       recovery: 'खोए write',
+      safety: 'टूटी हुई गारंटी',
     },
     target: (p) => `लक्ष्य ${p.limit}`,
     load: (p) => `${p.times}× लोड: ${p.share}, p99 ${p.p99}`,

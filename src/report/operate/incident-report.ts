@@ -72,7 +72,7 @@ export function summaryOf(w: Wording, incident: Incident): ReportElement {
   return el(
     'div.lead',
     el('p', el('strong', headline)),
-    findings.length > 0 && el('p', findings.join(' ')),
+    findings.map((line) => el('p', line)),
     causes.length > 0 && el('p', report.mostly({ kind: name, means })),
     windowLines(w, incident),
     guaranteeLines(w, incident).map((line) => el('p', line)),

@@ -3,6 +3,7 @@ import { parseSetPath } from '../../engine/index.ts';
 import type { Intervention } from '../../engine/index.ts';
 import {
   KPIS,
+  isAboutSafety,
   liveShareOf,
   repairsFault,
   whyUntested,
@@ -188,6 +189,7 @@ const CHECKED: Readonly<Record<ChecklistAnswer['name'], (value: number) => strin
   conflicts: count,
   capacity: percent,
   recovery: count,
+  safety: count,
 };
 
 /** The answer to a readiness checklist question: the measured value, or why there is none. */
@@ -201,7 +203,7 @@ export function answerText(
   if (!run && name === 'capacity') return plan.hasQueues ? says.noLoad : says.noQueues;
   if (!run && name === 'recovery') return battery.whyUntested['no-writes'];
   if (!run) return name === 'consensus' ? says.noLeader : battery.untested;
-  if (run.verdict === 'broken') return guaranteeLines(w, run.incident)[0]!;
+  if (run.verdict === 'broken' && isAboutSafety(name)) return guaranteeLines(w, run.incident)[0]!;
   const isOfSeveralTests = name === 'quorum' || name === 'detection' || name === 'conflicts';
   const source = isOfSeveralTests && value !== 0 ? [says.worstRun({ name: runName(w, run) })] : [];
   if (value === null)
