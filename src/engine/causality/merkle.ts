@@ -11,7 +11,7 @@ export const LEAF_DEPTH = 3;
 const LEAVES = BRANCHES ** LEAF_DEPTH;
 
 /** The hashes of a Merkle tree's nodes: one array per depth, indexed by the node's position at that depth. */
-export type MerkleTree = readonly Uint32Array[];
+export type MerkleTree = readonly (readonly number[])[];
 
 export interface MerkleNode {
   readonly index: number;
@@ -30,19 +30,20 @@ export function leafOf(key: string): number {
 
 /** Builds the tree. The order of `entries` does not matter, because a leaf sums its entries' hashes. */
 export function merkleTree(entries: Iterable<MerkleEntry>): MerkleTree {
-  const leaves = new Uint32Array(LEAVES);
+  // Plain arrays, because allocating a typed one costs more than filling it.
+  const leaves = new Array<number>(LEAVES).fill(0);
   for (const { key, id, stamp } of entries) {
     const hash = hashText32(key);
     const leaf = hash % LEAVES;
-    leaves[leaf]! += mix32(hash ^ hashIntegers([id, stamp[0], stamp[1]]));
+    leaves[leaf] = (leaves[leaf]! + mix32(hash ^ hashIntegers([id, stamp[0], stamp[1]]))) >>> 0;
   }
-  const levels: Uint32Array[] = [leaves];
+  const levels = [leaves];
   while (levels[0]!.length > 1) levels.unshift(levelAbove(levels[0]!));
   return levels;
 }
 
-function levelAbove(below: Uint32Array): Uint32Array {
-  const level = new Uint32Array(below.length / BRANCHES);
+function levelAbove(below: readonly number[]): number[] {
+  const level = new Array<number>(below.length / BRANCHES);
   for (let parent = 0; parent < level.length; parent += 1) {
     const from = parent * BRANCHES;
     let hash = 0;

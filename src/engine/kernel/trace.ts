@@ -60,6 +60,7 @@ export class Trace {
   /** The hash's low and high halves. A typed array keeps them as integers, which is faster than floats. */
   private readonly halves = Int32Array.of(0x243f6a88, 0x85a308d3);
   private readonly texts: Map<string, number>;
+  private readonly kinds: { kind: string; hash: number }[] = [];
 
   constructor(texts = new Map<string, number>()) {
     this.texts = texts;
@@ -81,7 +82,7 @@ export class Trace {
     words[end + 1] = transit.from;
     words[end + 2] = transit.to;
     words[end + 3] = transit.classIndex;
-    words[end + 4] = this.hashOf(transit.kind);
+    words[end + 4] = this.hashOfKind(transit);
     end = put(put(end + 5, transit.serves), transit.reason.cause);
     if (carries.length > 0) end = this.putAll(end, carries);
     // Hash a client message's whole payload, but only the top-level numbers of a message between replicas.
@@ -138,6 +139,16 @@ export class Trace {
       if (this.texts.size < MAX_CACHED_STRINGS) this.texts.set(text, hash);
     }
     return hash;
+  }
+
+  /** A class of messages is mostly of one kind, so remembering its latest kind saves a lookup per message. */
+  private hashOfKind({ classIndex, kind }: Transit): number {
+    const latest = (this.kinds[classIndex] ??= { kind, hash: this.hashOf(kind) });
+    if (latest.kind !== kind) {
+      latest.kind = kind;
+      latest.hash = this.hashOf(kind);
+    }
+    return latest.hash;
   }
 
   private putAll(from: number, numbers: readonly number[]): number {

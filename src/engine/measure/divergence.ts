@@ -15,7 +15,10 @@ const LISTED = 16;
 const newer = (a: HeldVersion, b: HeldVersion): boolean =>
   a.stamp[0] > b.stamp[0] || (a.stamp[0] === b.stamp[0] && a.stamp[1] > b.stamp[1]);
 
-export function divergence(world: World, { replicas }: LiveRunState): ReplicaDivergence {
+export function divergence(
+  world: Pick<World, 'services'>,
+  { replicas }: LiveRunState,
+): ReplicaDivergence {
   const behind = new Set<Slot>();
   const differing: ReplicaDivergence['differing'][number][] = [];
   let count = 0;

@@ -146,10 +146,10 @@ export class Measurer implements Observer {
   sample(messages: { readonly sent: number; readonly lost: number }): void {
     const { world } = this;
     const watched = this.attached();
-    const parts = world.services.map((service) => ({
-      name: service.name,
-      ...divergence({ ...world, services: [service] }, watched),
-    }));
+    const parts = world.services.map((service) => {
+      const { replicas, keys } = divergence({ services: [service] }, watched);
+      return { name: service.name, replicas, keys };
+    });
     this.sampler.take({
       sent: messages.sent,
       serving: this.trafficMeter.traffic.serving,

@@ -46,7 +46,7 @@ function count(into: Count, yes: boolean): void {
 }
 
 function closedSecond({ at, violations, writeLatencies, requests }: OpenSecond): SecondSummary {
-  const writeP50 = nearestRankQuantile(Float64Array.from(writeLatencies).sort(), 0.5);
+  const writeP50 = nearestRankQuantile(new Float64Array(writeLatencies).sort(), 0.5);
   return { at, violations, writeP50, requests: shallowCopies(requests) };
 }
 

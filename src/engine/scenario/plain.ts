@@ -52,5 +52,8 @@ export function applyMode(draft: Scenario, mode: Mode | undefined): void {
 export function deepCopy(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(deepCopy);
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, deepCopy(part)]));
+  const copy: Record<string, unknown> = { ...value };
+  for (const name of Object.keys(copy))
+    if (typeof copy[name] === 'object') copy[name] = deepCopy(copy[name]);
+  return copy;
 }

@@ -61,6 +61,7 @@ function firstTooDeep(data: unknown): string | null {
     if (next.depth === LIMITS.depth) return next.path.slice(0, PATH_LENGTH);
     const { depth, path } = next;
     for (const [name, value] of Object.entries(next.value)) {
+      if (typeof value !== 'object') continue;
       open.push({ value, depth: depth + 1, path: path === '' ? name : `${path}.${name}` });
     }
   }

@@ -99,18 +99,17 @@ const summed = new WeakMap<readonly number[], readonly number[]>();
  * Caches operations so that identical ones share one object. This saves memory, since the history keeps every
  * operation.
  */
-const plain = new WeakMap<readonly Key[], Map<number, Operation>>();
-const MOST_SHARED = 10_000;
+const plain = new Map<Key, Map<number | null, Operation>>();
+const MOST_SHARED = 50_000;
+let shared = 0;
 
-function plainOperation(keys: readonly Key[], position: number, amount: number | null): Operation {
-  let known = plain.get(keys);
-  if (!known) plain.set(keys, (known = new Map()));
-  const name = amount === null ? -1 - position : amount * keys.length + position;
-  let op = known.get(name);
-  if (op) return op;
-  const key = keys[position]!;
-  op = amount === null ? { f: 'read', key } : { f: 'update', key, change: { kind: 'pay', amount } };
-  if (known.size < MOST_SHARED) known.set(name, op);
+function plainOperation(key: Key, amount: number | null): Operation {
+  const known = plain.get(key)?.get(amount);
+  if (known) return known;
+  if (++shared % MOST_SHARED === 0) plain.clear();
+  const op: Operation =
+    amount === null ? { f: 'read', key } : { f: 'update', key, change: { kind: 'pay', amount } };
+  plain.set(key, (plain.get(key) ?? new Map<number | null, Operation>()).set(amount, op));
   return op;
 }
 
@@ -122,10 +121,11 @@ export function drawOperation(
   draw: Draw,
 ): Operation {
   const { keys } = workload;
-  const position = pick(workload, draw('key', client, i));
+  const position = keys.length === 1 ? 0 : pick(workload, draw('key', client, i));
   const key = keys[position];
   if (key === undefined) throw new Error(`client ${client} has a workload without keys`);
-  if (draw('kind', client, i) < workload.readShare) return plainOperation(keys, position, null);
+  if (workload.readShare > 0 && draw('kind', client, i) < workload.readShare)
+    return plainOperation(key, null);
   const amount = uniformInteger(workload.payMin, workload.payMax, draw('amount', client, i));
   if (workload.blind) {
     const removes = draw('remove', client, i) < (workload.removeShare ?? 0);
@@ -138,5 +138,5 @@ export function drawOperation(
     return { f: 'update', key, change: { kind: 'act', name: 'pay-to', fields: { to, amount } } };
   }
   if (workload.change === 'add') return { f: 'update', key, change: { kind: 'add', amount } };
-  return plainOperation(keys, position, amount);
+  return plainOperation(key, amount);
 }

@@ -27,7 +27,6 @@ import {
   onPaxosMessage,
   onPaxosTimer,
 } from './paxos/paxos.ts';
-import { isPaxosMessage } from './paxos/types.ts';
 import { ownRegionFirst, ringUnder } from './placement.ts';
 import { onReadRepair } from './read-repair.ts';
 import { RecentWrites } from './dedupe.ts';
@@ -198,8 +197,8 @@ function onOperationTimer(step: DynamoStep, timer: `operation/${string}`): void 
 }
 
 function onMessage(step: DynamoStep, from: ReplicaId, message: DynamoMessage): void {
-  if (isPaxosMessage(message)) return onPaxosMessage(step, from, message);
   const { state, config, out } = step;
+  // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the rest are Paxos messages
   switch (message.kind) {
     case 'heartbeat':
       return;
@@ -237,6 +236,6 @@ function onMessage(step: DynamoStep, from: ReplicaId, message: DynamoMessage): v
     case 'merkle-versions':
       return onMerkleVersions(step, from, message);
     default:
-      message satisfies never;
+      return onPaxosMessage(step, from, message);
   }
 }

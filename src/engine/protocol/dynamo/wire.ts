@@ -22,7 +22,7 @@ function extraWords(message: DynamoMessage): number {
 }
 
 export function messageClass(message: DynamoMessage): MessageClass {
-  if (isPaxosMessage(message)) return PAXOS_CLASSES[message.kind];
+  // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the rest are Paxos messages
   switch (message.kind) {
     case 'heartbeat':
       return 'beat';
@@ -43,7 +43,7 @@ export function messageClass(message: DynamoMessage): MessageClass {
     case 'merkle-versions':
       return 'repair';
     default:
-      return message satisfies never;
+      return PAXOS_CLASSES[message.kind];
   }
 }
 
@@ -68,15 +68,17 @@ export const once = ({ kind }: DynamoMessage): boolean =>
 
 /** The ids of the versions in `message` that its receiver may store. Empty for a read reply, which is not stored. */
 export function carries(message: DynamoMessage): readonly VersionId[] {
-  if (message.kind === 'copy') return [message.version.value.id];
-  if (message.kind === 'read-reply') return NO_IDS;
+  const { kind } = message;
+  if (kind === 'copy') return [message.version.value.id];
+  if (kind === 'heartbeat' || kind === 'read-reply') return NO_IDS;
   const versions = versionsIn(message);
-  if (isPaxosMessage(message) && !isStoredByReceiver(message)) return NO_IDS;
-  return versions.length === 0 ? NO_IDS : versions.map(({ value }) => value.id);
+  if (versions.length === 0 || (isPaxosMessage(message) && !isStoredByReceiver(message)))
+    return NO_IDS;
+  return versions.map(({ value }) => value.id);
 }
 
 export function serves(message: DynamoMessage): OperationId {
-  if (isPaxosMessage(message)) return message.operation;
+  // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the rest are Paxos messages
   switch (message.kind) {
     case 'read-request':
     case 'read-reply':
@@ -97,23 +99,24 @@ export function serves(message: DynamoMessage): OperationId {
     case 'merkle-versions':
       return 0;
     default:
-      return message satisfies never;
+      return message.operation;
   }
 }
 
 /** Lists a message's numeric fields, as a fast path for trace hashing. Null if there is no fast path. */
 export function numbers(message: DynamoMessage): readonly number[] | null {
-  if (message.kind === 'heartbeat') {
+  const { kind } = message;
+  if (kind === 'heartbeat') {
     const { sentAt, echo, held, upTo } = message;
     return echo === null || upTo !== undefined ? null : [sentAt, echo, held];
   }
-  if (message.kind === 'copy') return [message.owner];
-  if (message.kind === 'copy-ack' || message.kind === 'read-request') return [message.operation];
-  return message.kind === 'read-reply' && message.age === undefined ? [message.operation] : null;
+  if (kind === 'copy') return [message.owner];
+  if (kind === 'copy-ack' || kind === 'read-request') return [message.operation];
+  return kind === 'read-reply' && message.age === undefined ? [message.operation] : null;
 }
 
 function versionsIn(message: DynamoMessage): readonly DynamoVersion[] {
-  if (isPaxosMessage(message)) return paxosVersionsIn(message);
+  // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the rest are Paxos messages
   switch (message.kind) {
     case 'read-reply':
     case 'copy':
@@ -132,6 +135,6 @@ function versionsIn(message: DynamoMessage): readonly DynamoVersion[] {
     case 'merkle':
       return NO_VERSIONS;
     default:
-      return message satisfies never;
+      return paxosVersionsIn(message);
   }
 }

@@ -16,21 +16,23 @@ import {
 } from './transfer.ts';
 
 function handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean {
-  if (input.kind === 'deliver') {
+  const { kind } = input;
+  if (kind === 'deliver') {
     const { from, message } = input;
     if (crossesEpochs(state, context, from, message)) return true;
-    if (message.kind === 'request-vote' && message.transfer) keepForwarded(state);
-    if (message.kind !== 'forward' || !isDraining(state)) return false;
+    const { kind: sent } = message;
+    if (sent === 'request-vote' && message.transfer) keepForwarded(state);
+    if (sent !== 'forward' || !isDraining(state)) return false;
     context.out.send(from, { kind: 'not-leader', id: message.request.id });
-  } else if (input.kind === 'timeout') {
+  } else if (kind === 'timeout') {
     // The `ship` timer needs no action here, because entries that are due are sent to learners after every input.
     if (input.timer !== 'election' || !state.opening) return input.timer === 'ship';
     open(state, context);
-  } else if (input.kind === 'invoke') {
+  } else if (kind === 'invoke') {
     if (!isDraining(state) || readsLocally(context, input.request)) return false;
     holdForSuccessor(state, context, input.request);
-  } else if (input.kind === 'takeover') takeOver(state, context, input);
-  else if (input.kind === 'transfer') beginTransfer(state, context, input);
+  } else if (kind === 'takeover') takeOver(state, context, input);
+  else if (kind === 'transfer') beginTransfer(state, context, input);
   else return false;
   return true;
 }
@@ -41,6 +43,7 @@ export const raftExtension: Extension = {
   handles,
   end: (state, context) => {
     answerOwnReads(state, context);
+    if (state.role.kind !== 'leader') return;
     confirmAsSoleVoter(state, context);
     advanceTransfer(state, context);
     // Postpone membership changes while a leadership transfer waits for pending requests: a leader removed from the

@@ -208,8 +208,8 @@ export function knownReply(
   const session = state.sessions.get(request.client);
   if (
     !session ||
-    machine.remembers?.(request) ||
     session.id < request.id ||
+    machine.remembers?.(request) ||
     config.bug === 'no-dedupe'
   )
     return null;

@@ -31,7 +31,8 @@ export function withEpoch(
   input: Input<RaftTypes>,
   out: Out<RaftTypes>,
 ): Out<RaftTypes> {
-  const mayChange = input.kind === 'takeover' || (input.kind === 'deliver' && input.message.epoch);
+  const { kind } = input;
+  const mayChange = kind === 'takeover' || (kind === 'deliver' && input.message.epoch);
   if (state.epoch === 0 && !mayChange) return out;
   return {
     ...delegateOut(out),

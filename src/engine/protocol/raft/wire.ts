@@ -60,8 +60,9 @@ export const once = ({ kind }: RaftMessage): boolean =>
   kind === 'forward' || kind === 'forward-reply' || kind === 'not-leader';
 
 export function carries(message: RaftMessage): readonly VersionId[] {
-  if (message.kind === 'install-snapshot') return message.ids;
-  if (message.kind !== 'append-entries' || message.entries.length === 0) return NO_VERSIONS;
+  const { kind } = message;
+  if (kind === 'install-snapshot') return message.ids;
+  if (kind !== 'append-entries' || message.entries.length === 0) return NO_VERSIONS;
   const { entries } = message;
   // Preallocate, since nearly all entries are commands.
   const versions = new Array<VersionId>(entries.length);
@@ -93,11 +94,12 @@ export function serves(message: RaftMessage): OperationId {
 
 /** Fast path for trace hashing: returns the fields to hash for AppendEntries and its reply, otherwise null. */
 export function numbers(message: RaftMessage): readonly number[] | null {
-  if (message.kind === 'append-entries') {
+  const { kind } = message;
+  if (kind === 'append-entries') {
     const { term, prevLogIndex, prevLogTerm, leaderCommit, round } = message;
     return [term, prevLogIndex, prevLogTerm, leaderCommit, round, message.serves];
   }
-  if (message.kind !== 'append-entries-reply') return null;
+  if (kind !== 'append-entries-reply') return null;
   const { term, round, index, copied } = message;
   return copied ? [term, round, index, 1, message.serves] : [term, round, index, message.serves];
 }
