@@ -3,7 +3,7 @@ export const text = {
   about:
     'The primary fails. How many confirmed payments are gone, and for how long is the bank closed?',
   summary:
-    'A bank’s primary is in Mumbai, and a follower in Hyderabad gets its log. After 5 s of silence Hyderabad takes over, and opens 3 s later. RPO is how much confirmed work is lost, and RTO how long it takes to answer again. A simplified model, not affiliated with any bank or the RBI.',
+    'A bank’s primary is in Mumbai, and a follower in Hyderabad gets its log. After 5 s of silence Hyderabad takes over, and opens 3 s later. RPO is how much confirmed work is lost, and RTO how long it takes to answer again. Sync here is not PostgreSQL’s, where reads go on without the standby and timed-out writes commit later: here the primary refuses both. A simplified model, not affiliated with any bank or the RBI.',
   why: 'Asynchronous replication is the fastest: a payment does not wait for the second site.',
   'try.async': 'Async replication: lose the primary',
   'try.async.see': 'The log is shipped once a second. Watch Hyderabad’s lag.',

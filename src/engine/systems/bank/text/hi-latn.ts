@@ -2,7 +2,7 @@ export const text = {
   name: 'Bank ki doosri site',
   about: 'Primary band ho gaya. Kitne confirm payments kho gaye, aur bank kitni der band raha?',
   summary:
-    'Bank ka primary Mumbai mein hai, aur uski log entries Hyderabad ke follower tak jaati hain. Agar Mumbai 5 s chup rahe, toh Hyderabad takeover karta hai aur 3 s baad khul jaata hai. RPO batata hai ki kitna confirm kaam kho gaya, aur RTO ki dobara jawab milne mein kitni der lagi. Yeh ek saral model hai, iska kisi bank ya RBI se sambandh nahi hai.',
+    'Bank ka primary Mumbai mein hai, aur uski log entries Hyderabad ke follower tak jaati hain. Agar Mumbai 5 s chup rahe, toh Hyderabad takeover karta hai aur 3 s baad khul jaata hai. RPO batata hai ki kitna confirm kaam kho gaya, aur RTO ki dobara jawab milne mein kitni der lagi. Yahan ka sync PostgreSQL jaisa nahi hai: wahan standby ke bina bhi reads chalte hain aur timeout hue writes baad mein commit ho jaate hain; yahan primary dono ko mana karta hai. Yeh ek saral model hai, iska kisi bank ya RBI se sambandh nahi hai.',
   why: 'Asynchronous replication sabse tez hai: payment doosri site ka intezaar nahi karta.',
   'try.async': 'Async replication: primary band kijiye',
   'try.async.see': 'Log entries second mein ek baar jaati hain. Hyderabad ka lag dekhiye.',
