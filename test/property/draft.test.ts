@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BUILT_IN, typicalOf } from '../../src/engine/index.ts';
 import type { Run, Scenario } from '../../src/engine/index.ts';
+import { hi as placeNames } from '../../src/i18n/page/places/hi.ts';
 import {
   builtInDraft,
   citiesDraft,
@@ -311,11 +312,13 @@ test('removing one of two services moves its clients to the other', () => {
   expect(withoutService(RICH, 'main')).toBe(RICH);
 });
 
-test('the places selectable in the scenario editor have unique ids', () => {
+test('the places selectable in the scenario editor are real places, with unique ids and Hindi names', () => {
   const ids = knownPlaces().map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
   expect(ids).toContain('worli');
   expect(ids).toContain('bengaluru');
+  expect(ids).toEqual(expect.arrayContaining(['pune', 'kolkata', 'kochi']));
+  expect(ids.filter((id) => !Object.hasOwn(placeNames.places, id))).toEqual([]);
 });
 
 test('renaming a site also renames the hosts, links and region named after it', () => {

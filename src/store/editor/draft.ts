@@ -7,7 +7,13 @@ import {
   writtenScenario,
 } from '../../engine/index.ts';
 import type { Fibre, Problem, Run, Scenario, Site } from '../../engine/index.ts';
-import { builtInSystem, systemFieldOf, systemOf } from '../../engine/internal.ts';
+import {
+  builtInSystem,
+  CITY_NAMES,
+  cityNamed,
+  systemFieldOf,
+  systemOf,
+} from '../../engine/internal.ts';
 import { scenarioWarnings } from '../../scenario-io/warnings.ts';
 import type { ScenarioWarning } from '../../scenario-io/warnings.ts';
 import { readJson } from '../../scenario-io/json.ts';
@@ -96,12 +102,16 @@ export async function readDraft(file: TextFile): Promise<ReadDraft> {
   return { ok: false, notice: { key: 'file', parameters: { kind: 'damaged', field: '' } } };
 }
 
-/** Sites of the built-in scenarios, except banks (`bank-…`) and numbered racks within a city. */
+/** Parts of Mumbai and Indian cities, without the numbered racks within a city. */
 export function knownPlaces(): readonly Site[] {
   const places = new Map<string, Site>();
-  for (const { sites } of BUILT_IN) {
+  // Among several services, a site may stand for one of them instead of a place.
+  for (const { sites } of BUILT_IN.filter(({ services }) => Object.keys(services).length === 1))
     for (const site of sites)
-      if (!/-\d$|^bank-/.test(site.id)) places.set(site.id, { ...places.get(site.id), ...site });
+      if (!/-\d$/.test(site.id)) places.set(site.id, { ...site, ...places.get(site.id) });
+  for (const name of CITY_NAMES) {
+    const [id, { lon, lat }] = [name.toLowerCase(), cityNamed(name)!];
+    places.set(id, { id, lon, lat, ...places.get(id), region: id });
   }
   return [...places.values()];
 }
