@@ -25,8 +25,8 @@ export interface BatchReport {
 }
 
 /**
- * Warns that some runs skipped requests or hit a key's size limit. `runs` is the number of such runs; the other fields
- * describe the first one.
+ * Warns that some runs skipped requests, hit a key's size limit or had an intervention fail. `runs` is the number of
+ * such runs; the other fields describe the first one.
  */
 export interface BatchWarning extends DroppedRequests {
   readonly seed: number;
@@ -59,14 +59,20 @@ export async function simulateBatch(
     showProgress(`${++done} of ${runs} runs`),
   );
   showProgress();
-  const remarks = (['skipped', 'fullKeys'] as const).flatMap((what): BatchWarning[] => {
-    const having = results.filter(({ undone }) => undone[what]);
-    const [first] = having;
-    if (!first) return [];
-    return [
-      { seed: run.seed + results.indexOf(first), runs: having.length, [what]: first.undone[what] },
-    ];
-  });
+  const remarks = (['skipped', 'fullKeys', 'interventionWarnings'] as const).flatMap(
+    (what): BatchWarning[] => {
+      const having = results.filter(({ undone }) => undone[what]);
+      const [first] = having;
+      if (!first) return [];
+      return [
+        {
+          seed: run.seed + results.indexOf(first),
+          runs: having.length,
+          [what]: first.undone[what],
+        },
+      ];
+    },
+  );
   return { many: { ...summary(results), ...(isAsShipped(run) && { asShipped: true }) }, remarks };
 }
 
@@ -83,13 +89,17 @@ function simulated(run: Run, { until, readings, readingsOnly }: BatchRunOptions)
 function simulateSeed(share: BatchRunOptions & { readonly run: Run }, index: number): Result {
   const { simulation, report } = simulated({ ...share.run, seed: share.run.seed + index }, share);
   const { read, write } = latencies(simulation.history);
-  const { skipped, fullKeys } = report;
+  const { skipped, fullKeys, interventionWarnings } = report;
   return {
     scenario: simulation.scenario.name,
     mode: modeOf(simulation.scenario),
     // Leave out the failure counts (`reasons`). Reports omit zero counts, so a mean over runs would be too high.
     leaves: [...numericLeaves({ ...report, reasons: {} })],
-    undone: { ...(skipped && { skipped }), ...(fullKeys && { fullKeys }) },
+    undone: {
+      ...(skipped && { skipped }),
+      ...(fullKeys && { fullKeys }),
+      ...(interventionWarnings && { interventionWarnings }),
+    },
     read: read.map((micros) => micros / 1000),
     write: write.map((micros) => micros / 1000),
   };

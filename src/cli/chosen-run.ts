@@ -12,7 +12,7 @@ import type { CliWords } from '../i18n/cli/index.ts';
 import { choice } from './options.ts';
 import type { SimulateOptions } from './options.ts';
 import { sourceRun } from './source.ts';
-import type { Warning } from './source.ts';
+import type { Source, Warning } from './source.ts';
 import { UsageError, problemLine } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { warningsOf } from './warnings.ts';
@@ -23,6 +23,7 @@ export interface ChosenRun {
   readonly end: Micros;
   readonly readings: Readings;
   readonly warnings: readonly Warning[];
+  readonly place: Source['place'];
 }
 
 export function chosenRun(what: string, options: SimulateOptions, words: CliWords): ChosenRun {
@@ -58,7 +59,7 @@ export function chosenRun(what: string, options: SimulateOptions, words: CliWord
   const known = Object.keys(all);
   const names = options.readings?.map((name) => choice(words, '--readings', name, known)) ?? known;
   const readings = Object.fromEntries(names.map((name) => [name, all[name]!]));
-  return { run, scenario: scenario.value, end, readings, warnings };
+  return { run, scenario: scenario.value, end, readings, warnings, place: source.place };
 }
 
 export function printed(

@@ -15,6 +15,7 @@ import type {
   SimulationOptions,
 } from '../engine/index.ts';
 import { FAILOVER_READINGS, valuesOf } from '../engine/internal.ts';
+import type { InterventionWarning } from '../engine/internal.ts';
 
 export interface Findings {
   readonly invariants: readonly InvariantResult[];
@@ -35,6 +36,10 @@ export interface Findings {
   readonly skipped?: readonly SkippedRequest[];
   /** Keys that reached their size limit, with the number of writes that failed as a result. */
   readonly fullKeys?: readonly FullKey[];
+  /** Interventions that had no effect, or that cost a service its quorum. */
+  readonly interventionWarnings?: readonly (Omit<InterventionWarning, 'at'> & {
+    readonly atMs: number;
+  })[];
   /** With `--as-shipped`: the ids of the etcd, Cassandra or Dynamo defaults that cannot be simulated. */
   readonly notAsShipped?: readonly string[];
 }
@@ -99,11 +104,19 @@ export class FindingsCollector {
   }
 }
 
-export type DroppedRequests = Pick<Findings, 'skipped' | 'fullKeys'>;
+export type DroppedRequests = Pick<Findings, 'skipped' | 'fullKeys' | 'interventionWarnings'>;
 
 export function droppedRequestsIn(simulation: Simulation): DroppedRequests {
   const [skipped, fullKeys] = [skippedOf(simulation), fullKeysOf(simulation)];
-  return { ...(skipped.length > 0 && { skipped }), ...(fullKeys.length > 0 && { fullKeys }) };
+  const interventionWarnings = simulation.interventionWarnings.map(({ at, ...warning }) => ({
+    ...warning,
+    atMs: at / 1000,
+  }));
+  return {
+    ...(skipped.length > 0 && { skipped }),
+    ...(fullKeys.length > 0 && { fullKeys }),
+    ...(interventionWarnings.length > 0 && { interventionWarnings }),
+  };
 }
 
 function reasonsOf({ history }: Simulation): Findings['reasons'] {

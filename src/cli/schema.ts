@@ -1,5 +1,6 @@
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { LIMITS, TIME_TEXT, scenarioSchema } from '../engine/index.ts';
+import { DEFAULTED_FIELDS } from '../engine/internal.ts';
 import {
   schemaDescriptions,
   schemaMeans,
@@ -48,10 +49,13 @@ export function scenarioJsonSchema(): string {
 function annotated(node: Node, path: string): Node {
   if (node['pattern'] === TIME_TEXT.source) return { $ref: '#/$defs/time' };
   const title = Object.hasOwn(schemaTitles, path) ? { title: schemaTitles[path] } : {};
-  const { properties, items, additionalProperties, oneOf, anyOf } = node;
+  const { properties, items, additionalProperties, oneOf, anyOf, required } = node;
   return {
     ...title,
     ...node,
+    ...(Array.isArray(required) && {
+      required: required.filter((name) => !DEFAULTED_FIELDS[path]?.includes(name)),
+    }),
     ...(isNode(properties) && {
       properties: Object.fromEntries(
         Object.entries(properties).map(([name, field]) => {

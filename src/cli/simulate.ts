@@ -19,6 +19,7 @@ import type { RunReport } from './report.ts';
 import { listText, batchText, reportText } from './text.ts';
 import { NPM_RUN, UsageError } from './usage.ts';
 import type { CommandResult } from './usage.ts';
+import { interventionWarningsOf } from './warnings.ts';
 
 export async function simulate(
   argv: readonly string[],
@@ -38,9 +39,10 @@ export async function simulate(
     const question = { until: end, readings, readingsOnly: options.readings !== null };
     const { many, remarks } = await simulateBatch(run, question, options.runs);
     const ofRuns = remarks.flatMap(({ seed, runs, ...found }) =>
-      findingWarnings(found, cli).map((text) =>
-        cli.findings.inRuns({ runs: String(runs), seed: String(seed), text }),
-      ),
+      [
+        ...interventionWarningsOf(found, chosen, cli).map(({ text }) => text),
+        ...findingWarnings(found, cli),
+      ].map((text) => cli.findings.inRuns({ runs: String(runs), seed: String(seed), text })),
     );
     return printed(
       options.json ? many : batchText(many, cli, options.readings && Object.keys(readings)),
@@ -55,7 +57,12 @@ export async function simulate(
     : options.json
       ? report
       : reportText(report, cli);
-  return printed(result, warnings, findingWarnings(report, cli), cli);
+  return printed(
+    result,
+    [...warnings, ...interventionWarningsOf(report, chosen, cli)],
+    findingWarnings(report, cli),
+    cli,
+  );
 }
 
 function listed(scenario: Scenario): object {

@@ -10,6 +10,7 @@ import { duplicateFieldWarnings } from '../scenario-io/warnings.ts';
 import { decodeLink } from '../share/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { fileWarningText } from '../i18n/problems.ts';
+import { revisionWarnings } from './revision-warnings.ts';
 import { UsageError, forTerminal, problemLine } from './usage.ts';
 
 export interface Warning {
@@ -36,8 +37,8 @@ export function sourceRun(what: string, words: CliWords): Source {
   if (what.includes('#') || /^\d+\.[A-Za-z0-9_-]*$/.test(what)) {
     const link = decodeLink(what);
     if (!link.ok) throw new UsageError(`${shortened(what)}: ${problemLine(words, link.problem)}`);
-    const { run, playhead, migrated } = link.value;
-    const warnings = migrationWarnings(migrated, words);
+    const { run, playhead } = link.value;
+    const warnings = revisionWarnings(link.value, words).map(unplaced);
     return {
       ...nowhere,
       run: { ...run, engineRevision: ENGINE_REVISION },
@@ -48,10 +49,7 @@ export function sourceRun(what: string, words: CliWords): Source {
   return fileRun(what, words);
 }
 
-function migrationWarnings(migrated: true | undefined, { problems }: CliWords): Warning[] {
-  const { made, migrated: change } = problems.revisions;
-  return migrated ? [{ text: `${made({ newer: false })} ${change}`, place: '' }] : [];
-}
+const unplaced = (text: string): Warning => ({ text, place: '' });
 
 function shortened(link: string): string {
   const shown = 40;
@@ -82,12 +80,12 @@ export function fileRun(path: string, words: CliWords): Source {
 
 function sourceOf(path: string, words: CliWords, file: RunFile): Source {
   const place = (parameters: Problem['parameters']): string => placeOf(path, words, parameters);
-  const { run, playhead, json, migrated } = file;
+  const { run, playhead, json } = file;
   return {
     run: { ...run, engineRevision: ENGINE_REVISION },
     saved: playhead ?? endOfInterventions(run),
     warnings: [
-      ...migrationWarnings(migrated, words),
+      ...revisionWarnings(file, words).map(unplaced),
       ...[...duplicateFieldWarnings(json), ...textWarnings(run, json)].map((warning) => ({
         text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
         place: `${place({ line: json.lineOf(warning.path) })}: `,

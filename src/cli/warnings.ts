@@ -6,11 +6,13 @@ import {
   writtenScenario,
 } from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
+import { unusedFieldWarnings } from '../scenario-io/unused-fields.ts';
 import { scenarioWarnings } from '../scenario-io/warnings.ts';
 import type { ScenarioWarning } from '../scenario-io/warnings.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { exactSeconds } from '../i18n/format.ts';
-import { fileWarningText } from '../i18n/problems.ts';
+import { fileWarningText, interventionWarningText } from '../i18n/problems.ts';
+import type { Findings } from './findings.ts';
 import type { SimulateOptions } from './options.ts';
 import type { Source, Warning } from './source.ts';
 import { forTerminal } from './usage.ts';
@@ -45,9 +47,35 @@ export function warningsOf(
   return [...source.warnings, ...listed, ...others.map((text) => ({ text, place: '' }))];
 }
 
+const MAX_LISTED_INTERVENTIONS = 10;
+
+/** Words the interventions that did nothing or went wrong, each with its line if it comes from a file's timeline. */
+export function interventionWarningsOf(
+  { interventionWarnings: all = [] }: Pick<Findings, 'interventionWarnings'>,
+  { run, place }: Pick<Source, 'run' | 'place'>,
+  { problems }: CliWords,
+): readonly Warning[] {
+  const written = all.length > 0 && writtenScenario(run);
+  if (!written || !written.ok) return [];
+  const paths = written.value.timeline.flatMap(({ off }, i) => (off ? [] : `timeline.${i}`));
+  const listed = all
+    .filter(({ cause }, i) => i < MAX_LISTED_INTERVENTIONS || cause === 'quorum-lost')
+    .map(({ atMs, entry = -1, ...warning }) => {
+      const text = forTerminal(
+        interventionWarningText(problems, { ...warning, at: Math.round(atMs * 1000) }),
+      );
+      const path = paths[entry];
+      return path ? { text: `${path}: ${text}`, place: place(run, path) } : { text, place: '' };
+    });
+  const more = all.length - listed.length;
+  return more > 0
+    ? [...listed, { text: problems.moreWarnings({ n: String(more) }), place: '' }]
+    : listed;
+}
+
 function scenarioWarningsIn(run: Run): readonly ScenarioWarning[] {
   const written = writtenScenario(run);
-  return written.ok ? scenarioWarnings(written.value) : [];
+  return written.ok ? [...scenarioWarnings(written.value), ...unusedFieldWarnings(run)] : [];
 }
 
 const LEVELS = ['read', 'write', 'quorum', 'readRepair'] as const;

@@ -107,6 +107,11 @@ export type { TendermintMessage, TendermintTimer } from './protocol/tendermint/m
 export type { TendermintInspection } from './protocol/tendermint/record.ts';
 export type { TendermintConfig } from './protocol/tendermint/state.ts';
 export { SERVICE_MODES } from './protocol/modes.ts';
+export type { InterventionCause, InterventionWarning } from './scenario/intervention-warning.ts';
+export { keyGroupOf, valueKindOfKey } from './scenario/value-kind.ts';
+export type { StoredValueKind } from './scenario/value-kind.ts';
+export { DEFAULTED_FIELDS } from './scenario/defaults.ts';
+export { replayedDifferences } from './scenario/replayed-differences.ts';
 export { lostWritesIn } from './scenario/lost-writes.ts';
 export * from './measure/outcomes/types.ts';
 export { countOutcomes, reportedOutcomes } from './scenario/outcomes.ts';

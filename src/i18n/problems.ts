@@ -1,5 +1,6 @@
 /** Error messages for invalid share links and files, one per problem kind. Used by the page and the CLI. */
-import { duration, kilometres, shortTime } from './format.ts';
+import type { InterventionCause } from '../engine/internal.ts';
+import { duration, exactSeconds, kilometres, shortTime } from './format.ts';
 import type { ProblemMessages } from './problems/en.ts';
 
 export interface ProblemLike {
@@ -137,10 +138,23 @@ export function fileWarningText(
     fibre: nameOf.fibre(String(parameters['fibre'])),
     name: String(parameters['name']),
     b: place('b'),
+    setting: String(parameters['setting']),
     km: kilometres(Number(parameters['km'])),
     given: time('given'),
     least: shortTime(Number(parameters['least'])),
     perhaps: 'perhaps' in parameters ? time('perhaps') : '',
   };
   return of(doubts, kind)?.(said) ?? other({ field: kind });
+}
+
+export function interventionWarningText(
+  { interventions }: ProblemMessages,
+  {
+    kind,
+    at,
+    cause,
+    hosts,
+  }: { kind: string; at: number; cause: InterventionCause; hosts: readonly string[] },
+): string {
+  return interventions[cause]({ kind, at: `${exactSeconds(at)}\u00a0s`, hosts: hosts.join(', ') });
 }

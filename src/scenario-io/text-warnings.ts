@@ -1,9 +1,10 @@
 /** Warnings about a case study file's text: unused keys, and `$name` placeholders that are never filled in. */
 import { MODES } from '../engine/index.ts';
 import type { Run, Scenario } from '../engine/index.ts';
-import { KINDS, expandCrowd, isSystem, systemOf } from '../engine/internal.ts';
+import { KINDS, expandCrowd, isSystem, systemOf, valueKindOfKey } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';
 import type { ParsedJson } from './json.ts';
+import { adjustableFields } from './unused-fields.ts';
 import type { ScenarioWarning } from './warnings.ts';
 
 const idsOf = (all: readonly { readonly id?: string }[] = []): string[] =>
@@ -68,6 +69,38 @@ function keysOfRecord(record: SystemRecord): string[] {
   ];
 }
 
+/** The keys of the texts that would word a sum of money. The page has its own words for money. */
+function moneyKeys(record: SystemRecord): string[] {
+  const adjustable = adjustableFields(record);
+  if (adjustable.has('kind') || adjustable.has('unit')) return [];
+  return Object.entries(record.scenario.services).flatMap(([id, service]) =>
+    Object.keys(service.initial)
+      .filter((key) => valueKindOfKey(service, key) === 'rupees')
+      .flatMap((key) => ['value', 'write', 'read', 'noun'].map((part) => `${part}.${id}.${key}`)),
+  );
+}
+
+/** Maps the key of each text that is shown only beside another part of the file to that part, if it is absent. */
+function missingParts(record: SystemRecord): ReadonlyMap<string, string> {
+  const { views = [], grid, scenario, text = {} } = record;
+  const written = new Set(Object.values(text).flatMap((sentences) => Object.keys(sentences)));
+  const offered = [record, ...views].flatMap(({ choices = [] }) => choices);
+  const compared = (record.tries ?? [])
+    .flatMap(({ steps }) => steps)
+    .flatMap(({ action }) => (action?.kind === 'compare' ? action.strategy : []));
+  const named = new Set([...offered, ...compared, ...(grid?.rows ?? []), ...MODES]);
+  return new Map([
+    ...Object.keys(scenario.strategies ?? {})
+      .filter((id) => !named.has(id))
+      .flatMap((id) =>
+        keysOf('choice', [id], 'gloss').map((key) => [key, `choices: ["${id}"]`] as const),
+      ),
+    ...[...written]
+      .map((key) => [key, key.replace(/^measured\./, 'said.')] as const)
+      .filter(([, partner]) => !written.has(partner)),
+  ]);
+}
+
 const ALWAYS_USED = /^(name|about|why|summary|choices|(said|measured)\.\d+)$/;
 
 /** Returns the placeholders, such as `$payer`, that may appear in the case study text with this key. */
@@ -83,15 +116,22 @@ export function textWarnings({ scenario }: Run, json: ParsedJson): readonly Scen
   const record = isSystem(json.value) ? systemOf(scenario)?.record : undefined;
   if (!record) return [];
   const used = new Set([...keysOfScenario(record), ...keysOfRecord(record)]);
+  const [money, missing] = [new Set(moneyKeys(record)), missingParts(record)];
   return Object.entries(record.text ?? {}).flatMap(([language, sentences]) =>
     Object.entries(sentences).flatMap(([key, sentence]) => {
       const path = `text.${language}.${key}`;
-      const warning = (kind: ScenarioWarning['kind'], name: string): ScenarioWarning => ({
+      const warning = (
+        kind: ScenarioWarning['kind'],
+        name: string,
+        more = {},
+      ): ScenarioWarning => ({
         kind,
         path,
-        parameters: { name, line: json.lineOf(path) },
+        parameters: { name, line: json.lineOf(path), ...more },
       });
       if (!used.has(key) && !ALWAYS_USED.test(key)) return warning('unused-text', key);
+      if (money.has(key)) return warning('money-text', key);
+      if (missing.has(key)) return warning('needs-setting', key, { setting: missing.get(key) });
       return (sentence.match(/\$[a-z]+/gi) ?? [])
         .filter((name) => !namesFor(key).includes(name))
         .map((name) => warning('unknown-name', name));

@@ -29,6 +29,15 @@ export interface ScenarioWarning {
     | 'heals-early'
     /** The field `name` appears twice with different values. */
     | 'twice'
+    /** The field or text `name` has no effect without `setting`, or (`overridden`) with it. */
+    | 'needs-setting'
+    | 'overridden'
+    /** No service runs on the host `name`. */
+    | 'unused-host'
+    /** A workload starts at `given` µs, after the scenario's end. */
+    | 'starts-late'
+    /** The text `name` words a key that holds money, whose wording is fixed. */
+    | 'money-text'
     /** The case study defines a text under the key `name`, but nothing uses that text. */
     | 'unused-text'
     /** A case study's text contains a placeholder, `name`, for which no value is supplied. */

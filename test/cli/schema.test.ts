@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarioJsonSchema } from '../../src/cli/schema.ts';
 import { BUILT_IN, LIMITS } from '../../src/engine/index.ts';
+import { respelledScenario } from '../../src/engine/scenario/respell.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { schemaDescriptions, schemaTitles } from '../../src/i18n/cli/schema.ts';
 import { RICH } from '../links/rich.ts';
@@ -78,12 +79,17 @@ test('the JSON Schema agrees with the engine’s validator, except on errors tha
       .reduce((at, name) => at[name] as Record<string, unknown>, draft);
     parent[path.at(-1)!] = value;
     const data: unknown = JSON.parse(JSON.stringify(draft));
-    const parsed = parseScenario(data);
     const valid = validate(data);
+    // The schema describes files, whose omitted fields get defaults.
+    const parsed = parseScenario(valid ? respelledScenario(data) : data);
     if (parsed.ok) expect(valid, path.join('.')).toBe(true);
     else if (valid) {
       const { kind, path: field } = parsed.problem;
-      if (!/^strategies\..*\.value$/.test(field)) expect(kind, field).toMatch(beyond);
+      // Whether these have a default depends on the rest of the file.
+      const isUnderivable =
+        kind === 'missing' && /^(clients|hosts)\.\d+\.(site|host|service)$/.test(field);
+      if (!isUnderivable && !/^strategies\..*\.value$/.test(field))
+        expect(kind, field).toMatch(beyond);
     }
   });
 });

@@ -22,7 +22,10 @@ const shipped = (run: Partial<Run>): object =>
   configOf({ ...run, settings: [...(run.settings ?? []), AS_SHIPPED] });
 
 /** Lists the real systems' defaults that the `asShipped` option applies, each as a setting path and value. */
-function writtenOut(scenario: string, mode: Mode): (Run['settings'][number] & { by: string })[] {
+function writtenOut(
+  scenario: Run['scenario'],
+  mode: Mode,
+): (Run['settings'][number] & { by: string })[] {
   const whole = scenarioOf({ scenario, mode, settings: [AS_SHIPPED] });
   return ownNumbers(whole).map(({ original, path }) => {
     const value = path
@@ -41,7 +44,13 @@ describe.each(MODES)(
   'the `asShipped` setting, which applies the default settings of real databases (mode %s)',
   (mode) => {
     it('each of these defaults changes the simulator’s configuration when applied alone', () => {
-      const settings = writtenOut('mumbai', mode);
+      // Serial writes bring in the defaults of Paxos as well.
+      const serial = own({ write: 'SERIAL' });
+      const plain = writtenOut('mumbai', mode);
+      const settings = [
+        ...plain,
+        ...writtenOut(serial, mode).filter(({ by }) => !plain.some((one) => one.by === by)),
+      ];
       const named = UPSTREAM_DEFAULTS.filter(
         ({ modes, sets }) => modes.includes(mode) && sets !== null,
       );

@@ -105,6 +105,6 @@ test('the `simulate` command warns that a share link or run file from an older e
   for (const what of [RELEASED, file]) {
     const { run, warnings } = sourceRun(what, CLI_WORDS.en);
     expect(resolveScenario(run).ok).toBe(true);
-    expect(warnings.map(({ text }) => text)).toEqual([`Made with an older engine. ${en.migrated}`]);
+    expect(warnings.map(({ text }) => text)).toEqual([`Made with an older engine. ${en.migrated} New since then: ${en.differences['limits-fail']}.`]);
   }
 });

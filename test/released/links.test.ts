@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
+import { replayedDifferences } from '../../src/engine/internal.ts';
 import { decodeLink } from '../../src/share/link.ts';
 import { released } from './fixture.ts';
 
@@ -17,5 +18,6 @@ test.each(LINKS.map((one) => [one.scenario, one.strategy ?? 'default', one] as c
     const simulation = createSimulation(run, { measured: false });
     simulation.runUntil(playhead);
     expect([simulation.traceHash(), simulation.prefixHash()]).toEqual([traceHash, prefixHash]);
+    expect(replayedDifferences(run, simulation.scenario, playhead)).toEqual([]);
   },
 );

@@ -34,3 +34,13 @@ test('shows no skipped-requests notice if all requests were sent', async () => {
   expect(house.theatre.state().slice.operations).toHaveLength(3);
   expect(house.theatre.state().notice).toBeNull();
 });
+
+test('a timeline entry that does nothing is reported with its cause, once', async () => {
+  const house = await played([{ kind: 'members', at: ms(1000), service: 'main', hosts: ['east'] }]);
+  const { slice, notice: shown } = house.theatre.state();
+  expect([slice.interventionWarnings?.count, shown?.key]).toEqual([1, 'intervention']);
+  const notice = await screen.findByText(/^“members” at 1.s has no effect: only Raft/);
+  fireEvent.click(notice.parentElement!.querySelector('button')!);
+  house.until(({ slice }) => slice.time > ms(2500));
+  expect(house.theatre.state().notice).toBeNull();
+});

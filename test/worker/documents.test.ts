@@ -1,13 +1,13 @@
 import { describe, expect, test, vi } from 'vitest';
 import { LIMITS } from '../../src/engine/validation/limits.ts';
 import { differencesSince, ENGINE_REVISION } from '../../src/engine/index.ts';
-import type { EngineDifference, Mode, Run } from '../../src/engine/index.ts';
+import type { EngineDifference, Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { encodeLink } from '../../src/share/link.ts';
 import { openText } from '../../src/store/persistence/documents.ts';
 import { revisionText } from '../../src/i18n/revisions.ts';
 import { en } from '../../src/i18n/revisions/en.ts';
-import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
+import { check, ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
 import { LARGE } from './large.ts';
 import { openAppHarness, fragmentOf, linkOf } from './app-harness.ts';
@@ -187,8 +187,36 @@ describe('opening a share link made with another revision of the simulation engi
       ...differencesSince(4, { ...mumbai, services: { main: { ...payments, raft }, bare } }, []),
     );
     all.push(...differencesSince(4, mumbai, [toAp]));
+    const acts: Intervention[] = [
+      pay(1, 'asha', 1),
+      check(2, 'ravi'),
+      { kind: 'crash', at: 3, host: 'bkc' },
+    ];
+    for (const change of [
+      { mode: 'longest-chain' as const },
+      { mode: 'tunable' as const, dynamo: { partialAccept: 'unknown' as const } },
+      { hosts: ['worli'], raft: { age: true } },
+    ]) {
+      const main = { ...mumbai.services['main']!, ...change };
+      all.push(...differencesSince(5, { ...mumbai, services: { main } }, acts));
+    }
     expect(differencesSince(4, mumbai, many)).toEqual([]);
     expect(new Set(all)).toEqual(new Set(Object.keys(messages)));
+  });
+
+  test('a run of revision 5 that no change affects opens without a notice', () => {
+    const harness = openAppHarness({});
+    const link = { playhead: ms(3500), prefixHash: simulated(clean, ms(3500)).prefixHash() };
+    harness.app.actions.openLink(fragmentOf({ run: { ...clean, engineRevision: 5 }, ...link }));
+    atRest(harness);
+    expect(harness.state().slice.prefixHash).toBe(link.prefixHash);
+    expect(harness.state().notice).toBeNull();
+  });
+
+  test('a change that may show only after the link’s moment is named although the hashes match', () => {
+    expect(revisionText(en, { same: 1, unfinished: 1, differences: 'transaction-relay' })).toMatch(
+      /Up to this moment it runs as it did\. New since then: longest-chain replicas relay/,
+    );
   });
 
   test('lists only the engine changes that affect this run', () => {

@@ -94,6 +94,11 @@ export class Interception {
     return [...this.missed, ...gone.map(({ at }) => at)];
   }
 
+  /** The times of the interventions that have not met their message so far. */
+  get unmatched(): readonly Micros[] {
+    return this.awaited.map(({ at }) => at);
+  }
+
   changes(act: ResolvedMessageIntervention | ResolvedAnswerIntervention): boolean {
     if (act.kind === 'answer') return this.manualReply.changes(act);
     const transit = this.find(act);

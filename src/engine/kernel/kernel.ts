@@ -288,6 +288,7 @@ export class Kernel implements ClientOut {
 
   private apply(intervention: ResolvedIntervention): void {
     const { core, transport, members } = this;
+    for (const observer of core.subscribers.intervening) observer.intervening(intervention);
     switch (intervention.kind) {
       case 'cut':
         return intervention.fibres.forEach((fibre, i) =>

@@ -27,6 +27,7 @@ export function observersByHook(observers: readonly Observer[]): ObserversByHook
     paused: withHook('paused'),
     resumed: withHook('resumed'),
     switched: withHook('switched'),
+    intervening: withHook('intervening'),
     switching: withHook('switching'),
   };
 }

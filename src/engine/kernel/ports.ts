@@ -144,6 +144,8 @@ export interface Observer {
   switched?(now: Micros, service: number, protocol: ProtocolInfo | null, mode: string): void;
   /** Called just before a service switches protocol. */
   switching?(service: number): void;
+  /** Called just before an intervention is applied. */
+  intervening?(intervention: { readonly kind: string }): void;
 }
 
 export interface ReplicaView {

@@ -81,8 +81,8 @@ function changesPairs(
   fault: PairFault,
   on: boolean,
 ): boolean {
-  const known = kernel.pairs(fault);
-  return pairs.some(([from, to]) => known.some(([a, b]) => a === from && b === to) !== on);
+  const known = new Set(kernel.pairs(fault).map(String));
+  return pairs.some((pair) => known.has(String(pair)) !== on);
 }
 
 function changesHost(

@@ -63,6 +63,7 @@ class Composed implements Simulation {
     const { history } = this.clients;
     this.measurer?.attach({ replicas: this.replicas, history, calls: parts.flows?.calls(kernel) });
     this.observer(EventLog)?.attach(history, this.measurer);
+    if (parts.Monitor) this.observer(parts.Monitor)?.attach(kernel);
   }
 
   get run(): Run {
@@ -95,6 +96,10 @@ class Composed implements Simulation {
   get policyChanges(): Simulation['policyChanges'] {
     const { policies } = this.parts;
     return (policies && this.observer(policies.Log)?.changes) ?? [];
+  }
+  get interventionWarnings(): Simulation['interventionWarnings'] {
+    const { Monitor } = this.parts;
+    return (Monitor && this.observer(Monitor)?.warnings) ?? [];
   }
   get chronicle(): readonly LogEvent[] {
     return this.observer(EventLog)?.lines ?? [];
@@ -360,6 +365,7 @@ export function composeSimulation(
     resolveOrThrow(scenario, each, switching),
   );
   const world = { ...topology.world, duration: options.end ?? scenario.duration };
+  const timeline = interventions.slice(0, scenario.timeline.length);
   const measured = options.measured !== false;
   const flowing = parts.flows?.flowing(scenario, topology.clients, options.history);
   const kernel: Kernel = new Kernel({
@@ -379,6 +385,7 @@ export function composeSimulation(
       ...(measured && options.chronicle !== false ? [new EventLog(world), new Moments()] : []),
       ...(flowing?.observers ?? []),
       ...(parts.policies?.observers(scenario) ?? []),
+      ...(parts.Monitor ? [new parts.Monitor({ scenario, world, timeline })] : []),
       ...(options.notes === true ? [new Notes()] : []),
       ...(options.observers?.(() => kernel.replicas, { scenario, world }) ?? []),
     ],

@@ -5,6 +5,7 @@ import { CrdtConsistencyMeter } from '../measure/crdt-consistency.ts';
 import { MissedWrites } from '../measure/missed-writes.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
 import { MODE_PRESETS } from '../protocol/modes.ts';
+import { InterventionMonitor } from './intervention-monitor.ts';
 import { refusedBy } from './key-operations.ts';
 import { callsOn } from './calls-on.ts';
 import { callPathsOf, flowing, flowsOf } from './flows.ts';
@@ -30,5 +31,6 @@ export const fullEngineParts: FullEngineParts = {
   messageFaults,
   succession: modeSwitch,
   policies,
+  Monitor: InterventionMonitor,
   partly: { measuresIn, looksAt: readStatusAt },
 };

@@ -11,6 +11,7 @@ import type { World } from '../measure/world.ts';
 import { MODE_PRESETS } from '../protocol/modes.ts';
 import { runningRaft } from '../protocol/raft/plain.ts';
 import type { ProtocolRecord, RunningRecord } from '../protocol/record.ts';
+import type { InterventionMonitor } from './intervention-monitor.ts';
 import type { refusedBy } from './key-operations.ts';
 import type { callPathsOf, flowing, flowsOf } from './flows.ts';
 import type { readStatusAt } from './read-availability.ts';
@@ -47,6 +48,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly messageFaults: (scenario: Scenario, kernel: Kernel) => Pick<Faults, 'messages'>;
   readonly succession: ModeSwitch;
   readonly policies: typeof policies;
+  readonly Monitor: typeof InterventionMonitor;
   /**
    * `measuresIn` computes a run's metrics for a subset of its keys. `looksAt` predicts how a replica would answer a
    * read.
@@ -69,6 +71,7 @@ export interface PlainParts extends PartsOf<RunningRecord> {
   readonly messageFaults: null;
   readonly partly: null;
   readonly policies: null;
+  readonly Monitor: null;
 }
 
 export type EngineParts = FullEngineParts | PlainParts;
@@ -90,6 +93,7 @@ export const plainParts: PlainParts = {
   messageFaults: null,
   partly: null,
   policies: null,
+  Monitor: null,
 };
 
 export function protocolNamed<P extends RunningRecord>({ protocols }: PartsOf<P>, name: string): P {

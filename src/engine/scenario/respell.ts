@@ -15,6 +15,7 @@ import {
 import type { UnknownFields } from '../validation/spelling.ts';
 import { SERVICE_MODES } from '../protocol/modes.ts';
 import { BUILT_IN, builtIn } from './library/index.ts';
+import { withDefaults } from './defaults.ts';
 import { AS_SHIPPED } from './presets.ts';
 import { TRAFFIC } from './traffic.ts';
 import { runSchema, scenarioSchema } from './schema.ts';
@@ -119,14 +120,16 @@ const respelledSettings = (
     : settings;
 
 /**
- * Converts a hand-typed scenario to canonical spelling, without validating it. `data` must not nest deeper than
- * `LIMITS.depth`.
+ * Converts a hand-typed scenario to canonical spelling and fills in its defaults, without validating it. `data` must
+ * not nest deeper than `LIMITS.depth`.
  */
 export function respelledScenario(data: unknown): unknown {
   const shaped = respelled(scenarioSchema, data);
   if (!isFields(shaped)) return shaped;
-  const references = referencesOf(shaped);
-  const scenario = withReferences(shaped, references) as UnknownFields;
+  // Defaults follow references, and add ids that other references may name.
+  const complete = withDefaults(withReferences(shaped, referencesOf(shaped)) as UnknownFields);
+  const references = referencesOf(complete);
+  const scenario = withReferences(complete, references) as UnknownFields;
   if (!isFields(scenario['strategies'])) return scenario;
   const strategies = mapFields(
     scenario['strategies'],

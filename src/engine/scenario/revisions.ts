@@ -74,6 +74,31 @@ function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService):
   return [...asked].some(([key, most]) => most > GUARANTEED_ENTRIES && isSized(kindOf(key)));
 }
 
+function isRead({ scenario, acts }: Played, { id }: ResolvedService): boolean {
+  const scripted = new Set(
+    acts.flatMap((act) => (act.kind === 'invoke' && act.act.kind === 'check' ? act.client : [])),
+  );
+  return scenario.clients.some(
+    ({ id: client, service, workload, follows }) =>
+      service === id &&
+      (scripted.has(client) || follows !== undefined || (workload?.readShare ?? 0) > 0),
+  );
+}
+
+function mayHaveSoleVoter({ acts }: Played, { id, hosts, settings }: ResolvedService): boolean {
+  const byOperator = acts.flatMap((act) => {
+    if (!('service' in act) || act.service !== id || act.kind === 'switch') return [];
+    if (act.kind === 'members') return [act.hosts];
+    return act.hosts || act.kind === 'takeover' ? [[act.host, ...(act.hosts ?? [])]] : [];
+  });
+  const byPolicy = (settings.policy?.rules ?? []).flatMap(({ members, takeover }) =>
+    members || takeover ? [members ?? []] : [],
+  );
+  return [settings.raft?.members ?? hosts, ...byOperator, ...byPolicy].some(
+    (voters) => new Set(voters).size <= 1,
+  );
+}
+
 /**
  * Changes in engine behaviour. `since` is the revision that introduced a change, and `meets` tests whether the change
  * affects a given run.
@@ -167,6 +192,21 @@ const DIFFERENCES = {
       played.acts.some(
         ({ kind }) => kind === 'switch' || (kind === 'move' && retriesWithSameId(played)),
       ),
+  },
+  /** Since revision 6, longest-chain replicas relay and rebroadcast the payments in their mempool. */
+  'transaction-relay': { since: 6, meets: corrected('transaction-relay') },
+  /** Since revision 6, `asShipped` gives Paxos Cassandra's backoff, contention timeout and unknown outcomes. */
+  'paxos-contention': { since: 6, meets: corrected('paxos-contention') },
+  /** Since revision 6, the data of a Raft leader that is the only voter has the age 0. */
+  'sole-voter-age': {
+    since: 6,
+    meets: (played) =>
+      corrected('sole-voter-age')({
+        ...played,
+        services: played.services.filter(
+          (one) => isRead(played, one) && mayHaveSoleVoter(played, one),
+        ),
+      }),
   },
 } as const satisfies Record<
   string,

@@ -14,6 +14,7 @@ import type { KeySubset } from '../measure/subset.ts';
 import type { Content, ClientId, Key, Micros, OperationId, ReplicaFacts, Value } from '../model.ts';
 import type { ReplicaBlocks } from '../protocol/blocks.ts';
 import type { ReplicaInspection, ReadWriteAbility } from '../protocol/record.ts';
+import type { InterventionWarning } from './intervention-warning.ts';
 import type { Flows } from './flows.ts';
 import type { ReplicaReadStatus } from './read-availability.ts';
 import type { Intervention, MessageName, Mode, Run, Scenario } from './types.ts';
@@ -124,6 +125,8 @@ export interface Simulation {
   readonly moments: Pick<Moments, 'times' | 'led' | 'reelectedAt' | 'contendedAt'>;
   /** Every change that an adaptive consistency policy has made so far, oldest first. */
   readonly policyChanges: readonly PolicyChange[];
+  /** The interventions so far that had no effect, or that cost a service its quorum. */
+  readonly interventionWarnings: readonly InterventionWarning[];
   /** The most recent events of the bounded event log, oldest first. */
   readonly chronicle: readonly LogEvent[];
   /**

@@ -24,6 +24,7 @@ import { respelledScenario } from '../scenario/respell.ts';
 import { interventions, mode, scenarioSchema, setting, timelineEntry } from '../scenario/schema.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
 import type { Controls, ScoreboardRow, Slider, View } from './controls.ts';
+import { withSystemDefaults } from './defaults.ts';
 import { referenceProblems } from './references.ts';
 import { SetupResolver } from './setup-resolver.ts';
 import type { Action, Ending, Try, TryStep } from './story.ts';
@@ -233,11 +234,11 @@ export function isSystem(data: unknown): boolean {
   return has('scenario') && (has('readings') || (has('version') && !has('seed')));
 }
 
-/** Normalizes letter case, spaces and quoted numbers in a hand-typed case study file. */
+/** Normalizes letter case, spaces and quoted numbers in a hand-typed case study file, and fills in its defaults. */
 export function respelledSystem(data: unknown): unknown {
   const shaped = respelled(systemSchema, data);
   if (!isFields(shaped) || !('scenario' in shaped)) return shaped;
-  return { ...shaped, scenario: respelledScenario(shaped['scenario']) };
+  return withSystemDefaults({ ...shaped, scenario: respelledScenario(shaped['scenario']) });
 }
 
 /** Valibot silently skips these keys in a record, so they need a separate check. */

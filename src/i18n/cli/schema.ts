@@ -180,6 +180,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   blockInterval:
     'The mean time between blocks, of all replicas together; default 2 s, at least 100 ms.',
   confirmations: 'How deep a payment’s block must be, counting itself; default 6.',
+  relay:
+    'Whether replicas pass on and rebroadcast waiting payments at every heartbeat. Default: true.',
   hashPower: 'Relative mining power by host; 1 for a host that is not listed.',
   'services.*.nakamoto.heartbeat': 'How often a replica announces its height; default 1 s.',
   tendermint: 'Settings of Tendermint, for mode bft.',
@@ -203,6 +205,11 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   readTimeout: 'A coordinator gives up on answers after this.',
   suspectAfter: 'Failure detector: a replica that is silent for this long is suspected to be down.',
   stamp: 'Whose clock gives a write its timestamp.',
+  contentionBackoff:
+    'Paxos: the longest random wait after losing to a higher ballot. Default: exponential backoff.',
+  contentionTimeout: 'Paxos: no new ballot is tried this long after the request arrived.',
+  partialAccept:
+    'Paxos: if only a minority accepts a proposal, the coordinator tries again (retry, the default) or answers unknown.',
   bareClock: 'Whether a coordinator stamps by its clock alone, even below a version that it holds.',
   coordinator:
     'any-replica (the default): the machine a client asks, a replica of the key or not. member: a replica of the key. outside: like any-replica, but machines that clients ask store no data.',

@@ -169,6 +169,16 @@ export const en = {
       `${p.fibre} is repaired here, but cut only later, at ${p.given}.`,
     'unused-text': (p: { name: string }) =>
       `Nothing uses the text “${p.name}”, so it is never shown. Is the key mistyped?`,
+    'needs-setting': (p: { name: string; setting: string }) =>
+      `“${p.name}” has no effect: it needs ${p.setting}.`,
+    overridden: (p: { name: string; setting: string }) =>
+      `“${p.name}” has no effect together with ${p.setting}.`,
+    'unused-host': (p: { name: string }) =>
+      `No service lists the host “${p.name}”, so nothing runs on it.`,
+    'starts-late': (p: { given: string }) =>
+      `These requests start at ${p.given}, when the scenario’s duration is over.`,
+    'money-text': (p: { name: string }) =>
+      `The text “${p.name}” has no effect: this key holds money, which is always worded in rupees. Give the key another kind, such as counter, or ledger with the unit count.`,
     'unknown-name': (p: { name: string }) =>
       `“${p.name}” stands for nothing in this sentence, and is shown as it is written.`,
     twice: (p: { name: string }) =>
@@ -182,6 +192,30 @@ export const en = {
   /** The notice about skipped requests. `who` and `at` describe the first of them. */
   skipped: (p: { n: number; who: string; at: string }) =>
     `${p.n === 1 ? '1 request was skipped:' : `${p.n} requests were skipped. The first:`} ${p.who}, at ${p.at}. A client waits for one answer at a time, so send requests later, or from other clients.`,
+  /** Why an intervention did nothing or went wrong. `kind` is spelled as in a file. */
+  interventions: {
+    'already-so': (p: { kind: string; at: string }) =>
+      `“${p.kind}” at ${p.at} has no effect: what it asks for is already the case.`,
+    'nothing-to-undo': (p: { kind: string; at: string }) =>
+      `“${p.kind}” at ${p.at} has no effect: the fault that it would end is not there at that moment.`,
+    'no-replica': (p: { kind: string; at: string; hosts: string }) =>
+      `“${p.kind}” at ${p.at} has no effect: no service runs on ${p.hosts}.`,
+    'not-running': (p: { kind: string; at: string; hosts: string }) =>
+      `“${p.kind}” at ${p.at} has no effect: nothing is running on ${p.hosts} at that moment.`,
+    'not-raft': (p: { kind: string; at: string }) =>
+      `“${p.kind}” at ${p.at} has no effect: only Raft (CP) can change its voters or its leader, and the service does not run Raft at that moment.`,
+    'no-leader': (p: { kind: string; at: string }) =>
+      `“${p.kind}” at ${p.at} has no effect: there is no leader to hand over at that moment.`,
+    'no-message': (p: { kind: string; at: string }) =>
+      `“${p.kind}” at ${p.at} has no effect: no such message is in flight.`,
+    aborted: (p: { kind: string; at: string; hosts: string }) =>
+      `“${p.kind}” at ${p.at} was aborted: ${p.hosts} did not answer and catch up within an election timeout.`,
+    unfinished: (p: { kind: string; at: string }) =>
+      `“${p.kind}” at ${p.at} has not taken effect: it needs a leader with a quorum, and new voters that have caught up.`,
+    'quorum-lost': (p: { kind: string; at: string; hosts: string }) =>
+      `“${p.kind}” at ${p.at} stopped the service: ${p.hosts} went down or out of reach before the change was complete, and the new voters have no quorum. The former voters are healthy, but Raft cannot safely go back to them. Bring ${p.hosts} back, or force a takeover.`,
+  },
+  moreWarnings: (p: { n: string }) => `Other such warnings: ${p.n}.`,
   revisions,
   'not-a-link': 'It does not look like a link of ours.',
   'unknown-version': 'It was made by a newer version of this page.',

@@ -152,6 +152,14 @@ export const hiLatn: ProblemMessages = {
       `${p.fibre} yahan repair hoti hai, par katti baad mein hai, ${p.given} par.`,
     'unused-text': (p) =>
       `Text “${p.name}” kahin kaam nahi aata, isliye kabhi nahi dikhega. Kya key galat likhi hai?`,
+    'needs-setting': (p) => `“${p.name}” ka koi asar nahi hota: iske liye ${p.setting} chahiye.`,
+    overridden: (p) => `${p.setting} ke saath “${p.name}” ka koi asar nahi hota.`,
+    'unused-host': (p) =>
+      `Host “${p.name}” kisi service mein nahi hai, isliye us par kuch nahi chalta.`,
+    'starts-late': (p) =>
+      `Yeh requests ${p.given} par shuru hoti hain, jab scenario ka duration khatam ho chuka hota hai.`,
+    'money-text': (p) =>
+      `Text “${p.name}” ka koi asar nahi hota: is key mein paise hain, jo hamesha ₹ mein dikhte hain. Key ka kind badliye, jaise counter, ya unit count ke saath ledger.`,
     'unknown-name': (p) =>
       `Is sentence mein “${p.name}” ki jagah kuch nahi bharta; yeh jaisa likha hai waisa hi dikhega.`,
     twice: (p) =>
@@ -163,6 +171,29 @@ export const hiLatn: ProblemMessages = {
       : `${p.first} “${p.editor}” mein yeh dikhega; aise aur fields: ${p.others}.`,
   skipped: (p) =>
     `${p.n === 1 ? '1 request nahi bheji gayi:' : `${p.n} requests nahi bheji gayi. Pehli:`} ${p.who} ki, ${p.at} par. Client ek baar mein ek hi jawab ka wait karta hai, isliye requests baad mein bhejiye, ya doosre clients se.`,
+  interventions: {
+    'already-so': (p) =>
+      `${p.at} par “${p.kind}” ka koi asar nahi hota: jo yeh maangta hai, woh pehle se hi hai.`,
+    'nothing-to-undo': (p) =>
+      `${p.at} par “${p.kind}” ka koi asar nahi hota: jis fault ko yeh hatata, woh us time hai hi nahi.`,
+    'no-replica': (p) =>
+      `${p.at} par “${p.kind}” ka koi asar nahi hota: ${p.hosts} par koi service nahi chalti.`,
+    'not-running': (p) =>
+      `${p.at} par “${p.kind}” ka koi asar nahi hota: us time ${p.hosts} par kuch nahi chal raha.`,
+    'not-raft': (p) =>
+      `${p.at} par “${p.kind}” ka koi asar nahi hota: voters ya leader sirf Raft (CP) mein badalte hain, aur us time yeh service Raft nahi chala rahi.`,
+    'no-leader': (p) =>
+      `${p.at} par “${p.kind}” ka koi asar nahi hota: us time koi leader hi nahi hai jo kaam saunpe.`,
+    'no-message': (p) =>
+      `${p.at} par “${p.kind}” ka koi asar nahi hota: aisa koi message raaste mein nahi hai.`,
+    aborted: (p) =>
+      `${p.at} par “${p.kind}” beech mein chhod diya gaya: ${p.hosts} election timeout ke andar jawab dekar leader ke Raft log tak nahi pahuncha.`,
+    unfinished: (p) =>
+      `${p.at} par “${p.kind}” ab tak laagu nahi hua: iske liye quorum wala leader chahiye, aur naye voters ke paas poora Raft log.`,
+    'quorum-lost': (p) =>
+      `${p.at} par “${p.kind}” se service ruk gayi: change poora hone se pehle ${p.hosts} se sampark toot gaya, aur naye voters ka quorum nahi banta. Purane voters theek hain, par un par lautna Raft mein safe nahi hai. ${p.hosts} ko phir se jodiye, ya takeover kijiye.`,
+  },
+  moreWarnings: (p) => `Aisi aur warnings: ${p.n}.`,
   revisions,
   'not-a-link': 'Yeh hamara link nahi lagta.',
   'unknown-version': 'Yeh is page ke naye version se bana hai.',

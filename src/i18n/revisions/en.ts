@@ -5,6 +5,7 @@ export const en = {
     p.newer ? 'Made with a newer engine.' : 'Made with an older engine.',
   migrated:
     'Its “shares” used last write wins, which could sell stock twice. Here they merge, as a CRDT.',
+  sameSoFar: 'Up to this moment it runs as it did.',
   same: 'Here it runs exactly as it did.',
   /** `now` and `was` are the first violation's time in microseconds, or null if there is none. */
   replayed: (p: { now: number | null; was: number | null }) =>
@@ -32,6 +33,10 @@ export const en = {
     'like-etcd':
       'as shipped, requests wait for a leader, a follower that hears its leader ignores vote requests, and a stalled disk silences the leader',
     'bare-clock': 'as shipped, a coordinator takes timestamps from its own clock alone',
+    'transaction-relay': 'longest-chain replicas relay and rebroadcast waiting payments',
+    'paxos-contention':
+      'as shipped, Paxos backs off for 0 to 99 ms, gives up after 1 s of contention, and answers “unknown” if only a minority accepts',
+    'sole-voter-age': 'a leader that is the only voter reads data of age 0',
     'same-value':
       'replicas that hold the same value count as converged, even if its timestamps differ',
   },

@@ -6,6 +6,7 @@ export const hiLatn: RevisionMessages = {
     p.newer ? 'Yeh run naye engine se bana tha.' : 'Yeh run purane engine se bana tha.',
   migrated:
     'Iske “shares” par last write wins laagu tha, jisse stock do baar bik sakta tha. Yahan woh CRDT ki tarah merge hote hain.',
+  sameSoFar: 'Is pal tak yeh pehle jaisa hi chala.',
   same: 'Yahan bhi bilkul waisa hi chala.',
   replayed: (p) =>
     `Yahan phir chalaya: ${p.now === null ? 'koi violation nahi' : `pehla violation ${moment(p.now)} par`}` +
@@ -33,6 +34,11 @@ export const hiLatn: RevisionMessages = {
     'like-etcd':
       'asli defaults ke saath, request leader ka wait karti hai, apne leader ko sun raha follower vote requests ignore karta hai, aur disk atakne par leader chup ho jaata hai',
     'bare-clock': 'asli defaults ke saath, coordinator sirf apni clock se timestamp lagata hai',
+    'transaction-relay':
+      'longest chain ke replicas pending payments ko relay aur dobara broadcast karte hain',
+    'paxos-contention':
+      'asli defaults ke saath, Paxos ka backoff 0 se 99 ms hai, 1 s ke contention ke baad woh koshish chhod deta hai, aur agar sirf minority accept kare, toh nateeja “unknown” hota hai',
+    'sole-voter-age': 'agar leader akela voter ho, toh uske data ki age 0 hoti hai',
     'same-value':
       'jin replicas ke paas ek hi value hai, woh converged gine jaate hain, chahe timestamps alag hon',
   },

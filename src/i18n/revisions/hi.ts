@@ -5,6 +5,7 @@ export const hi: RevisionMessages = {
   made: (p) => (p.newer ? 'यह रन नए इंजन से बना था।' : 'यह रन पुराने इंजन से बना था।'),
   migrated:
     'इसके “shares” पर last write wins लागू था, जिससे स्टॉक दो बार बिक सकता था। यहाँ वे CRDT की तरह मर्ज होते हैं।',
+  sameSoFar: 'इस पल तक यह पहले जैसा ही चला।',
   same: 'यहाँ भी बिल्कुल वैसा ही चला।',
   replayed: (p) =>
     `यहाँ फिर चलाया: ${p.now === null ? 'कोई violation नहीं' : `पहला violation ${moment(p.now)} पर`}` +
@@ -31,6 +32,10 @@ export const hi: RevisionMessages = {
     'like-etcd':
       'असली डिफ़ॉल्ट के साथ, रिक्वेस्ट leader का इंतज़ार करती है, अपने leader को सुन रहा follower वोट की रिक्वेस्ट अनसुनी करता है, और डिस्क अटकने पर leader चुप हो जाता है',
     'bare-clock': 'असली डिफ़ॉल्ट के साथ, coordinator सिर्फ़ अपनी घड़ी से timestamp लगाता है',
+    'transaction-relay': 'longest chain के replica पेंडिंग पेमेंट को relay और दोबारा broadcast करते हैं',
+    'paxos-contention':
+      'असली डिफ़ॉल्ट के साथ, Paxos का backoff 0 से 99 ms है, 1 s के contention के बाद वह कोशिश छोड़ देता है, और अगर सिर्फ़ minority accept करे, तो नतीजा “unknown” होता है',
+    'sole-voter-age': 'अगर leader अकेला voter हो, तो उसके डेटा की age 0 होती है',
     'same-value': 'जिन replica के पास एक ही वैल्यू है, वे converged गिने जाते हैं, चाहे timestamp अलग हों',
   },
 };

@@ -6,6 +6,7 @@ import { preferredLanguage } from '../persistence/browser-language.ts';
 import { CURTAIN } from '../run/first-run.ts';
 import type { RunSession } from '../run/session.ts';
 import type { State } from '../state/state.ts';
+import { InterventionNotices } from './intervention-notices.ts';
 import { SkippedRequests } from './skipped-requests.ts';
 import type { LazyFeatures } from './lazy-features.ts';
 
@@ -14,6 +15,7 @@ export class LinkRestore {
   private readonly session: RunSession;
   private readonly features: () => LazyFeatures | null;
   private readonly skipped: SkippedRequests;
+  private readonly interventions: InterventionNotices;
   /** The share link being opened, and the run created from it. */
   private pending: { readonly link: LinkContent; readonly run: Run } | null = null;
   /** True if the run being loaded is the user's own, restored after a page reload. */
@@ -24,12 +26,14 @@ export class LinkRestore {
     this.session = session;
     this.features = features;
     this.skipped = new SkippedRequests(store);
+    this.interventions = new InterventionNotices(store);
   }
 
   expect(link: LinkContent, run: Run): void {
     this.pending = { link, run };
     this.isReload = false;
     this.skipped.expect();
+    this.interventions.reset();
     this.session.lookAt(link.shown);
   }
 
@@ -68,6 +72,7 @@ export class LinkRestore {
     const { store, session, pending } = this;
     // Wait until the worker is idle: while it is loading, the run summary still describes the previous run.
     if (!session.busy) this.skipped.check();
+    if (!session.busy) this.interventions.check();
     if (!pending || !session.settled) return;
     const { link, run } = pending;
     this.pending = null;
@@ -77,6 +82,8 @@ export class LinkRestore {
     const notice = sent && this.features()?.replayNotice(link, state);
     if (notice) session.say(notice);
     else if (sent && this.isReload) session.say({ key: 'restored', parameters: {} });
+    // These notices may have replaced a warning, which is then shown again after them.
+    if (notice || this.isReload) this.interventions.reset();
     if (link.playing) store.setState({ playing: true });
   }
 }

@@ -5,8 +5,10 @@ import {
   writtenScenario,
 } from '../../engine/index.ts';
 import type { Micros, Problem, Run } from '../../engine/index.ts';
+import { replayedDifferences } from '../../engine/internal.ts';
 import { decoded } from '../../scenario-io/decode.ts';
 import { textWarnings } from '../../scenario-io/text-warnings.ts';
+import { unusedFieldWarnings } from '../../scenario-io/unused-fields.ts';
 import { scenarioWarnings, duplicateFieldWarnings } from '../../scenario-io/warnings.ts';
 import { BYTES_MAX, lineOfField, readRunFile } from '../../scenario-io/run-file.ts';
 import type { RunFile } from '../../scenario-io/run-file.ts';
@@ -135,6 +137,10 @@ function asLink(file: RunFile): OpenResult {
   const [first, ...others] = [
     ...duplicateFieldWarnings(json),
     ...textWarnings(run, json),
+    ...unusedFieldWarnings(run).map((warning) => {
+      const line = lineOfField(file, run, warning.path);
+      return { ...warning, parameters: { ...warning.parameters, ...(line !== null && { line }) } };
+    }),
     ...(written.ok ? scenarioWarnings(written.value) : []),
   ];
   if (!first) return { ok: true, link };
@@ -142,15 +148,18 @@ function asLink(file: RunFile): OpenResult {
   return { ok: true, link, doubt: { key: 'file', parameters } };
 }
 
-/**
- * Returns a notice if a share link's engine revision or trace hash differs from this replay's. Otherwise returns null.
- */
+/** Links of this revision are replayed by the tests, so a run that no listed change affects is known to be the same. */
+const VERIFIED_SINCE = 5;
+
+/** Returns a notice if a share link's run may differ from this replay. Otherwise returns null. */
 export function replayNotice(link: LinkContent, state: State): Notice | null {
-  if (link.run.engineRevision === ENGINE_REVISION) {
-    const same = link.prefixHash === null || link.prefixHash === state.slice.prefixHash;
-    return same ? null : { key: 'hashDiffers', parameters: {} };
-  }
-  const { engineRevision, interventions } = link.run;
+  const { engineRevision } = link.run;
+  const differs = link.prefixHash !== null && link.prefixHash !== state.slice.prefixHash;
+  if (engineRevision === ENGINE_REVISION)
+    return differs ? { key: 'hashDiffers', parameters: {} } : null;
+  const differences = replayedDifferences(link.run, state.scenario, link.playhead);
+  const isVerified = engineRevision >= VERIFIED_SINCE && engineRevision < ENGINE_REVISION;
+  if (isVerified && !differs && differences.length === 0) return null;
   // Time of the first violation in this replay (`now`) and in the link sender's run (`was`), if any.
   const now = state.slice.violations[0]?.time;
   const was = link.firstContradiction;
@@ -159,7 +168,8 @@ export function replayNotice(link: LinkContent, state: State): Notice | null {
     parameters: {
       newer: engineRevision > ENGINE_REVISION ? 1 : 0,
       same: link.prefixHash === state.slice.prefixHash ? 1 : 0,
-      differences: differencesSince(engineRevision, state.scenario, interventions).join(' '),
+      differences: differences.join(' '),
+      ...(link.playhead < state.scenario.duration && { unfinished: 1 }),
       ...(link.migrated && { migrated: 1 }),
       ...(now === undefined ? {} : { now }),
       ...(was === null ? {} : { was }),

@@ -31,6 +31,7 @@ export function noticeText(words: Messages, notice: Notice): string {
     case 'file':
     case 'otherRevision':
     case 'skipped':
+    case 'intervention':
     case 'systemOmitted':
       return notices.notFetched;
     case 'undone':

@@ -43,7 +43,7 @@ export function paxosSentence(
     }
     case 'paxos-lost': {
       const higher = ballotText(note.higher, (replica) => parts.replica(replica));
-      return log.lost({ ...attempt, higher });
+      return log[note.isPartial ? 'partlyAccepted' : 'lost']({ ...attempt, higher });
     }
   }
 }

@@ -1,3 +1,4 @@
+import type { InterventionCause } from '../../engine/internal.ts';
 import type { Scenario, Problem } from '../../engine/index.ts';
 import type { Notice } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
@@ -5,7 +6,12 @@ import { count, exactSeconds } from '../../i18n/format.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';
 import type { ProblemMessages } from '../../i18n/problems/en.ts';
 import { cutName, fibreName, personName, placeName } from '../../i18n/names.ts';
-import { fileWarningText, exactTime, problemText } from '../../i18n/problems.ts';
+import {
+  fileWarningText,
+  interventionWarningText,
+  exactTime,
+  problemText,
+} from '../../i18n/problems.ts';
 import { revisionText } from '../../i18n/revisions.ts';
 import type { Amount, WarningLike } from '../../i18n/problems.ts';
 import { shownIn, unitOf } from './units.ts';
@@ -163,9 +169,24 @@ export const scenarioWarningText = (
     fibre: (id) => fibreName(words, id),
   });
 
+const withOthers = ({ problems }: ProblemTextContext, text: string, others: number): string =>
+  others === 0 ? text : `${text} ${problems.moreWarnings({ n: String(others) })}`;
+
+function interventionText(context: ProblemTextContext, { parameters }: Notice): string {
+  const { kind, at, cause, hosts, others } = parameters;
+  const text = interventionWarningText(context.problems, {
+    kind: String(kind),
+    at: Number(at),
+    cause: cause as InterventionCause,
+    hosts: (JSON.parse(String(hosts)) as string[]).map((id) => placeName(context.words, id)),
+  });
+  return withOthers(context, text, Number(others));
+}
+
 export function openedText(context: ProblemTextContext, notice: Notice): string {
   const { problems, says: editorText } = context;
   if (notice.key === 'otherRevision') return revisionText(problems.revisions, notice.parameters);
+  if (notice.key === 'intervention') return interventionText(context, notice);
   if (notice.key === 'skipped') {
     const { count: n, client, at } = notice.parameters;
     const who = personName(context.words, String(client));
@@ -186,6 +207,12 @@ export function openedText(context: ProblemTextContext, notice: Notice): string 
   }
   const text = scenarioWarningText(context, { kind: String(kind), parameters });
   const { line } = parameters;
-  const first = line === undefined ? text : `${text} (${problems.line({ line: String(line) })})`;
-  return problems.doubted({ first, others: String(others), editor: editorText.title });
+  // A warning with a line is about a part of the file that the editor does not mark.
+  if (line !== undefined)
+    return withOthers(
+      context,
+      `${text} (${problems.line({ line: String(line) })})`,
+      Number(others),
+    );
+  return problems.doubted({ first: text, others: String(others), editor: editorText.title });
 }

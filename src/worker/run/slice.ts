@@ -146,6 +146,20 @@ function gatheringOf(simulation: Simulation): RunSummary['gathering'] {
   return host && have < need ? { host: host.id, have, of, need } : null;
 }
 
+function interventionWarningsOf({
+  interventionWarnings,
+  run,
+}: Simulation): Pick<RunSummary, 'interventionWarnings'> {
+  // A built-in timeline serves all choices, and the user may repair a fault before it does.
+  const isOwn = typeof run.scenario !== 'string';
+  const all = interventionWarnings.filter(
+    ({ cause, entry }) =>
+      cause === 'quorum-lost' || (entry === undefined ? cause === 'aborted' : isOwn),
+  );
+  const warning = all.findLast(({ cause }) => cause === 'quorum-lost') ?? all.at(-1);
+  return warning ? { interventionWarnings: { count: all.length, warning } } : {};
+}
+
 function skippedOf(simulation: Simulation): Pick<RunSummary, 'skipped'> {
   // A request scheduled for this very instant may still be sent, so do not count it as skipped.
   const skipped = skippedIn(simulation).filter(({ at }) => at < simulation.now);
@@ -243,6 +257,7 @@ export function takeSlice(
     ...paidFromOf(simulation, focus, groups, measured),
     ...repairedSidesOf(simulation, scenario, measured, figures.outcomes),
     ...skippedOf(simulation),
+    ...interventionWarningsOf(simulation),
     ...(focus.settings.policy && {
       policyChanges: simulation.policyChanges.slice(-POLICY_CHANGES),
     }),

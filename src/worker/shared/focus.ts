@@ -2,14 +2,15 @@
 import type {
   ClientSettings,
   Key,
-  KeySettings,
   OperationRecord,
   Scenario,
   ServiceSettings,
-  ValueUnit,
 } from '../../engine/index.ts';
+import { keyGroupOf, valueKindOfKey } from '../../engine/internal.ts';
+import type { StoredValueKind } from '../../engine/internal.ts';
 
-export type StoredValueKind = 'rupees' | ValueUnit | 'board' | 'list' | 'text';
+export { valueKindOfKey };
+export type { StoredValueKind };
 
 export interface Focus {
   readonly service: string;
@@ -57,15 +58,6 @@ export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | n
   text: null,
 };
 
-/** How each data type's values are displayed if the key has no unit. Other types are displayed as rupees. */
-const BARE: Readonly<Record<string, StoredValueKind>> = {
-  counter: 'count',
-  board: 'board',
-  set: 'list',
-  shares: 'count',
-  text: 'text',
-};
-
 const AUDITS: Readonly<Record<string, Focus['audit']>> = {
   payments: 'moneyCreated',
   saga: 'moneyCreated',
@@ -78,29 +70,16 @@ const AUDITS: Readonly<Record<string, Focus['audit']>> = {
 /** Matches the data types that store each change as a separate entry, and so are not plain registers. */
 const LOGGED = /^(account|payments|saga|two-phase|terminal|orders|clearing|flow)$/;
 
-/** Returns a key's settings by longest prefix match in `keys`, as the engine does. */
-function groupOf({ keys }: Pick<ServiceSettings, 'keys'>, key: Key): KeySettings | undefined {
-  const [group] = Object.entries(keys ?? {})
-    .filter(([beginning]) => key.startsWith(beginning))
-    .toSorted(([a], [b]) => b.length - a.length);
-  return group?.[1];
-}
-
-export function valueKindOfKey(settings: Pick<ServiceSettings, 'keys'>, key: Key): StoredValueKind {
-  const group = groupOf(settings, key);
-  return group?.unit ?? BARE[group?.kind ?? ''] ?? 'rupees';
-}
-
 const FLOWS = /^(?:payments|saga|two-phase|terminal|orders|flow)$/;
 const TRANSFERS = /^(?:payments|saga|two-phase)$/;
 const SUMS = /^(?:counter|shares|ledger|account|clearing)$/;
 
 export const isFlow = (settings: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
-  FLOWS.test(groupOf(settings, key)?.kind ?? '');
+  FLOWS.test(keyGroupOf(settings, key)?.kind ?? '');
 
 function focusFor(services: Scenario['services'], service: string, key: Key): Focus {
   const settings = services[service]!;
-  const { kind, flow, join = 'last-writer' } = groupOf(settings, key) ?? {};
+  const { kind, flow, join = 'last-writer' } = keyGroupOf(settings, key) ?? {};
   const isBehindFlows =
     key.startsWith(`${service}:`) &&
     !isFlow(settings, key) &&
@@ -153,7 +132,7 @@ const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
       const option = focusFor(services, service, key);
       // Offer no keys of card terminals or payment orders. These only forward payments, so the UI shows them with the
       // service that receives the payments.
-      const isFrontEnd = /terminal|orders/.test(groupOf(settings, key)?.kind ?? '');
+      const isFrontEnd = /terminal|orders/.test(keyGroupOf(settings, key)?.kind ?? '');
       if (!isFrontEnd && !seen.has(option.kept)) seen.set(option.kept, option);
     }
     return [...seen.values()];

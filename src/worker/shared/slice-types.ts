@@ -19,6 +19,7 @@ import type {
   Simulation,
   Verdict,
 } from '../../engine/index.ts';
+import type { InterventionWarning } from '../../engine/internal.ts';
 import type { FlowsSeen, PolicyChange, ReplicaBlocks } from '../../engine/internal.ts';
 import type { Figures } from './metrics.ts';
 import type { Situation } from './situation.ts';
@@ -152,6 +153,8 @@ export interface RunSummary extends Situation, Holdings, Figures {
    * The latest changes made by adaptive policies. Set only if the displayed service has a policy, even a disabled one.
    */
   readonly policyChanges?: readonly PolicyChange[];
+  /** The interventions that did nothing or went wrong: the count, and the gravest or else the latest of them. */
+  readonly interventionWarnings?: { readonly count: number; readonly warning: InterventionWarning };
   /** Requests skipped because their client was busy: the count, and the first one's client and time. */
   readonly skipped?: { readonly count: number; readonly client: string; readonly at: Micros };
   readonly congestion?: Omit<Simulation['congestion'], 'rejections'> & {

@@ -32,6 +32,8 @@ export type PaxosNote =
       readonly kind: 'paxos-lost';
       readonly round: 'prepare' | 'propose';
       readonly higher: Ballot;
+      /** Set if the proposer gives up, because a minority has accepted its proposal. */
+      readonly isPartial?: true;
     });
 
 export type DynamoNote =

@@ -61,6 +61,8 @@ const corrected: ProtocolRecord['corrected'] = {
   'kept-notes': ({ settings }, duration) =>
     ((settings as DynamoScenarioSettings).hintWindow ?? Infinity) < duration,
   'notes-in-turn': ({ settings }) => (settings as DynamoScenarioSettings).handOffAt === 'interval',
+  'paxos-contention': ({ settings }) =>
+    (settings as DynamoScenarioSettings).partialAccept === 'unknown',
   'bare-clock': ({ settings }) => {
     const { bareClock, stamp } = settings as DynamoScenarioSettings;
     return bareClock === true && stamp !== 'client';

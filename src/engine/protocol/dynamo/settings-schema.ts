@@ -63,6 +63,12 @@ export interface DynamoScenarioSettings {
   age?: boolean;
   /** A replica refuses reads and updates if its data may be older than this. Absent means no limit. */
   darkAfter?: Micros;
+  /** Paxos: a proposer that loses waits a random time up to this. Absent: exponential backoff, in round trips. */
+  contentionBackoff?: Micros;
+  /** Paxos: no new ballot is tried this long after the request arrived. Absent: only `writeTimeout` ends it. */
+  contentionTimeout?: Micros;
+  /** Paxos: if only a minority accepts its proposal, the coordinator tries again (default) or answers `unknown`. */
+  partialAccept?: 'retry' | 'unknown';
   bug?: DynamoBug;
 }
 
@@ -94,6 +100,9 @@ export const dynamoSettingsSchema = v.strictObject({
   commitLogInterval: v.exactOptional(timer),
   age: v.exactOptional(v.boolean()),
   darkAfter: v.exactOptional(timer),
+  contentionBackoff: v.exactOptional(timer),
+  contentionTimeout: v.exactOptional(timer),
+  partialAccept: v.exactOptional(v.picklist(['retry', 'unknown'])),
   bug: v.exactOptional(v.picklist(DYNAMO_BUGS)),
 });
 

@@ -62,6 +62,10 @@ export interface DynamoConfig {
   readonly stamp: 'coordinator' | 'client';
   /** If true, writes get the coordinator's clock time even when a stored timestamp is later, as in Cassandra. */
   readonly bareClock: boolean;
+  /** How Paxos handles contention; see `DynamoScenarioSettings`. */
+  readonly contentionBackoff?: Micros;
+  readonly contentionTimeout?: Micros;
+  readonly partialAccept?: 'retry' | 'unknown';
   readonly readFanout: Fanout;
   readonly writeFanout: Fanout;
   /** Seed for random quorums, the same for all replicas of a run. */

@@ -2,10 +2,16 @@
  * Lists where the simulator's defaults differ from the Dynamo paper's. Settings outside the paper are compared with
  * Cassandra's defaults.
  */
-import type { ProtocolSetup, UpstreamDefault } from '../record.ts';
+import { isSerial } from '../../validation/level.ts';
+import type { ProtocolSetup, UpstreamDefault, UpstreamFields } from '../record.ts';
 import { outsideOf } from './resolve-config.ts';
 import { hostsPerRegion } from './settings-schema.ts';
 import type { DynamoScenarioSettings } from './settings-schema.ts';
+
+const forPaxos =
+  (own: DynamoScenarioSettings) =>
+  ({ write }: ProtocolSetup): UpstreamFields =>
+    isSerial(write) ? { own } : {};
 
 export const DYNAMO_UPSTREAM_DEFAULTS = [
   {
@@ -102,6 +108,30 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     whose: 'cassandra',
     flatters: 'this',
     sets: { own: { hintInterval: 10_000_000, handOffAt: 'interval' } },
+  },
+  {
+    // A proposer that loses sleeps for `nextInt(100)` ms, however often it has lost (StorageProxy.doPaxos).
+    id: 'backoff',
+    modes: ['ap', 'tunable'],
+    whose: 'cassandra',
+    flatters: 'this',
+    sets: forPaxos({ contentionBackoff: 99_000 }),
+  },
+  {
+    // cassandra.yaml: cas_contention_timeout is 1000ms. It is checked before each Prepare.
+    id: 'contention',
+    modes: ['ap', 'tunable'],
+    whose: 'cassandra',
+    flatters: 'this',
+    sets: forPaxos({ contentionTimeout: 1_000_000 }),
+  },
+  {
+    // StorageProxy.proposePaxos throws CasWriteUnknownResultException unless every acceptor has refused.
+    id: 'partialAccept',
+    modes: ['ap', 'tunable'],
+    whose: 'cassandra',
+    flatters: 'this',
+    sets: forPaxos({ partialAccept: 'unknown' }),
   },
   {
     // Neither Dynamo nor Cassandra deduplicates client retries.

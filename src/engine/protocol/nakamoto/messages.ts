@@ -1,11 +1,12 @@
-import type { OperationId } from '../../model.ts';
+import type { OperationId, Request } from '../../model.ts';
 import type { LedgerBlock, BlockId, Transaction } from '../state-machine/blocks.ts';
 
 export type NakamotoMessage =
   | Transaction
   /** Carries a newly mined block, or the blocks requested by `get-blocks`, oldest first. */
   | { readonly kind: 'blocks'; readonly blocks: readonly LedgerBlock[] }
-  | { readonly kind: 'tip'; readonly height: number }
+  /** The sender's height and mempool. Sent at every heartbeat, so it both relays and rebroadcasts transactions. */
+  | { readonly kind: 'tip'; readonly height: number; readonly requests: readonly Request[] }
   /** Requests missing blocks. `locator` samples the sender's chain, newest first, to find a common ancestor. */
   | { readonly kind: 'get-blocks'; readonly locator: readonly BlockId[] };
 

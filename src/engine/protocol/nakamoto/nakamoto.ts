@@ -37,6 +37,7 @@ export interface NakamotoConfig {
   readonly ownInterval: Micros;
   readonly confirmations: number;
   readonly heartbeat: Micros;
+  readonly relay?: boolean;
 }
 
 export interface NakamotoState {
@@ -208,6 +209,20 @@ function askForBlocks({ chain }: NakamotoState, peer: ReplicaId, out: Out<Types>
   out.send(peer, { kind: 'get-blocks', locator });
 }
 
+function announce(state: NakamotoState, out: Out<Types>): void {
+  const requests = state.config.relay === false ? [] : [...state.mempool.values()];
+  broadcast(state, { kind: 'tip', height: state.chain.length - 1, requests }, out);
+}
+
+/** Takes over a peer's pending payments. Double spends stay out, or peers would hand them back and forth for ever. */
+function acceptRelayed(state: NakamotoState, requests: readonly Request[]): void {
+  const { included, mempool } = state;
+  for (const request of requests) {
+    const isKnown = mempool.has(request.id) || included.has(request.id);
+    if (!isKnown && !refusalOf(state, request)) addToMempool(mempool, request);
+  }
+}
+
 function deliver(state: NakamotoState, from: ReplicaId, message: NakamotoMessage, out: Out<Types>) {
   switch (message.kind) {
     case 'transaction': {
@@ -220,6 +235,7 @@ function deliver(state: NakamotoState, from: ReplicaId, message: NakamotoMessage
       else askForBlocks(state, from, out);
       return;
     case 'tip':
+      acceptRelayed(state, message.requests);
       if (message.height > tipOf(state).block.height) askForBlocks(state, from, out);
       return;
     case 'get-blocks': {
@@ -254,7 +270,7 @@ function step(state: NakamotoState, input: Input<Types>, config: NakamotoConfig,
   const timer = input.kind === 'timeout' && input.timer;
   if (timer === 'mine') mine(state, out);
   if (timer === 'mine' || input.kind === 'started') work(state, out);
-  if (timer === 'announce') broadcast(state, { kind: 'tip', height: state.chain.length - 1 }, out);
+  if (timer === 'announce') announce(state, out);
   if (timer === 'announce' || input.kind === 'started')
     out.setTimer('announce', config.heartbeat, config.heartbeat);
 }
@@ -322,7 +338,11 @@ export const nakamotoProtocol: Protocol<Types> = {
   bytes: (message) =>
     message.kind === 'blocks'
       ? bytesOfBlocks(message.blocks)
-      : HEADER_BYTES + (message.kind === 'transaction' ? REQUEST_BYTES : 0),
+      : HEADER_BYTES +
+        REQUEST_BYTES *
+          (message.kind === 'tip'
+            ? message.requests.length
+            : Number(message.kind === 'transaction')),
   messageClass: ({ kind }) => CLASSES[kind],
   carries,
   serves: (message) =>

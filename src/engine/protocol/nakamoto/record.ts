@@ -27,8 +27,10 @@ const schema = v.strictObject({
   confirmations: v.exactOptional(integer(1, CONFIRMATIONS_MAX)),
   /** Relative mining power by host; 1 for a host that is not listed. */
   hashPower: v.exactOptional(v.record(id, integer(1, LIMITS.weight))),
-  /** Interval at which a replica announces its chain's height to its peers. */
+  /** Interval at which a replica announces its chain's height and its mempool to its peers. */
   heartbeat: v.exactOptional(timer),
+  /** If false, a payment is broadcast once, and never passed on. */
+  relay: v.exactOptional(v.boolean()),
 });
 type Settings = v.InferOutput<typeof schema>;
 
@@ -37,6 +39,7 @@ const settingsIn = ({ settings }: ProtocolSetup): Required<Settings> => ({
   confirmations: 6,
   hashPower: {},
   heartbeat: SECOND,
+  relay: true,
   ...settings,
 });
 
@@ -93,6 +96,7 @@ export const nakamoto = {
       : unknown('service-host', stranger, `${service}.nakamoto.hashPower.${stranger}`);
   },
   originals: [],
+  corrected: { 'transaction-relay': ({ hosts }) => hosts.length > 1 },
   build: (setup) => ({ protocol, configs: configsOf(setup), syncInterval: 0 }),
   inside: (state) => inspect(state as NakamotoState),
   blocks: (state) => blocksOf(state as NakamotoState),

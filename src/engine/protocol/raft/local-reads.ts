@@ -9,6 +9,7 @@ import { isBefore } from '../../model.ts';
 import type { LogPosition, Micros, Out, Protocol, ReplicaId, Reply, Request } from '../../model.ts';
 import { delegateOut } from '../delegate-out.ts';
 import { termAt } from './log.ts';
+import { isSoleVoter } from './membership.ts';
 import type { FreshnessMark, RaftMessage } from './messages.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 import type { LeaderState, RaftState, RaftTypes } from './state.ts';
@@ -39,13 +40,17 @@ export const statesAge = ({ age, maxAge }: ReadSettings): boolean =>
 
 /** Upper bound on the staleness of the replica's data; Infinity if none is known yet. */
 export const ageOf = (state: object, now: Micros): Micros =>
-  Math.max(0, now - (state as AgedState).freshAt);
+  leadsAlone(state as AgedState) ? 0 : Math.max(0, now - (state as AgedState).freshAt);
 
 const positionOf = ({ epoch, lastApplied }: RaftState): LogPosition => [epoch, lastApplied];
 
 /** The leader's state, once it has committed an entry in its term and so knows all earlier commits. Otherwise null. */
 const leading = ({ role, log, commitIndex, term }: RaftState): LeaderState | null =>
   role.kind === 'leader' && termAt(log, commitIndex) === term ? role : null;
+
+/** No other leader can be elected while this one is the only voter, so it has every acknowledged write. */
+const leadsAlone = (state: RaftState): boolean =>
+  isSoleVoter(state) && state.configuration.index <= state.commitIndex && leading(state) !== null;
 
 function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
   const lead = leading(state);
@@ -124,6 +129,7 @@ export function createLocalReadsRaft(
       const state = raftState as AgedState;
       const { epoch } = state;
       const now = input.steady ?? input.now;
+      if (leadsAlone(state)) state.freshAt = now;
       if (input.kind === 'invoke' && input.request.op.f === 'read' && !input.request.linearizable) {
         const { request } = input;
         if (isRecent(state, request, now))

@@ -54,14 +54,18 @@ function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members 
   return members.filter((id) => id !== goes);
 }
 
+export function isSoleVoter({ configuration, self }: RaftState): boolean {
+  for (const group of configuration.groups) if (group.length > 1 || group[0] !== self) return false;
+  return true;
+}
+
 /**
  * If the leader is the only voter, confirms its heartbeat rounds without waiting for replies from learners. Does
  * nothing in a single-replica service, so that saved runs still replay identically.
  */
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
-  const { configuration, members, role: lead, self } = state;
-  if (lead.kind !== 'leader' || members.length === 1) return;
-  for (const group of configuration.groups) if (group.length > 1 || group[0] !== self) return;
+  const { members, role: lead } = state;
+  if (lead.kind !== 'leader' || members.length === 1 || !isSoleVoter(state)) return;
   confirmRounds(state, lead, context);
 }
 

@@ -101,6 +101,7 @@ export const raft = {
       const { stickyLeader, diskStallsLeader, requestTimeout } = resolveRaftConfig(setup);
       return stickyLeader || diskStallsLeader || requestTimeout > 0;
     },
+    'sole-voter-age': ({ settings }) => statesAge(settings),
     'one-trial': (setup) => resolveRaftConfig(setup).breaker !== undefined,
   },
   age: statedAge,

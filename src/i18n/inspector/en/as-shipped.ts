@@ -43,6 +43,9 @@ export const asShipped = {
     stamp: 'Whose clock timestamps a write',
     trees: 'Anti-entropy',
     hints: 'Hinted handoff',
+    backoff: 'Paxos: backoff after a lost ballot',
+    contention: 'Paxos: new ballots are tried for',
+    partialAccept: 'Paxos: only a minority accepts',
     retries: 'A retried write',
   },
   values: {
@@ -72,6 +75,9 @@ export const asShipped = {
     log: (p: { after: number }) => (p.after === 0 ? 'at once' : `within ${duration(p.after)}`),
     stamp: { coordinator: 'the coordinator’s', client: 'the client’s' },
     trees: (p: { every: number }) => (p.every === 0 ? 'manually' : `every ${duration(p.every)}`),
+    backoff: (p: { most: number | undefined }) =>
+      p.most === undefined ? 'exponential' : `0 to ${duration(p.most)}`,
+    partialAccept: { retry: 'tries again', unknown: 'outcome unknown' },
     hints: {
       return: (p: { every: number }) => `once it is back; again after ${duration(p.every)}`,
       interval: (p: { every: number }) => `every ${duration(p.every)}`,

@@ -29,6 +29,8 @@ export const paxos = {
       `Read: the latest version is ${p.read}. Propose: ${p.place} has nothing to write for ${p.what}, as it only reads or is declined. Its empty proposal shuts out any unfinished one with a lower ballot.`,
     chosen: (p: Attempt & { majority: string; version: string }) =>
       `Accepted by a majority (${p.majority}): ${p.version} is chosen. ${p.place} sends Commit.`,
+    partlyAccepted: (p: Attempt & { higher: string }) =>
+      `Reject: only a minority accepts ${p.place}’s ballot ${p.ballot}; the others have promised ${p.higher}. Another proposer may still finish it, so the outcome of ${p.what} is unknown.`,
     lost: (p: Attempt & { higher: string }) =>
       `Reject: ${p.place} loses with ballot ${p.ballot}, because the higher ballot ${p.higher} has been promised. The winner may change the value, so ${p.place} waits a random time and starts ${p.what} again.`,
   },
@@ -76,7 +78,9 @@ export const paxos = {
     empty:
       'A SERIAL read or a declined payment first finishes any accepted proposal, then proposes an empty one (CASSANDRA-12126)',
     durable: 'Ballots, promises and accepted proposals are synced to disk before they are sent',
-    backOff: 'A proposer that loses waits a random time, and tries again until the write timeout',
+    backOff: 'A proposer that loses waits a random time, and tries again until it times out',
+    partialAccept:
+      'If only a minority accepts a proposal, the coordinator gives up, and the outcome is unknown',
     retries:
       'A proposal carries each client’s latest result, so that a retry is idempotent; Cassandra’s does not',
     leftOut: 'Cassandra’s Paxos v2, which needs fewer rounds, and plain writes to the same keys',

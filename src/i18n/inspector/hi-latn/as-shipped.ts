@@ -38,6 +38,9 @@ export const asShipped: AsShippedWords = {
     stamp: 'Write par kiski ghadi ka timestamp',
     trees: 'Anti-entropy',
     hints: 'Hinted handoff',
+    backoff: 'Paxos: ballot haarne par backoff',
+    contention: 'Paxos: naye ballot ki koshish kitni der',
+    partialAccept: 'Paxos: agar sirf minority accept kare',
     retries: 'Retry kiya gaya write',
   },
   values: {
@@ -66,6 +69,8 @@ export const asShipped: AsShippedWords = {
     log: (p) => (p.after === 0 ? 'turant' : `${duration(p.after)} tak mein`),
     stamp: { coordinator: 'coordinator ki', client: 'client ki' },
     trees: (p) => (p.every === 0 ? 'koi chalaye tab' : `har ${duration(p.every)}`),
+    backoff: (p) => (p.most === undefined ? 'exponential' : `0 se ${duration(p.most)}`),
+    partialAccept: { retry: 'phir koshish', unknown: 'nateeja pata nahi' },
     hints: {
       return: (p) => `lautte hi; phir ${duration(p.every)} baad`,
       interval: (p) => `har ${duration(p.every)}`,

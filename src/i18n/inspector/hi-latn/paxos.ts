@@ -18,6 +18,8 @@ export const paxos: PaxosWords = {
       `Read: sabse naya version hai ${p.read}. Propose: ${p.place} ko kuch likhna nahi hai (${p.what}), kyunki yeh sirf read hai ya decline hoga. Uska khaali proposal chhote ballot waale adhoore proposals ko rok deta hai.`,
     chosen: (p) =>
       `Accepted: majority (${p.majority}) ne accept kiya, isliye yeh proposal chuna gaya: ${p.version}. ${p.place} Commit bhejta hai.`,
+    partlyAccepted: (p) =>
+      `Reject: ${p.place} ka ballot ${p.ballot} sirf minority ne accept kiya; baaki ${p.higher} ko promise de chuke hain. Koi doosra proposer ise ab bhi poora kar sakta hai, isliye nateeja pata nahi: ${p.what}.`,
     lost: (p) =>
       `Reject: ${p.place} ka ballot ${p.ballot} haar gaya, kyunki bade ballot ${p.higher} ko promise mil chuka hai. Jeetne wala value badal sakta hai, isliye ${p.place} random der rukkar shuru se koshish karega: ${p.what}.`,
   },
@@ -64,8 +66,9 @@ export const paxos: PaxosWords = {
       'SERIAL read ya decline hua payment pehle accept ho chuka proposal poora karta hai, phir khaali proposal bhejta hai (CASSANDRA-12126)',
     durable:
       'Ballots, promises aur accept kiye hue proposals bhejne se pehle disk par sync hote hain',
-    backOff:
-      'Haarne wala proposer random der rukta hai, aur write timeout tak koshish karta rehta hai',
+    backOff: 'Haarne wala proposer random der rukta hai, aur timeout tak koshish karta rehta hai',
+    partialAccept:
+      'Agar proposal ko sirf minority accept kare, toh coordinator koshish chhod deta hai, aur nateeja pata nahi chalta',
     retries:
       'Proposal mein har client ka aakhri nateeja hota hai, taaki retry idempotent rahe; Cassandra mein aisa nahi hota',
     leftOut:

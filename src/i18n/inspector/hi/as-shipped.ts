@@ -38,6 +38,9 @@ export const asShipped: AsShippedWords = {
     stamp: 'Write पर किसकी घड़ी का timestamp',
     trees: 'Anti-entropy',
     hints: 'Hinted handoff',
+    backoff: 'Paxos: ballot हारने पर backoff',
+    contention: 'Paxos: नए ballot की कोशिश कितनी देर',
+    partialAccept: 'Paxos: अगर सिर्फ़ minority accept करे',
     retries: 'Retry किया गया write',
   },
   values: {
@@ -66,6 +69,8 @@ export const asShipped: AsShippedWords = {
     log: (p) => (p.after === 0 ? 'तुरंत' : `${duration(p.after)} के अंदर`),
     stamp: { coordinator: 'coordinator की', client: 'क्लाइंट की' },
     trees: (p) => (p.every === 0 ? 'कोई चलाए तब' : `हर ${duration(p.every)}`),
+    backoff: (p) => (p.most === undefined ? 'exponential' : `0 से ${duration(p.most)}`),
+    partialAccept: { retry: 'फिर कोशिश', unknown: 'नतीजा पता नहीं' },
     hints: {
       return: (p) => `लौटते ही; फिर ${duration(p.every)} बाद`,
       interval: (p) => `हर ${duration(p.every)}`,

@@ -18,6 +18,8 @@ export const paxos: PaxosWords = {
       `Read: सबसे नया वर्ज़न है ${p.read}। Propose: ${p.place} को कुछ लिखना नहीं है (${p.what}), क्योंकि यह सिर्फ़ read है या decline होगा। उसका ख़ाली proposal छोटे ballot वाले अधूरे proposal को रोक देता है।`,
     chosen: (p) =>
       `Accepted: majority (${p.majority}) ने accept किया, इसलिए यह proposal चुना गया: ${p.version}। ${p.place} Commit भेजता है।`,
+    partlyAccepted: (p) =>
+      `Reject: ${p.place} का ballot ${p.ballot} सिर्फ़ minority ने accept किया; बाक़ी ${p.higher} को promise दे चुके हैं। कोई दूसरा proposer इसे अब भी पूरा कर सकता है, इसलिए नतीजा पता नहीं: ${p.what}।`,
     lost: (p) =>
       `Reject: ${p.place} का ballot ${p.ballot} हार गया, क्योंकि बड़े ballot ${p.higher} को promise मिल चुका है। जीतने वाला वैल्यू बदल सकता है, इसलिए ${p.place} रैंडम देर रुककर शुरू से कोशिश करेगा: ${p.what}।`,
   },
@@ -61,7 +63,9 @@ export const paxos: PaxosWords = {
     empty:
       'SERIAL read या decline हुआ पेमेंट पहले accept हो चुका proposal पूरा करता है, फिर ख़ाली proposal भेजता है (CASSANDRA-12126)',
     durable: 'Ballot, promise और accept किए हुए proposal भेजने से पहले डिस्क पर sync होते हैं',
-    backOff: 'हारने वाला proposer रैंडम देर रुकता है, और write timeout तक कोशिश करता रहता है',
+    backOff: 'हारने वाला proposer रैंडम देर रुकता है, और timeout तक कोशिश करता रहता है',
+    partialAccept:
+      'अगर proposal को सिर्फ़ minority accept करे, तो coordinator कोशिश छोड़ देता है, और नतीजा पता नहीं चलता',
     retries:
       'Proposal में हर क्लाइंट का आख़िरी नतीजा होता है, ताकि retry idempotent रहे; Cassandra में ऐसा नहीं होता',
     leftOut: 'Cassandra का Paxos v2, जिसमें कम राउंड लगते हैं, और उन्हीं key पर साधारण write',

@@ -19,6 +19,7 @@ const READING = { least: 5000, letter: 70 } as const;
 const PERSISTENT: ReadonlySet<Notice['key']> = new Set([
   'hashDiffers',
   'skipped',
+  'intervention',
   'systemOmitted',
   'runFailed',
   'notFetched',

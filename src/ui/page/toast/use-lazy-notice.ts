@@ -47,6 +47,7 @@ const OPENED: ReadonlySet<Notice['key']> = new Set([
   'file',
   'otherRevision',
   'skipped',
+  'intervention',
   'systemOmitted',
 ]);
 

@@ -52,6 +52,7 @@ function paxosRuns({ modelCard, paxos }: InsideMessages, config: DynamoConfig): 
       text.empty,
       text.durable,
       text.backOff,
+      ...(config.partialAccept === 'unknown' ? [text.partialAccept] : []),
       ...(isSerial(config.read) || readRepair === 'off' ? [] : [executed.repair[readRepair]]),
       ...(hintedHandoff ? [executed.hints] : []),
       ...(trees ? [executed.merkle] : []),
@@ -125,6 +126,9 @@ export const dynamoModel: Omit<ProtocolUi, 'Parts'> = {
       clock: values.clock[config.bareClock ? 'bare' : 'raised'],
       trees: values.trees({ every: config.antiEntropyInterval }),
       hints: values.hints[config.handOffAt]({ every: config.hintInterval }),
+      backoff: values.backoff({ most: config.contentionBackoff }),
+      contention: duration(config.contentionTimeout ?? config.writeTimeout),
+      partialAccept: values.partialAccept[config.partialAccept ?? 'retry'],
       retries: values.retries[whose],
     };
   },

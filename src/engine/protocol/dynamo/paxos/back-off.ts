@@ -19,9 +19,12 @@ function roundTime({ state }: DynamoStep, { acceptors, quorum }: Proposer): Micr
 
 /**
  * The minimum and maximum backoff after losing to a higher ballot. The first backoff lasts one to four round trips. The
- * maximum doubles with each further loss, up to a quarter of the write timeout.
+ * maximum doubles with each further loss, up to a quarter of the write timeout. `contentionBackoff` replaces this with
+ * a fixed range.
  */
 export function backOffRange(step: DynamoStep, proposer: Proposer): readonly [Micros, Micros] {
+  const { contentionBackoff } = step.config;
+  if (contentionBackoff !== undefined) return [1, contentionBackoff];
   const round = roundTime(step, proposer);
   const longest = Math.max(ROUNDS * round, Math.floor(step.config.writeTimeout / 4));
   const doubling = 1 << Math.min(proposer.losses, 16);

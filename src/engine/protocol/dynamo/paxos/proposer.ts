@@ -64,7 +64,16 @@ export function startOperation(step: DynamoStep, request: Request): void {
   }
   out.setTimer(`paxos/deadline/${id}`, config.writeTimeout, config.writeTimeout);
   const round = { name: 'back-off' } as const;
-  prepare(step, { request, acceptors, quorum, ballot: NO_BALLOT, losses: 0, round, answered: [] });
+  prepare(step, {
+    request,
+    acceptors,
+    quorum,
+    ballot: NO_BALLOT,
+    losses: 0,
+    startedAt: step.steady,
+    round,
+    answered: [],
+  });
 }
 
 /** Starts a Paxos round. This replica's own acceptor goes last, so that its disk sync does not delay the others. */
@@ -85,6 +94,8 @@ function ask(
 function prepare(step: DynamoStep, before: Proposer): void {
   const { state, config, now, out } = step;
   const { key } = before.request.op;
+  if (step.steady - before.startedAt >= (config.contentionTimeout ?? Infinity))
+    return giveUp(step, before.request.id);
   const known = higherOf(
     state.paxos.highest.get(key) ?? NO_BALLOT,
     acceptorOf(state, key).promised,
@@ -172,7 +183,9 @@ function propose(
   reply: ClientResult['reply'] | null,
 ): void {
   const possible = liveOf(step, proposer.acceptors);
-  const round = { name: 'propose', proposal, reply, possible } as const;
+  // The client's own request is proposed only after a read round.
+  const isRepair = proposer.round.name === 'prepare';
+  const round = { name: 'propose', proposal, reply, possible, isRepair } as const;
   ask(step, proposer, round, { kind: 'paxos-propose', ...headerOf(proposer), proposal });
 }
 
@@ -221,7 +234,7 @@ function respond(step: DynamoStep, proposer: Proposer, reply: ClientResult['repl
 
 /**
  * Handles a rejection. A prepare round aborts at once; a propose round aborts only when it can no longer reach a
- * majority.
+ * majority. With `partialAccept: 'unknown'`, the request is proposed again only if every acceptor has rejected it.
  */
 function onReject(
   step: DynamoStep,
@@ -237,11 +250,30 @@ function onReject(
     const possible = round.possible.filter((acceptor) => acceptor !== from);
     proposers.set(operation, { ...proposer, round: { ...round, possible } });
     if (isQuorum(step, proposer, possible)) return;
+    if (possible.length > 0 && !mayRetry(step, round))
+      return endIfPartlyAccepted(step, proposers.get(operation)!);
   } else if (round.name !== 'prepare') return;
   out.note({ kind: 'paxos-lost', ...headerOf(proposer), round: round.name, higher: promised });
   const waiting = { name: 'back-off' } as const;
   proposers.set(operation, { ...proposer, losses: losses + 1, round: waiting, answered: [] });
   out.setTimer(`paxos/back-off/${operation}`, ...backOffRange(step, proposer));
+}
+
+const mayRetry = (
+  { config }: DynamoStep,
+  { isRepair }: Extract<PaxosRound, { name: 'propose' }>,
+): boolean => isRepair || config.partialAccept !== 'unknown';
+
+/** Gives up once all acceptors have answered a proposal, if some accepted it but too few. */
+function endIfPartlyAccepted(step: DynamoStep, proposer: Proposer): void {
+  const { round, answered } = proposer;
+  if (round.name !== 'propose' || mayRetry(step, round)) return;
+  if (!round.possible.every((acceptor) => answered.includes(acceptor))) return;
+  const header = headerOf(proposer);
+  const higher = step.state.paxos.highest.get(header.key)!;
+  if (isHigher(higher, header.ballot))
+    step.out.note({ kind: 'paxos-lost', ...header, round: 'propose', higher, isPartial: true });
+  giveUp(step, header.operation);
 }
 
 /** Returns `round` updated with an acceptor's reply; null if the reply belongs to another round. */
@@ -265,7 +297,7 @@ export function onAnswer(step: DynamoStep, from: ReplicaId, answer: PaxosMessage
   if (round === null) return;
   const proposer = { ...before, round, answered: appended(before.answered, from) };
   proposers.set(answer.operation, proposer);
-  if (!isQuorum(step, proposer, proposer.answered)) return;
+  if (!isQuorum(step, proposer, proposer.answered)) return endIfPartlyAccepted(step, proposer);
   if (round.name === 'prepare') onPromised(step, proposer, round.promises);
   else if (round.name === 'read') onRead(step, proposer, round);
   else if (round.name === 'propose') onChosen(step, proposer, round);

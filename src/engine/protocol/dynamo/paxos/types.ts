@@ -1,4 +1,12 @@
-import type { Key, OperationId, ReplicaId, Reply, Request, VersionId } from '../../../model.ts';
+import type {
+  Key,
+  Micros,
+  OperationId,
+  ReplicaId,
+  Reply,
+  Request,
+  VersionId,
+} from '../../../model.ts';
 import type { Requirement } from '../levels.ts';
 import type { DynamoVersion } from '../types.ts';
 import type { Ballot } from './ballot.ts';
@@ -66,7 +74,7 @@ export type PaxosMessage = Header &
 
 export type MessageOf<Kind extends PaxosMessage['kind']> = Extract<PaxosMessage, { kind: Kind }>;
 
-/** Only Paxos messages have a ballot. */
+/** Only Paxos messages have a ballot. Slow on the many shapes of messages, so hot paths switch on `kind`. */
 export const isPaxosMessage = (message: object): message is PaxosMessage => 'ballot' in message;
 
 export type PaxosRecord =
@@ -92,6 +100,8 @@ export type PaxosRound =
       readonly reply: ClientResult['reply'] | null;
       /** The acceptors that were sent the proposal and have not rejected it. */
       readonly possible: readonly ReplicaId[];
+      /** True if this finishes a proposal of an earlier ballot, instead of proposing the client's request. */
+      readonly isRepair: boolean;
     }
   | { readonly name: 'commit'; readonly proposal: WritingProposal }
   | { readonly name: 'back-off' };
@@ -104,6 +114,8 @@ export interface Proposer {
   readonly quorum: Requirement;
   readonly ballot: Ballot;
   readonly losses: number;
+  /** When the request arrived, on the monotonic clock. */
+  readonly startedAt: Micros;
   readonly round: PaxosRound;
   /** The acceptors that have answered yes in this round. */
   readonly answered: readonly ReplicaId[];

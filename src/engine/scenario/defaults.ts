@@ -1,0 +1,114 @@
+/** Fills in the fields that a scenario file may leave out. Links and saved runs always carry the values. */
+import { SECOND } from '../model.ts';
+import { SERVICE_MODES } from '../protocol/modes.ts';
+import { fillEach, filled, fillOne } from '../validation/defaults.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { fieldsIn } from '../validation/spelling.ts';
+import type { UnknownFields } from '../validation/spelling.ts';
+import { agreesOnBlocks } from './presets.ts';
+
+const SCHEDULE = ['start', 'gapMin', 'gapMax', 'readShare', 'payMin', 'payMax'];
+
+/** The fields that may have a default, by the path of their object in the JSON Schema. */
+export const DEFAULTED_FIELDS: Readonly<Record<string, readonly string[]>> = {
+  '': ['detectionDelay'],
+  'fibres[]': ['id'],
+  'hosts[]': ['site'],
+  'services.*': ['hosts'],
+  'clients[]': ['site', 'service', 'host', 'access', 'deadline'],
+  'clients[].workload': ['kind', 'keys', ...SCHEDULE],
+  crowd: ['access', 'deadline', ...SCHEDULE],
+  'cuts[]': ['groups'],
+};
+
+/** A list's items. One that is too long is refused later, so its tail does not matter. */
+const itemsOf = (list: unknown): unknown[] =>
+  Array.isArray(list) ? list.slice(0, LIMITS.hosts) : [];
+
+/** One end of a range stands for both. The first request waits for Raft's first election. */
+function scheduleDefaults({
+  gapMin,
+  gapMax,
+  payMin,
+  payMax,
+  writesTime,
+}: UnknownFields): UnknownFields {
+  const amount = writesTime === true ? 0 : 1;
+  return {
+    start: SECOND,
+    gapMin: gapMax ?? SECOND,
+    gapMax: gapMin ?? SECOND,
+    readShare: 0.5,
+    payMin: payMax ?? amount,
+    payMax: payMin ?? amount,
+  };
+}
+
+/** Blocks take long: six confirmations of a longest chain need 12 s on average. */
+const connectionDefaults = ({ mode }: UnknownFields): UnknownFields => ({
+  access: '1 ms',
+  deadline: SERVICE_MODES.some((one) => one === mode && agreesOnBlocks(one)) ? 60 * SECOND : SECOND,
+});
+
+function filledClient(
+  client: UnknownFields,
+  services: UnknownFields,
+  siteOf: ReadonlyMap<unknown, unknown>,
+): UnknownFields {
+  const names = Object.keys(services);
+  const name = client['service'] ?? (names.length === 1 ? names[0] : undefined);
+  const service = fieldsIn(typeof name === 'string' ? services[name] : undefined);
+  const host = itemsOf(service['hosts']).find((id) => siteOf.get(id) === client['site']);
+  // With an unknown host, any site will do: the error should name the host, not a missing site.
+  const site =
+    'host' in client ? (siteOf.get(client['host']) ?? [...siteOf.values()][0]) : undefined;
+  const workload = fillOne(client['workload'], (given) => {
+    const keys = 'key' in client ? [client['key']] : Object.keys(fieldsIn(service['initial']));
+    return filled(given, { kind: 'open-loop', keys, ...scheduleDefaults(given) });
+  });
+  return filled(
+    client,
+    { service: name, site, host, ...connectionDefaults(service) },
+    { workload },
+  );
+}
+
+export function withDefaults(scenario: UnknownFields): UnknownFields {
+  const sites = itemsOf(scenario['sites']).map((site) => fieldsIn(site)['id']);
+  const hosts = fillEach(scenario['hosts'], (host) =>
+    filled(host, { site: sites.find((id) => id === host['id']) }),
+  );
+  const siteOf = new Map(
+    itemsOf(hosts)
+      .map(fieldsIn)
+      .map(({ id, site }) => [id, site]),
+  );
+  const services = fillEach(scenario['services'], (service) =>
+    filled(service, { hosts: [...siteOf.keys()] }),
+  );
+  const byName = fieldsIn(services);
+  return filled(
+    scenario,
+    { detectionDelay: '200 ms' },
+    {
+      hosts,
+      services,
+      fibres: fillEach(scenario['fibres'], (fibre) => {
+        const { a, b } = fibre;
+        return filled(fibre, {
+          id: typeof a === 'string' && typeof b === 'string' ? `${a}-${b}` : undefined,
+        });
+      }),
+      clients: fillEach(scenario['clients'], (client) => filledClient(client, byName, siteOf)),
+      crowd: fillOne(scenario['crowd'], (crowd) => {
+        const { service: name } = crowd;
+        const service = typeof name === 'string' ? byName[name] : Object.values(byName)[0];
+        return filled(crowd, {
+          ...connectionDefaults(fieldsIn(service)),
+          ...scheduleDefaults(crowd),
+        });
+      }),
+      cuts: fillEach(scenario['cuts'], (cut) => filled(cut, { groups: [] })),
+    },
+  );
+}

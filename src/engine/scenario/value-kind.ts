@@ -1,0 +1,30 @@
+import type { ValueUnit } from '../datatypes/board/units.ts';
+import type { Key } from '../model.ts';
+import type { KeySettings, ServiceSettings } from './types.ts';
+
+export type StoredValueKind = 'rupees' | ValueUnit | 'board' | 'list' | 'text';
+
+/** How each data type's values are displayed if the key has no unit. Other types are displayed as rupees. */
+const BARE: Readonly<Record<string, StoredValueKind>> = {
+  counter: 'count',
+  board: 'board',
+  set: 'list',
+  shares: 'count',
+  text: 'text',
+};
+
+/** Returns a key's settings by longest prefix match in `keys`. */
+export function keyGroupOf(
+  { keys }: Pick<ServiceSettings, 'keys'>,
+  key: Key,
+): KeySettings | undefined {
+  const [group] = Object.entries(keys ?? {})
+    .filter(([beginning]) => key.startsWith(beginning))
+    .toSorted(([a], [b]) => b.length - a.length);
+  return group?.[1];
+}
+
+export function valueKindOfKey(settings: Pick<ServiceSettings, 'keys'>, key: Key): StoredValueKind {
+  const group = keyGroupOf(settings, key);
+  return group?.unit ?? BARE[group?.kind ?? ''] ?? 'rupees';
+}

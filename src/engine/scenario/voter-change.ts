@@ -1,0 +1,64 @@
+/** Follows a leadership transfer or membership change of a Raft service until it has finished. */
+import type { Kernel } from '../kernel/kernel.ts';
+import type { ReplicaView } from '../kernel/ports.ts';
+import type { ResolvedIntervention } from '../kernel/spec.ts';
+import { ReplicaReachability } from '../measure/reachability.ts';
+import { votersAmong } from '../measure/voters.ts';
+import type { World } from '../measure/world.ts';
+import type { VoterGroups } from '../model.ts';
+
+type Groups = VoterGroups['groups'];
+
+export interface VoterChange {
+  readonly request: Extract<ResolvedIntervention, { kind: 'members' | 'takeover' | 'transfer' }>;
+  /** The voters when it was asked for. */
+  readonly before: Groups;
+}
+
+export const replicasOf = ({ replicas }: Kernel, service: number): readonly ReplicaView[] =>
+  replicas.filter((replica) => replica.service === service);
+
+export const votersOf = (replicas: readonly ReplicaView[]): Groups =>
+  votersAmong(replicas, '')?.groups ?? [];
+
+export const isLeader = ({ state, paused, protocol }: ReplicaView): boolean =>
+  state !== undefined && !paused && protocol.facts(state).role === 'leader';
+
+/** True if the requested replica leads, or a leader has committed the requested voters. */
+export function isFinished({ request }: VoterChange, kernel: Kernel): boolean {
+  return replicasOf(kernel, request.service)
+    .filter(isLeader)
+    .some(({ id, protocol, state }) => {
+      if (request.kind !== 'members') return id === request.to;
+      const { groups, since } = protocol.deciders(state!, '');
+      return (
+        groups.length === 1 &&
+        String(groups[0]) === String(request.members) &&
+        since <= protocol.facts(state!).commitIndex
+      );
+    });
+}
+
+const hasQuorum = (side: readonly ReplicaView[], groups: Groups): boolean =>
+  groups.every((group) => side.filter(({ id }) => group.includes(id)).length * 2 > group.length);
+
+/** The unreachable voters that stop the service, if the former voters could have gone on without them. */
+export function missingVoters(
+  { request, before }: VoterChange,
+  kernel: Kernel,
+  world: World,
+): readonly ReplicaView[] {
+  const reach = new ReplicaReachability(world);
+  for (const [fibre, where] of kernel.cuts.entries()) if (where >= 0) reach.cutChanged(fibre, true);
+  for (const fault of ['block', 'hold'] as const)
+    for (const pair of kernel.pairs(fault)) reach.pairChanged(fault, pair, true);
+  const replicas = replicasOf(kernel, request.service);
+  const sides = replicas
+    .filter(({ up, paused }) => up && !paused)
+    .map(({ slot }) => reach.from(slot, kernel.replicas));
+  if (sides.some((side) => hasQuorum(side, votersOf(side)))) return [];
+  const healthy = sides.find((side) => hasQuorum(side, before));
+  if (!healthy) return [];
+  const voters = votersOf(healthy).flat();
+  return replicas.filter((replica) => voters.includes(replica.id) && !healthy.includes(replica));
+}
