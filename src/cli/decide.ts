@@ -29,6 +29,7 @@ import {
   decisionLevelName,
   decisionNoteText,
   columnsIn,
+  isResidencyNote,
   provenanceOf,
   subtitleOf,
 } from '../report/decision/text.ts';
@@ -134,7 +135,12 @@ function aligned(rows: readonly (readonly string[])[]): string {
   return rows.map((row) => `  ${line(row).join('  ')}`.trimEnd()).join('\n');
 }
 
-function plainText(text: DecideMessages, outcome: MeasuredGrid, points: LoadPoints | null): string {
+function plainText(
+  text: DecideMessages,
+  outcome: MeasuredGrid,
+  points: LoadPoints | null,
+  warnings: readonly WordedNote[],
+): string {
   const { plan, cells, runs } = outcome;
   const { headline, why, details } = recommendationText(text, outcome);
   const grid = (isSiteLoss: boolean) =>
@@ -154,6 +160,7 @@ function plainText(text: DecideMessages, outcome: MeasuredGrid, points: LoadPoin
       text.never[plan.decision.data],
       why,
       ...details.map((one) => one.join(': ')),
+      ...warnings.filter(isResidencyNote).map((one) => decisionNoteText(text, one)),
     ],
     [
       text.steps.title,
@@ -250,7 +257,7 @@ export async function decide(
   const printed = (): string => {
     if (values.json) return `${JSON.stringify(json())}\n`;
     if (values.csv) return decisionCsv(outcome);
-    if (!values.html) return plainText(text, outcome, load);
+    if (!values.html) return plainText(text, outcome, load, warnings);
     return htmlOf(
       decisionReport(text, outcome, {
         language,

@@ -7,7 +7,7 @@ import type { OperationRecord } from '../history/history.ts';
 import { eventsOf } from '../history/recorder.ts';
 import { isServed } from '../measure/availability.ts';
 import { stalenessOf } from '../measure/read-back.ts';
-import { INITIAL } from '../model.ts';
+import { INITIAL, SECOND } from '../model.ts';
 import type { Micros, OperationId, VersionId } from '../model.ts';
 import { branchesOf } from '../reading/branches.ts';
 import { createSimulation } from '../scenario/create.ts';
@@ -193,13 +193,22 @@ function figuresOf(
   };
 }
 
+/**
+ * A run goes on after its failure so that the replicas converge. That is quick if messages were only delayed, and a lost
+ * data centre never comes back.
+ */
+function endOf(failure: readonly Intervention[]): Micros {
+  if (failure.some(({ kind }) => kind === 'crash')) return FAILURE_SPAN.to;
+  return failure.every(({ kind }) => kind === 'set') ? FAILURE_SPAN.to + SECOND : GRID_RUN_END;
+}
+
 export function* measureFailures({ run, sites, failures }: GridTask): Generator<RunFigures> {
   const tally = new Tally(replicaSitesOf(run.scenario as Scenario));
   const start = createSimulation(run, { measured: false, observers: () => [tally] });
   let nth = 0;
   for (const branch of branchesOf(start, failures, FAILURE_SPAN.to)) {
-    // The last seconds let the replicas converge after the failure has ended, which a lost data centre never does.
-    if (branch.replicas.every(({ up }) => up)) branch.runUntil(GRID_RUN_END);
-    yield figuresOf(branch, tally, sites, failures[nth++]!.length === 0);
+    const failure = failures[nth++]!;
+    branch.runUntil(endOf(failure));
+    yield figuresOf(branch, tally, sites, failure.length === 0);
   }
 }

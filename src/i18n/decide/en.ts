@@ -78,7 +78,7 @@ export const en = {
     only: 'It is the only level here that fits your data, deadline and traffic.',
     mostAvailable: 'Of the levels that fit, it is the most available.',
     quickest: (p: P<'levels'>) =>
-      `Its hours unanswered tie with ${p.levels} (within 20% or the noise), and it is quicker.`,
+      `Of the levels that fit, it ties with ${p.levels} on hours unanswered (within 20% or the noise), and is quicker.`,
     costsLabel: 'What it costs',
     costs: (p: P<'hours' | 'p99'>) =>
       `The worst city goes unanswered for ${p.hours} a year, and a write’s p99 with no failure is ${p.p99}.`,
@@ -95,7 +95,7 @@ export const en = {
     tryDeadline: 'A longer deadline, or shorter round trips.',
     tryRaft: 'Raft was not compared, and may fit.',
     asQuick: (p: P<'levels'>) =>
-      `Its hours unanswered tie with ${p.levels} (within 20% or the noise), and it is no slower.`,
+      `Of the levels that fit, it ties with ${p.levels} on hours unanswered (within 20% or the noise), and is no slower.`,
     missesAlways: (p: P<'share'>) =>
       `Even with no failure, one city gets only ${p.share} of its answers in time.`,
     staleShare: (p: P<'stale' | 'of'>) => `${p.stale} of ${p.of}`,
@@ -151,7 +151,7 @@ export const en = {
   },
   siteLoss: {
     title: 'If a site is lost for good',
-    key: 'The site is cut off, and destroyed 3 s later; an RPO that is not 0 grows with that gap. RPO: the age of the oldest confirmed write destroyed. RTO: the time until all other sites confirm writes again. Both are the worst run’s. Lost writes include conflicts.',
+    key: 'The site is cut off, and destroyed 3 s later; an RPO that is not 0 grows with that gap. RPO: the age of the oldest confirmed write destroyed. RTO: the time until all other sites confirm writes again, including the wait for their next one. Both are the worst run’s. Lost writes include conflicts.',
     rpo: 'recovery point',
     rto: 'recovery time',
     never: 'never',
@@ -169,6 +169,7 @@ export const en = {
     add: 'Add this witness',
     money: (p: P<'cost' | 'saving'> & { replicas: number }) =>
       `A site with ${plural(p.replicas, 'replica')} and no clients costs ${p.cost} a year, and saves ${p.saving}.`,
+    noSaving: (p: P<'range'>) => `nothing beyond the noise (${p.range})`,
     pays: 'It pays for itself.',
     doesNotPay: 'At the assumed hours and prices, it does not pay for itself.',
     unclear: 'These runs cannot tell whether it pays for itself.',
@@ -220,7 +221,8 @@ export const en = {
     breakEven: (p: P<'hours'> & { more: boolean }) =>
       `That reverses if cities are cut off for ${p.more ? 'more' : 'less'} than ${p.hours} a year.`,
     weighted: (p: P<'percent'>) =>
-      `Each failure counts by its hours, and most hours have none. Conflicts, whether they lose a write or miss a deadline, count for the ${p.percent}% of traffic on busy keys. Stale reads and writes destroyed with a site have no price here. Amounts have two significant figures.`,
+      `Each failure counts by its hours, and most hours have none. Conflicts, whether they lose a write or miss a deadline, count for the ${p.percent}% of traffic on busy keys; the hours of step 2 count them in full. Stale reads and writes destroyed with a site have no price here. Amounts have two significant figures.`,
+    notAStep: 'The three steps do not go by cost.',
     struck: 'It was struck out in step 1.',
     assumed: 'assumed',
     rbi: 'RBI, Harmonisation of Turn Around Time, 20 Sep 2019',
@@ -261,7 +263,7 @@ export const en = {
     prices: 'Prices',
     roundTrips: 'The last columns are round trips.',
     assumptions: 'Assumptions',
-    run: 'A run is 25 s, with the failure from 5 to 20 s. Availability and latency count from 8 s, and an unanswered request counts as infinitely late.',
+    run: 'A run is up to 25 s, with the failure from 5 to 20 s. Availability and latency count from 8 s, and an unanswered request counts as infinitely late.',
     traffic: (p: P<'rate' | 'keyRate'> & { keys: number }) =>
       `A run has ${p.rate} requests a second, half of them writes, on ${plural(p.keys, 'key')} that all cities share: ${p.keyRate} a second for each key. Rupees and ceilings use your own rates.`,
     failures:

@@ -148,7 +148,7 @@ export const hiLatn: DecideMessages = {
   },
   siteLoss: {
     title: 'Agar ek site hamesha ke liye tabaah ho jaye',
-    key: 'Site pehle cut off hoti hai aur 3 s baad tabaah; cut lamba ho toh 0 se upar ka RPO bhi badhega. RPO: mita hua sabse purana confirmed write kitna purana tha. RTO: baaki sab sites kitni der mein phir writes confirm karti hain. Dono sabse bure run ke hain. Khoye writes mein conflicts bhi shaamil hain.',
+    key: 'Site pehle cut off hoti hai aur 3 s baad tabaah; cut lamba ho toh 0 se upar ka RPO bhi badhega. RPO: mita hua sabse purana confirmed write kitna purana tha. RTO: baaki sab sites kitni der mein phir writes confirm karti hain, agle write ke intezaar samet. Dono sabse bure run ke hain. Khoye writes mein conflicts bhi shaamil hain.',
     rpo: 'kitni der ka data gaya',
     rto: 'recovery ka time',
     never: 'kabhi nahi',
@@ -166,6 +166,7 @@ export const hiLatn: DecideMessages = {
     add: 'Yeh witness jodiye',
     money: (p) =>
       `${p.replicas} replica aur bina clients ki site ka saal ka kharch ${p.cost} hai, aur bachat ${p.saving}.`,
+    noSaving: (p) => `noise se zyada kuch nahi (${p.range})`,
     pays: 'Iska kharch nikal aata hai.',
     doesNotPay: 'Maane hue ghanton aur keematon par iska kharch nahi nikalta.',
     unclear: 'In runs se tay nahi hota ki iska kharch niklega ya nahi.',
@@ -217,7 +218,8 @@ export const hiLatn: DecideMessages = {
     breakEven: (p) =>
       `Shehar saal mein ${p.hours} se ${p.more ? 'zyada' : 'kam'} cut off rahein, toh baat ulat jaati hai.`,
     weighted: (p) =>
-      `Har failure apne ghanton se gina jaata hai, aur zyadatar ghante bina failure ke hain. Conflict se write khoye ya deadline nikle, dono sirf busy keys wale ${p.percent}% traffic par gine gaye hain. Stale reads aur site ke saath mite writes ki keemat shaamil nahi hai. Rakam do significant figures tak hai.`,
+      `Har failure apne ghanton se gina jaata hai, aur zyadatar ghante bina failure ke hain. Conflict se write khoye ya deadline nikle, dono sirf busy keys wale ${p.percent}% traffic par gine gaye hain; step 2 ke ghanton mein yeh poore gine jaate hain. Stale reads aur site ke saath mite writes ki keemat shaamil nahi hai. Rakam do significant figures tak hai.`,
+    notAStep: 'Teenon steps mein kharch nahi dekha jaata.',
     struck: 'Yeh level step 1 mein bahar ho chuka hai.',
     assumed: 'maana hua',
     rbi: 'RBI, Harmonisation of Turn Around Time, 20 Sep 2019',
@@ -257,7 +259,7 @@ export const hiLatn: DecideMessages = {
     prices: 'Keematein',
     roundTrips: 'Aakhri columns mein round trips hain.',
     assumptions: 'Kya maana gaya hai',
-    run: 'Ek run 25 s ka hai, aur failure 5 se 20 s tak rehta hai. Availability aur latency 8 s se gini jaati hain. Bina jawab ki request ki latency infinite maani jaati hai.',
+    run: 'Ek run 25 s tak ka hai, aur failure 5 se 20 s tak rehta hai. Availability aur latency 8 s se gini jaati hain. Bina jawab ki request ki latency infinite maani jaati hai.',
     traffic: (p) =>
       `Run mein har second ${p.rate} requests aati hain, aadhi writes. Sab shehar wahi ${count(p.keys)} key share karte hain: har key par har second ${p.keyRate}. Rupaye aur capacity aapke apne rates se hain.`,
     failures:
@@ -348,7 +350,7 @@ export const hiLatn: DecideMessages = {
     'even-split': (p) =>
       `${p.total} mein se theek aadhe replicas ${p.a} mein hain, isliye uske katne par kisi bhi taraf majority nahi bachti. Kisi aur data centre mein 0 requests wala ek replica rakhne se yeh barabari toot jaati hai.`,
     residency: (p) =>
-      `Data residency: payment data sirf India mein store hona chahiye (RBI, Storage of Payment System Data, 6 April 2018), aur har replica use store karta hai, witness bhi. Inka India mein hona pata nahi: ${p.names}. “Replicas India mein hi rakhiye” (--keep-in-india) dekhiye.`,
+      `Data residency: payment data sirf India mein store hona chahiye (RBI, Storage of Payment System Data, 6 April 2018), aur har replica yeh data store karta hai, witness bhi. Inka India mein hona pata nahi: ${p.names}. “Replicas India mein hi rakhiye” (--keep-in-india) dekhiye.`,
     'replicas-in-india': (p) =>
       `Replicas India mein hi hain, isliye ${p.names} mein koi nahi; wahan ke clients sabse paas ki Indian site se poochhte hain. In mein se koi India mein ho toh mark kijiye ("inIndia": true).`,
     'too-few-in-india': (p) =>

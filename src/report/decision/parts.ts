@@ -48,7 +48,7 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
           more: breakEven.more === (ranking === 'dearer'),
           hours: text.hours({ hours: [...new Set(breakEven.range.map(rough))].join('–') }),
         }),
-      standings[i]!.struck && rupees.struck,
+      standings[i]!.struck ? rupees.struck : ranking === 'cheaper' && rupees.notAStep,
     ]
       .filter(Boolean)
       .join(' ');

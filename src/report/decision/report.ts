@@ -16,7 +16,7 @@ import {
   decisionLevelName,
   decisionNoteText,
 } from './text.ts';
-import { provenanceOf, siteName, subtitleOf, toneOf } from './text.ts';
+import { isResidencyNote, provenanceOf, siteName, subtitleOf, toneOf } from './text.ts';
 import { extraSiteText } from './site-loss.ts';
 import { recommendationText, stepNotes } from './verdict.ts';
 import type { WordedNote, MeasuredGrid } from './text.ts';
@@ -74,6 +74,10 @@ export function decisionReport(
   const { headline, why, details } = recommendationText(text, outcome);
   const year = rupeeLines(text, outcome);
   const load = extras.load && loadLines(text, decision, extras.load);
+  const notes = (isResidency: boolean) =>
+    extras.warnings
+      .filter((one) => isResidencyNote(one) === isResidency)
+      .map((one) => decisionNoteText(text, one));
   const first = [
     el(
       'div.lead',
@@ -81,6 +85,7 @@ export function decisionReport(
       el('p', el('strong', headline)),
       el('p', `${text.never[decision.data]} ${why}`),
       details.map(([label, detail]) => el('p', el('b', `${label}: `), detail)),
+      notes(true).map((note) => el('p', note)),
     ),
     section(text.steps.title, stepsTable(text, outcome), el('p.note', stepNotes(text, outcome))),
     section(
@@ -102,10 +107,7 @@ export function decisionReport(
           [names[i], [replicas, rate, ...decision.roundTripsMs[i]!].map(String)].flat(),
         ),
       ),
-      el(
-        'p.note',
-        [says.roundTrips, ...extras.warnings.map((one) => decisionNoteText(text, one))].join(' '),
-      ),
+      el('p.note', [says.roundTrips, ...notes(false)].join(' ')),
     ),
     section(
       text.rupees.title,

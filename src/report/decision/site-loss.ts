@@ -3,7 +3,7 @@ import { isInIndia } from '../../engine/internal.ts';
 import type { CellSummary, GridPlan, Standing } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { rupees } from '../../i18n/format.ts';
-import { hoursEstimate, rupeeEstimate } from './rounding.ts';
+import { hoursEstimate, roughRupees, rupeeEstimate } from './rounding.ts';
 import { decisionLevelName, latencyText, recoveryTime, siteNames, writeP99Text } from './text.ts';
 import type { MeasuredGrid, WordedNote } from './text.ts';
 
@@ -57,12 +57,16 @@ export function extraSiteText(
     latencyText(text, ms),
   );
   const { extra } = text;
+  const range = text.range({ from: roughRupees(saving.low), to: roughRupees(saving.high) });
   const [result = '', note = ''] = [
     [
       extra.money({
         replicas: witness.replicas,
         cost: rupees(cost),
-        saving: rupeeEstimate(text, saving),
+        saving:
+          saving.low < 0 && saving.high > 0
+            ? extra.noSaving({ range })
+            : rupeeEstimate(text, saving),
       }),
       saving.low > cost ? extra.pays : saving.high < cost ? extra.doesNotPay : extra.unclear,
       extra.effect({

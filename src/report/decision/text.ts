@@ -32,6 +32,10 @@ export interface WordedNote {
 export const decisionNoteText = (text: DecideMessages, { kind, parameters }: WordedNote): string =>
   text.notes[kind](parameters as never);
 
+/** These notes bear on the advice rather than on reading the input, so reports print them beside it. */
+export const isResidencyNote = ({ kind }: WordedNote): boolean =>
+  kind === 'residency' || kind === 'replicas-in-india';
+
 export function decisionProblemText(
   text: DecideMessages,
   problems: ProblemMessages,
