@@ -179,10 +179,17 @@ describe('the comparison of the simulator’s default settings with those of the
     'two defaults that differ are never displayed as the same text (language %s)',
     (_, { inside }) => {
       for (const mode of ['cp', 'ap', 'tunable'] as const) {
-        const [beside] = compareDefaults(runOf({ mode }));
-        const [ours, shipped] = (['ours', 'shipped'] as const).map((whose) =>
-          PROTOCOL_UI[beside![whose].model.protocol]!.values(inside, beside![whose], whose),
-        );
+        // Serial writes bring in the defaults of Paxos as well.
+        const settings = mode === 'cp' ? [] : [{ path: 'services.main.write', value: 'SERIAL' }];
+        const [beside] = compareDefaults(runOf({ mode, settings }));
+        const [plain] = compareDefaults(runOf({ mode }));
+        const [ours, shipped] = (['ours', 'shipped'] as const).map((whose) => {
+          const [all, usual] = [beside!, plain!].map((one) =>
+            PROTOCOL_UI[one[whose].model.protocol]!.values(inside, one[whose], whose),
+          );
+          // A scenario that sets a level keeps its own number of replicas.
+          return { ...all, copies: usual!.copies };
+        });
         for (const { id } of beside!.originals) {
           expect(ours![id], id).not.toMatch(/^$|undefined|NaN/);
           expect(shipped![id], id).not.toMatch(/^$|undefined|NaN/);

@@ -34,6 +34,9 @@ const PARAMETERS = {
   right: '₹200',
   reader: 'Ravi',
   name: 'Asha',
+  setting: 'retries',
+  hosts: 'Worli',
+  kind: 'crash',
   who: 'Asha',
   a: 'Asha',
   b: 'Ravi',
@@ -342,7 +345,7 @@ describe('the display names of places, clients and partition sides', () => {
   it('a name without a translation is shown as its id, even for an `Object.prototype` key such as `constructor`', async () => {
     const words = await loadWords('hi');
     expect(placeName(words, 'worli')).toBe('वर्ली');
-    expect(placeName(words, 'pune')).toBe('pune');
+    expect(placeName(words, 'nashik')).toBe('nashik');
     expect(placeName(words, 'constructor')).toBe('constructor');
     expect(personName(words, 'customer-7')).toBe('ग्राहक 7');
     expect(groupName(words, 'south')).toBe('साउथ');

@@ -87,7 +87,7 @@ describe('how the map’s caption names the sides of a partition', () => {
     );
     const three = ['mumbai-delhi', 'delhi-kolkata', 'kolkata-chennai'];
     expect(pageOf(five, three).says).toBe(
-      'Network partition: Delhi and kolkata are cut off. Delhi and kolkata have no majority and must refuse.',
+      'Network partition: Delhi and Kolkata are cut off. Delhi and Kolkata have no majority and must refuse.',
     );
   });
 
@@ -203,9 +203,9 @@ describe('whether a side of a partition has a majority depends only on its votin
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
     const { state, says } = pageOf(scenario, ['mumbai-delhi', 'delhi-kolkata']);
     expect(says).toMatch(
-      /^Network partition: Mumbai, kolkata, Chennai and Bengaluru are cut off\. That side must refuse/,
+      /^Network partition: Mumbai, Kolkata, Chennai and Bengaluru are cut off\. That side must refuse/,
     );
-    expect(liveText(en, state)).toMatch(/^Mumbai, kolkata, Chennai and Bengaluru cut off\./);
+    expect(liveText(en, state)).toMatch(/^Mumbai, Kolkata, Chennai and Bengaluru cut off\./);
     const { chips } = mapModel(en, state, [], false);
     expect(chips.map(({ copies, statement }) => [copies, statement?.full])).toEqual([
       ['2 of 3 votes', 'has a quorum'],

@@ -55,5 +55,5 @@ test('a client’s home site comes from its location in the scenario, not from i
   expect([homeOf(en, asha), homeOf(en, ravi)]).toEqual(['Churchgate', 'Andheri']);
   const { lon: _lon, lat: _lat, ...other } = asha;
   expect(homeOf(en, { ...other, site: 'vashi', host: 'vashi' })).toBe('Vashi');
-  expect(homeOf(en, { ...ravi, site: 'pune', lon: 73.86, lat: 18.52 })).toBe('pune');
+  expect(homeOf(en, { ...ravi, site: 'pune', lon: 73.86, lat: 18.52 })).toBe('Pune');
 });

@@ -24,6 +24,7 @@ const CITIES: readonly (readonly [name: string, lon: number, lat: number, others
   ['Jamnagar', 70.0577, 22.4707, 'जामनगर,Jio India West'],
   ['Kochi', 76.2673, 9.9312, 'कोच्चि,Cochin'],
   ['Bhubaneswar', 85.8245, 20.2961, 'भुवनेश्वर'],
+  ['Goa', 73.8278, 15.4909, 'गोवा'],
   ['Guwahati', 91.7362, 26.1445, 'गुवाहाटी'],
 ];
 

@@ -159,7 +159,7 @@ export const hiLatn: ProblemMessages = {
     'starts-late': (p) =>
       `Yeh requests ${p.given} par shuru hoti hain, jab scenario ka duration khatam ho chuka hota hai.`,
     'money-text': (p) =>
-      `Text “${p.name}” ka koi asar nahi hota: is key mein paise hain, jo hamesha ₹ mein dikhte hain. Key ka kind badliye, jaise counter, ya unit count ke saath ledger.`,
+      `Text “${p.name}” ka koi asar nahi hota: is key mein paise hain, jo hamesha ₹ mein dikhte hain. Key ka kind badaliye, jaise counter, ya unit count ke saath ledger.`,
     'unknown-name': (p) =>
       `Is sentence mein “${p.name}” ki jagah kuch nahi bharta; yeh jaisa likha hai waisa hi dikhega.`,
     twice: (p) =>

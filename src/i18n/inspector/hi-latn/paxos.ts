@@ -19,7 +19,7 @@ export const paxos: PaxosWords = {
     chosen: (p) =>
       `Accepted: majority (${p.majority}) ne accept kiya, isliye yeh proposal chuna gaya: ${p.version}. ${p.place} Commit bhejta hai.`,
     partlyAccepted: (p) =>
-      `Reject: ${p.place} ka ballot ${p.ballot} sirf minority ne accept kiya; baaki ${p.higher} ko promise de chuke hain. Koi doosra proposer ise ab bhi poora kar sakta hai, isliye nateeja pata nahi: ${p.what}.`,
+      `Reject: ${p.place} ka ballot ${p.ballot} sirf minority ne accept kiya; baaki ${p.higher} ko promise de chuke hain. Koi doosra proposer isko ab bhi poora kar sakta hai, isliye nateeja pata nahi: ${p.what}.`,
     lost: (p) =>
       `Reject: ${p.place} ka ballot ${p.ballot} haar gaya, kyunki bade ballot ${p.higher} ko promise mil chuka hai. Jeetne wala value badal sakta hai, isliye ${p.place} random der rukkar shuru se koshish karega: ${p.what}.`,
   },
