@@ -67,12 +67,13 @@ function layoutOf(rows: readonly Row[]) {
   );
   const isSite = (cell: string): boolean => sites.has(foldedName(cell));
   const times = new Set(pairs.flatMap((row) => columnsWhere(row, isTime)));
+  const anyTimes = new Set(timed.flatMap((row) => columnsWhere(row, isTime)));
   const above = rows.slice(0, rows.indexOf(pairs[0]!));
   // A grid may have two columns of labels too, but it has sites above its times.
   const isGrid = above
     .slice(-10)
     .some(({ cells }) =>
-      cells.some((cell, at) => times.has(at) && (isSite(cell) || tagsOf(cell).isKnown)),
+      cells.some((cell, at) => anyTimes.has(at) && (isSite(cell) || tagsOf(cell).isKnown)),
     );
   if (isGrid) return null;
   const isHeader = (row: Row): boolean =>
