@@ -6,13 +6,13 @@ import {
   withPlainTimes,
 } from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
-import { systemOf, COMMON_READINGS } from '../engine/internal.ts';
+import { systemOf, COMMON_READINGS, FAILOVER_READINGS } from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { choice } from './options.ts';
 import type { SimulateOptions } from './options.ts';
 import { sourceRun } from './source.ts';
-import type { Warning } from './source.ts';
+import type { Source, Warning } from './source.ts';
 import { UsageError, problemLine } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { warningsOf } from './warnings.ts';
@@ -23,6 +23,7 @@ export interface ChosenRun {
   readonly end: Micros;
   readonly readings: Readings;
   readonly warnings: readonly Warning[];
+  readonly place: Source['place'];
 }
 
 export function chosenRun(what: string, options: SimulateOptions, words: CliWords): ChosenRun {
@@ -52,12 +53,13 @@ export function chosenRun(what: string, options: SimulateOptions, words: CliWord
   const warnings = warningsOf(run, scenario.value, end, options, source, words);
   const all = {
     ...COMMON_READINGS,
+    ...(options.readings && FAILOVER_READINGS),
     ...systemOf(run.scenario)?.record.readings,
   };
   const known = Object.keys(all);
   const names = options.readings?.map((name) => choice(words, '--readings', name, known)) ?? known;
   const readings = Object.fromEntries(names.map((name) => [name, all[name]!]));
-  return { run, scenario: scenario.value, end, readings, warnings };
+  return { run, scenario: scenario.value, end, readings, warnings, place: source.place };
 }
 
 export function printed(

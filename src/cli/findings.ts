@@ -14,6 +14,8 @@ import type {
   SpentCredit,
   SimulationOptions,
 } from '../engine/index.ts';
+import { FAILOVER_READINGS, valuesOf } from '../engine/internal.ts';
+import type { InterventionWarning } from '../engine/internal.ts';
 
 export interface Findings {
   readonly invariants: readonly InvariantResult[];
@@ -28,10 +30,16 @@ export interface Findings {
     readonly made: number;
     readonly spentCredits: readonly SpentCredit[];
   };
+  /** For how long a service had several primaries. Only in a run with a takeover. */
+  readonly splitBrainMs?: number;
   /** Requests that were never sent because their client was still waiting for a reply. */
   readonly skipped?: readonly SkippedRequest[];
   /** Keys that reached their size limit, with the number of writes that failed as a result. */
   readonly fullKeys?: readonly FullKey[];
+  /** Interventions that had no effect, or that cost a service its quorum. */
+  readonly interventionWarnings?: readonly (Omit<InterventionWarning, 'at'> & {
+    readonly atMs: number;
+  })[];
   /** With `--as-shipped`: the ids of the etcd, Cassandra or Dynamo defaults that cannot be simulated. */
   readonly notAsShipped?: readonly string[];
 }
@@ -70,6 +78,9 @@ export class FindingsCollector {
       invariants: invariantsOf(simulation, measures, this.audit),
       reasons: reasonsOf(simulation),
       ...('made' in money && { money }),
+      ...(measures.splitBrains && {
+        splitBrainMs: valuesOf(FAILOVER_READINGS, simulation)['splitBrainTime']!,
+      }),
       ...droppedRequestsIn(simulation),
       ...(isAsShipped(simulation.run) && { notAsShipped: notReproduced(simulation) }),
     };
@@ -93,11 +104,19 @@ export class FindingsCollector {
   }
 }
 
-export type DroppedRequests = Pick<Findings, 'skipped' | 'fullKeys'>;
+export type DroppedRequests = Pick<Findings, 'skipped' | 'fullKeys' | 'interventionWarnings'>;
 
 export function droppedRequestsIn(simulation: Simulation): DroppedRequests {
   const [skipped, fullKeys] = [skippedOf(simulation), fullKeysOf(simulation)];
-  return { ...(skipped.length > 0 && { skipped }), ...(fullKeys.length > 0 && { fullKeys }) };
+  const interventionWarnings = simulation.interventionWarnings.map(({ at, ...warning }) => ({
+    ...warning,
+    atMs: at / 1000,
+  }));
+  return {
+    ...(skipped.length > 0 && { skipped }),
+    ...(fullKeys.length > 0 && { fullKeys }),
+    ...(interventionWarnings.length > 0 && { interventionWarnings }),
+  };
 }
 
 function reasonsOf({ history }: Simulation): Findings['reasons'] {

@@ -1,5 +1,9 @@
 /** Engine exports for the UI and the CLI that, unlike index.ts, may change in any release. */
-export { COMMON_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
+export { COMMON_READINGS, FAILOVER_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
+export { ISOLATION_MODELS } from './checker/isolation-models.ts';
+export type { IsolationModel } from './checker/isolation-models.ts';
+export { judgePromised, needsRealTime } from './checker/promised-models.ts';
+export type { PromisedJudgement } from './checker/promised-models.ts';
 export type { Readings } from './reading/types.ts';
 export type { FlowTable } from './datatypes/flow/table.ts';
 export type { FlowsSeen, Link, Trail, TrailCall } from './scenario/flows-seen.ts';
@@ -62,17 +66,8 @@ export type { PaxosNote } from './protocol/dynamo/notes.ts';
 export type { Ballot } from './protocol/dynamo/paxos/ballot.ts';
 export type { PaxosMessage } from './protocol/dynamo/paxos/types.ts';
 export { isServed } from './measure/availability.ts';
-export {
-  SLOW_BY,
-  apart,
-  cutOff,
-  failuresOf,
-  longLinksOf,
-  placesIn,
-  slowReplica,
-  stormOver,
-} from './scenario/failures.ts';
-export type { FailureKind, FailureSpan, GeneratedFailure, Place } from './scenario/failures.ts';
+export { apart, cutOff, longLinksOf, placesIn, stormOver } from './scenario/failures.ts';
+export type { FailureSpan, Place } from './scenario/failures.ts';
 export * from './decision/decision.ts';
 export * from './decision/cities.ts';
 export * from './decision/grid.ts';
@@ -80,6 +75,11 @@ export * from './decision/year.ts';
 export * from './decision/recommend.ts';
 export * from './decision/cost.ts';
 export * from './decision/ceiling.ts';
+export * from './decision/extra-site.ts';
+export { twoFigures } from './decision/estimate.ts';
+export type { Estimate } from './decision/estimate.ts';
+export type { GridColumn } from './decision/failures.ts';
+export type { Standing } from './decision/standing.ts';
 export { parseDecisionFile } from './decision/schema.ts';
 export type { LoadPoint } from './decision/load.ts';
 export type { RunFigures } from './decision/measure.ts';
@@ -107,6 +107,11 @@ export type { TendermintMessage, TendermintTimer } from './protocol/tendermint/m
 export type { TendermintInspection } from './protocol/tendermint/record.ts';
 export type { TendermintConfig } from './protocol/tendermint/state.ts';
 export { SERVICE_MODES } from './protocol/modes.ts';
+export type { InterventionCause, InterventionWarning } from './scenario/intervention-warning.ts';
+export { keyGroupOf, valueKindOfKey } from './scenario/value-kind.ts';
+export type { StoredValueKind } from './scenario/value-kind.ts';
+export { DEFAULTED_FIELDS } from './scenario/defaults.ts';
+export { replayedDifferences } from './scenario/replayed-differences.ts';
 export { lostWritesIn } from './scenario/lost-writes.ts';
 export * from './measure/outcomes/types.ts';
 export { countOutcomes, reportedOutcomes } from './scenario/outcomes.ts';

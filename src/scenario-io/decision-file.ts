@@ -13,6 +13,8 @@ import type { DecisionNote, Noted } from './decision-notes.ts';
 import { readJson, TOO_LONG } from './json.ts';
 import { roundTripsAmong } from './round-trip-table.ts';
 import type { RoundTripTable } from './round-trip-table.ts';
+import { withResidency } from './residency.ts';
+import { jsonRows } from './table/json-rows.ts';
 import { greatCircleKm } from './warnings.ts';
 
 /**
@@ -37,9 +39,12 @@ export function estimatedRoundTrip(a: string, b: string): number | null {
   return km === null ? null : Math.max(1, tenths(km * ESTIMATE_MS));
 }
 
-/** True if the text looks like JSON, even malformed, rather than a pasted table. */
+/** True if the text is meant as a decision file, even a malformed one, rather than as a table. */
 export const isDecisionText = (text: string): boolean =>
-  text.trimStart().startsWith('{') || /"(?:kind|sites)" ?:/i.test(text);
+  /"kind"\s*:\s*"decision|"sites"\s*:\s*\[\s*\{|"(?:roundTripsMs|levels|hours|prices)"\s*:/i.test(
+    text,
+  ) ||
+  (/"(?:kind|sites|version)" ?:/i.test(text) && !jsonRows(text).ok);
 
 export function readDecisionFile(text: string): Noted<DecisionFile> {
   if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
@@ -141,9 +146,12 @@ export function resolveDecision(written: DecisionFile): Noted<Resolved> {
     const [a, b] = [sites[i]!.id, sites[row.indexOf(ms)]!.id];
     warnings.push({ kind: 'slow-within', parameters: { a, b, within: row[i]!, ms } });
   }
-  const total = sumBy(sites, ({ replicas }) => replicas);
-  const half = sites.find(({ replicas }) => 2 * replicas === total);
+  const placed = withResidency({ ...rest, roundTripsMs, levels: [...new Set(rest.levels)] });
+  if (!placed.ok) return placed;
+  const { decision } = placed.value;
+  warnings.push(...placed.value.warnings);
+  const total = sumBy(decision.sites, ({ replicas }) => replicas);
+  const half = decision.sites.find(({ replicas }) => 2 * replicas === total);
   if (half) warnings.push({ kind: 'even-split', parameters: { a: half.id, total } });
-  const decision = { ...rest, roundTripsMs, levels: [...new Set(rest.levels)] };
   return { ok: true, value: { decision, warnings } };
 }

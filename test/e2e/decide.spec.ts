@@ -35,6 +35,7 @@ test('the consistency-level advisor prints a two-page report, and the CLI reprod
   await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
   await expect(page.getByRole('columnheader', { name: 'Singapore cut off' })).toBeVisible();
   await expect(verdict(page)).toContainText('Choose Raft', MEASURING);
+  await expect(on.button({ page }, text.extra.add)).toBeVisible(MEASURING);
   await on.button({ page }, text.take.print).click();
   await expect(page.locator('body[data-printed]')).toBeAttached();
 
@@ -68,6 +69,29 @@ test('the consistency-level advisor reports a missing round-trip time and waits 
   await expect(page.getByRole('columnheader', { name: 'A, C apart' })).toBeVisible();
 });
 
+test('a long table’s places are sorted, and can be searched by city', async ({ page }) => {
+  const names = [
+    'us-west-2',
+    'eu-west-2',
+    'sa-east-1',
+    'eu-west-1',
+    'us-east-1',
+    'me-south-1',
+    'af-south-1',
+  ];
+  const rows = names.map((from) => [from, ...names.map((to) => (from === to ? '' : 40))]);
+  await page.goto('./?decide');
+  await paste(page, [['One-way', ...names], ...rows].join('\n'));
+  const places = page.getByRole('group', { name: text.answers.tick({ n: names.length }) });
+  await expect(places.locator('label')).toHaveText(names.toSorted());
+  for (const city of ['lond', 'Dublin']) {
+    await places.getByRole('searchbox').fill(city);
+    await places.getByRole('checkbox').check();
+  }
+  await expect(page.getByLabel('Round trip eu-west-2–eu-west-1')).toHaveValue('80');
+  await expect(page.getByText('One-way times are doubled').first()).toBeVisible();
+});
+
 test('on a phone, a result in the consistency-level advisor’s table opens its run, and Back returns to the table', async ({
   page,
 }) => {
@@ -83,4 +107,23 @@ test('on a phone, a result in the consistency-level advisor’s table opens its 
   await expect(page.locator('.map-sign[data-host="delhi"]').first()).toBeVisible();
   await page.goBack();
   await expect(cell).toContainText('0%');
+});
+
+test('the consistency-level advisor keeps replicas in India, and adds the witness that it measured', async ({
+  page,
+}) => {
+  const sites = ['Mumbai', 'Pune', 'Dubai'].map((id) => ({
+    id,
+    replicas: 1,
+    rate: id === 'Dubai' ? 0 : 3,
+  }));
+  await page.goto(`./?decide=${encodeDecision({ ...DEFAULT_DECISION, sites, levels: ['RAFT'] })}`);
+  await expect(page.getByRole('group', { name: text.answers.warnings })).toContainText(
+    '6 April 2018',
+  );
+  await page.getByLabel(text.answers.keepInIndia).check();
+  await expect(verdict(page)).toContainText('Without Mumbai or Pune, writes stop', MEASURING);
+  await on.button({ page }, text.extra.add).click(MEASURING);
+  await expect(page.getByRole('columnheader', { name: 'New witness lost' })).toBeVisible();
+  await expect(verdict(page)).toContainText('Writes resume elsewhere', MEASURING);
 });

@@ -9,6 +9,7 @@ import { decisionStorageOf } from '../../../store/jobs/decision-storage.ts';
 import type { App } from '../../../store/state/app.ts';
 import { PAGES } from '../../../store/state/destinations.ts';
 import { useShell } from '../../base/context.ts';
+import { useExtraSite } from './extra-site.tsx';
 import { draft, gridRuns } from './jobs.ts';
 
 /** Debounce in ms between the last keystroke and restarting the simulations. */
@@ -68,5 +69,5 @@ export function useDecisionGrid(typed: DecisionFile, unread: Draft['problem']) {
       ? { plan, cells: all, runs, recommendation: recommend(plan, all) }
       : null;
   }, [plan, cells, runs]);
-  return { file, resolved, problem, plan, outcome };
+  return { file, resolved, problem, plan, outcome: useExtraSite(outcome) };
 }
