@@ -32,6 +32,15 @@ test('released preferences and the last run come back, with the traffic and the 
   });
 });
 
+test('saving a preference keeps the other released fields', () => {
+  const { app, stored, storage } = returnTo('storage.json');
+  app.actions.setTheme('light');
+  expect(JSON.parse(storage.getItem('cap-local')!)).toMatchObject({
+    theme: 'light',
+    used: stored('cap-local').used,
+  });
+});
+
 test('released drafts of a topology and of a lesson come back whole, and a finished lesson stays finished', () => {
   const { app, state, stored, storage } = returnTo('storage.json');
   expect(editorOf(app).store.getState().draft).toMatchObject(stored('cap-local-draft'));

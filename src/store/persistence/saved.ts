@@ -32,6 +32,8 @@ export interface Saved {
   readonly theme: Theme;
   readonly sound: boolean;
   readonly singleKeys: boolean;
+  /** The panels last opened in a release that listed them. Only preserved, since stored formats never lose a field. */
+  readonly used?: string;
   readonly showOtherMode: boolean;
   readonly openingSeen: boolean;
   /** Chosen playback speed in simulated seconds per real second; null means Auto. */
@@ -81,6 +83,7 @@ export function readSaved(storage: Storage): Saved {
       theme: THEMES.includes(data['theme']) ? (data['theme'] as Theme) : 'system',
       sound: flag('sound'),
       singleKeys: flag('singleKeys'),
+      ...(typeof data['used'] === 'string' && { used: data['used'] }),
       showOtherMode: flag('showOtherMode'),
       openingSeen: flag('openingSeen'),
       speed: isSpeed(data['speed']) ? data['speed'] : null,
@@ -157,7 +160,7 @@ export function mergeSaved(stored: Saved, before: Saved, now: Saved): Saved {
   const run = isRunUnchanged(before, now)
     ? { fragment: stored.fragment, playhead: stored.playhead }
     : {};
-  return { ...now, ...chosen, ...run };
+  return { ...stored, ...now, ...chosen, ...run };
 }
 
 export function savedFrom(state: State, openingSeen: boolean, fragment: string | null): Saved {

@@ -18,8 +18,7 @@ function useMarks(opener: LegendProps['opener']) {
   const [shown, setShown] = useState<ReturnType<typeof marksOn>>([]);
   useLayoutEffect(() => {
     // Maps that stand side by side share one legend.
-    const maps = opener.current?.closest('.stage') ?? opener.current?.parentElement;
-    if (!maps) return undefined;
+    const maps = opener.current?.closest('.stage') ?? document.body;
     const look = (): void => {
       const now = marksOn(maps);
       setShown((before) =>
