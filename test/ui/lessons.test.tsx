@@ -316,10 +316,8 @@ it('a lesson authored from a run can be shared by URL and opened in another lang
     draft: demoOf(app, app.store.getState()).store.getState(),
     recording: { run },
   });
-  expect(readDemo(app.work.list()[0]!.text)).toMatchObject({
-    draft: demoOf(app, app.store.getState()).store.getState(),
-    recording: { run },
-  });
+  const otherRun = { run: { ...run, seed: run.seed + 1 }, playhead: 0 };
+  expect(demoOf(app, otherRun).store.getState().title).toBe('');
   cleanup();
 
   const pupil = await renderLessonApp({ fragment, language: 'hi' });

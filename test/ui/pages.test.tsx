@@ -6,8 +6,10 @@ import { PICTURES } from '../../src/features/systems/pictures.tsx';
 import { en as editorText } from '../../src/i18n/editor/en.ts';
 import { decodeLink } from '../../src/share/link.ts';
 import { editorOf } from '../../src/store/editor/editing.ts';
+import { BEGINNER_PATH } from '../../src/store/lesson/talks.ts';
 import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
+import { renderLessonApp } from './render-lesson.ts';
 import { click, find, get, press } from './user.ts';
 
 const sharedLink = async (): Promise<URL> =>
@@ -72,6 +74,22 @@ it('a sheet opens above a page, and Back and Escape each undo one step', async (
   expect(get.button('Settings')).toHaveFocus();
   press('Escape');
   expect(app.state().page).toBeNull();
+});
+
+it('the key ? closes its sheet and stays on the page', async () => {
+  const app = await renderFreePlay();
+  await app.openPanel('tools');
+  press('?');
+  await find.dialog('Keys');
+  press('?');
+  expect(app.state()).toMatchObject({ page: 'tools', panel: 'tools' });
+});
+
+it('a lesson’s list of steps leads to Inspect', async () => {
+  const { house, start } = await renderLessonApp();
+  await start(BEGINNER_PATH[0]!, 0);
+  click('Inspect', await house.openPanel('parts'));
+  expect(await screen.findByRole('tab', { name: 'Replicas' })).toBeVisible();
 });
 
 it('Operate names and shares the topology that was built, and Playground returns to it', async () => {

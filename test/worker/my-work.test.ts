@@ -1,14 +1,18 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { TARGETS } from '../../src/engine/internal.ts';
 import { citiesDraft, draftText } from '../../src/store/editor/draft.ts';
 import { editorOf } from '../../src/store/editor/editing.ts';
 import { createDraft, decisionText } from '../../src/store/jobs/decision-draft.ts';
 import { decisionStorageOf } from '../../src/store/jobs/decision-storage.ts';
+import { operateOf } from '../../src/store/jobs/operate.ts';
+import { demoOf, readDemo } from '../../src/store/lesson/draft-storage.ts';
 import { NO_STORAGE } from '../../src/store/persistence/saved.ts';
 import type { WorkLibrary } from '../../src/store/state/work.ts';
 import { createWorkLibrary } from '../../src/store/work/library.ts';
 import { importReleasedDrafts } from '../../src/store/work/released-drafts.ts';
 import { readTargets } from '../../src/store/work/targets.ts';
 import { released } from '../released/fixture.ts';
+import { SECOND, pay, runOf } from '../ui/runs.ts';
 import { openAppHarness, storageIn } from './app-harness.ts';
 
 const content = (text: string) => ({ kind: 'topology', title: text, text }) as const;
@@ -132,6 +136,45 @@ test('removed sites come back with their round trips, and a file does not overwr
   expect(new Set(app.work.list().map(({ text }) => JSON.parse(text).roundTripsMs[0][1]))).toEqual(
     new Set([77, 88]),
   );
+});
+
+test('a table, even typed key by key, makes one new decision and spares the last one', () => {
+  const { app } = openTab();
+  const draft = createDraft();
+  decisionStorageOf(app, draft);
+  draft.setRoundTrip(0, 1, 77);
+  const [last] = app.work.list();
+  for (const ms of [5, 54]) draft.read(`Source,Pune,Singapore\nPune,,52\nSingapore,${ms},\n`);
+  draft.setRoundTrip(0, 1, 60);
+  expect(app.work.list()).toContainEqual(last);
+  expect(titles(app.work)).toEqual([last!.title, 'Pune, Singapore']);
+});
+
+test('choosing presets spares the user’s own targets', () => {
+  const { app } = openTab();
+  const { store } = operateOf(app);
+  store.setState({ targets: { ...TARGETS.fintech, availability: 0.97 } });
+  const [own] = app.work.list();
+  for (const targets of Object.values(TARGETS)) store.setState({ targets });
+  expect(app.work.list()).toContainEqual(own);
+  expect(app.work.list()).toHaveLength(2);
+});
+
+test('a demo grows in place, and another that starts at the same moment spares its steps', () => {
+  const { app } = openTab();
+  const save = (amounts: number[], title: string) => {
+    const interventions = amounts.map((amount, at) => pay((at + 1) * SECOND, 'asha', amount));
+    const recording = { run: runOf({ interventions }), playhead: 5 * SECOND };
+    demoOf(app, recording).save(recording, { title });
+  };
+  save([100], 'Mon');
+  save([100, 200], 'Monday');
+  save([50], 'Tuesday');
+  save([100, 200, 300], 'Monday');
+  const steps = app.work
+    .list()
+    .map(({ title, text }) => `${title} ${readDemo(text)?.recording?.run.interventions.length}`);
+  expect(steps.toSorted()).toEqual(['Monday 3', 'Tuesday 1']);
 });
 
 test.each([{ availability: 99 }, { availability: '1' }, { lostWrites: -1 }, { uptime: 1 }, null])(

@@ -42,7 +42,7 @@ const ofKept: EditorMessages['ofKept'] = (name) => {
 export const hiLatn: EditorMessages = {
   ofKept,
   title: 'Topology banaiye',
-  lead: 'Jo chal raha hai, woh “Chalaiye” dabane tak chalta rahega. Yahan ki koi cheez is device se bahar nahi jaati.',
+  lead: 'Jo chal raha hai, woh “Chalaiye” dabane tak bana rahega. Yahan ki koi cheez is device se bahar nahi jaati.',
   begin: {
     label: 'Shuruaat',
     running: 'Jo abhi chal raha hai',

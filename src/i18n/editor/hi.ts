@@ -41,7 +41,7 @@ const ofKept: EditorMessages['ofKept'] = (name) => {
 export const hi: EditorMessages = {
   ofKept,
   title: 'Topology बनाइए',
-  lead: 'जो चल रहा है, वह “चलाइए” दबाने तक चलता रहेगा। यहाँ की कोई चीज़ इस डिवाइस से बाहर नहीं जाती।',
+  lead: 'जो चल रहा है, वह “चलाइए” दबाने तक बना रहेगा। यहाँ की कोई चीज़ इस डिवाइस से बाहर नहीं जाती।',
   begin: {
     label: 'शुरुआत',
     running: 'जो अभी चल रहा है',

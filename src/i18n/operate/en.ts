@@ -4,7 +4,7 @@ import { en as outcomes } from '../page/outcomes/en.ts';
 export const en = {
   ...outcomes,
   title: 'Operate',
-  views: { monitor: 'Monitor', incident: 'Incident', battery: 'Battery', break: 'Break it' },
+  views: { battery: 'Battery', break: 'Break it' },
   measuring: 'Measuring this run…',
   failed: 'The measuring broke off. Close this panel and open it again.',
   more: (p: { n: number }) => `and ${count(p.n)} more`,

@@ -6,7 +6,7 @@ import { hiLatn as outcomes } from '../page/outcomes/hi-latn.ts';
 export const hiLatn: OperateMessages = {
   ...outcomes,
   title: 'Operate',
-  views: { monitor: 'Monitor', incident: 'Incident', battery: 'Tests', break: 'Todiye' },
+  views: { battery: 'Tests', break: 'Todiye' },
   measuring: 'Yeh run naapa ja raha hai…',
   failed: 'Naapna beech mein ruk gaya. Yeh panel band karke phir se kholiye.',
   more: (p) => `aur ${count(p.n)} baaki`,

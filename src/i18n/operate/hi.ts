@@ -6,7 +6,7 @@ import { hi as outcomes } from '../page/outcomes/hi.ts';
 export const hi: OperateMessages = {
   ...outcomes,
   title: 'संचालन',
-  views: { monitor: 'निगरानी', incident: 'रिपोर्ट', battery: 'टेस्ट', break: 'तोड़िए' },
+  views: { battery: 'टेस्ट', break: 'तोड़िए' },
   measuring: 'यह रन नापा जा रहा है…',
   failed: 'नापना बीच में रुक गया। यह पैनल बंद करके फिर से खोलिए।',
   more: (p) => `और ${count(p.n)} बाकी`,

@@ -3,7 +3,6 @@ import type { Language } from '../load.ts';
 
 export interface PanelLabel {
   readonly title: string;
-  readonly means?: string;
   /** The description in the keyboard shortcut list. Defaults to `title`. */
   readonly key?: string;
 }
@@ -16,21 +15,9 @@ export const PANEL_LABELS = {
   },
   decisions: { en: { title: 'Decisions' }, 'hi-Latn': { title: 'Faisle' }, hi: { title: 'फ़ैसले' } },
   editor: {
-    en: {
-      title: 'Build a topology',
-      key: 'your own system',
-      means: 'Your places, cables, machines, phones and faults',
-    },
-    'hi-Latn': {
-      title: 'Topology banaiye',
-      key: 'apna system',
-      means: 'Aapki jagahein, cables, machines, phones aur gadbadiyan',
-    },
-    hi: {
-      title: 'Topology बनाइए',
-      key: 'Topology बनाइए',
-      means: 'आपकी जगहें, केबल, मशीनें, फ़ोन और गड़बड़ियाँ',
-    },
+    en: { title: 'Build a topology', key: 'build a topology' },
+    'hi-Latn': { title: 'Topology banaiye', key: 'topology banaiye' },
+    hi: { title: 'Topology बनाइए', key: 'Topology बनाइए' },
   },
   grid: {
     en: { title: 'Compare all' },
@@ -48,32 +35,14 @@ export const PANEL_LABELS = {
     hi: { title: 'कीबोर्ड', key: 'यही लिस्ट' },
   },
   model: {
-    en: {
-      title: 'Model and limits',
-      means: 'Protocol, sources, timeouts, and what is left out',
-    },
-    'hi-Latn': {
-      title: 'Model aur uski limits',
-      means: 'Protocol, source, timeouts, aur kya chhoda gaya',
-    },
-    hi: { title: 'मॉडल और उसकी सीमाएँ', means: 'प्रोटोकॉल, स्रोत, टाइम-आउट, और क्या छोड़ा गया' },
+    en: { title: 'Model and limits' },
+    'hi-Latn': { title: 'Model aur uski limits' },
+    hi: { title: 'मॉडल और उसकी सीमाएँ' },
   },
   time: {
-    en: {
-      title: 'Timeline',
-      key: 'the timeline',
-      means: 'Go back and forth, step from event to event, and open the branches you left',
-    },
-    'hi-Latn': {
-      title: 'Timeline',
-      key: 'timeline',
-      means: 'Aage-peeche jaiye, ek event se doosre par, aur chhodi hui branches phir kholiye',
-    },
-    hi: {
-      title: 'टाइमलाइन',
-      key: 'टाइमलाइन',
-      means: 'आगे-पीछे जाइए, एक इवेंट से दूसरे पर, और छोड़ी हुई branch फिर खोलिए',
-    },
+    en: { title: 'Timeline', key: 'the timeline' },
+    'hi-Latn': { title: 'Timeline', key: 'timeline' },
+    hi: { title: 'टाइमलाइन', key: 'टाइमलाइन' },
   },
 } satisfies Record<string, Record<Language, PanelLabel>>;
 

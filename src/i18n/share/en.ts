@@ -39,7 +39,7 @@ const written = (it: ValueNounsEn) => ({
   send: 'Send …',
   sendFailed: 'The browser did not let us send it. The link is selected: copy it instead.',
   tooLarge:
-    'This run is too large for a link. Send it as a file: whoever opens it under “Open a link or a file” sees the same run.',
+    'This run is too large for a link. Send it as a file: whoever opens it under “Tools”, “My work” sees the same run.',
 
   /** Notes shown beside a share link or QR code, saying who can open it. */
   reach: {
@@ -84,7 +84,7 @@ const written = (it: ValueNounsEn) => ({
     answeredAt: (p: { place: string }) => `${p.place}: answered`,
     askedAt: (p: { place: string }) => `${p.place}: asked`,
     run: 'The run',
-    runMeans: 'Opens here under “Open a link or a file”, and on the command line.',
+    runMeans: 'Opens here under “Tools”, “My work”, and on the command line.',
     file: 'Save the run as a file',
     history: 'The history: every request and its answer',
     historyMeans: 'To be checked here, or by other tools.',

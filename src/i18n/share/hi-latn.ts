@@ -39,7 +39,7 @@ const written = (it: ValueNounsHi): ShareMessages => ({
   send: 'Bhejiye …',
   sendFailed: 'Browser ne bhejne nahi diya. Link select ho gaya hai, copy karke bhejiye.',
   tooLarge:
-    'Yeh run link ke liye bahut bada hai. File ke roop mein bhejiye: jo “Link ya file kholiye” mein kholega, usko yahi run dikhega.',
+    'Yeh run link ke liye bahut bada hai. File ke roop mein bhejiye: jo “Tools” ke “Mera kaam” mein kholega, usko yahi run dikhega.',
 
   reach: {
     network: (p) => `Is computer wale network par khulega, ${p.address} par.`,
@@ -82,7 +82,7 @@ const written = (it: ValueNounsHi): ShareMessages => ({
     answeredAt: (p) => `${p.place}: jawab mile`,
     askedAt: (p) => `${p.place}: poocha gaya`,
     run: 'Run',
-    runMeans: 'Yahan “Link ya file kholiye” mein khulta hai, aur command line par bhi.',
+    runMeans: 'Yahan “Tools” ke “Mera kaam” mein khulta hai, aur command line par bhi.',
     file: 'Run ki file save kijiye',
     history: 'History: har request aur uska jawab',
     historyMeans: 'Yahan jaanchne ke liye, ya doosre tools ke liye.',

@@ -11,7 +11,7 @@ export const hi: TunableMessages = {
     tunable: 'Quorum',
     elections: 'टाइम-आउट',
     crowd: 'सर्विस का समय',
-    switch: 'बीच में बदलिए',
+    switch: 'बीच में mode बदलिए',
     mistakes: 'बग डालिए',
     model: 'मॉडल की सीमाएँ',
   },

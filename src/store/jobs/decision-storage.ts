@@ -6,7 +6,7 @@ import { decisionText, readDecisionFile } from '../../scenario-io/decision-file.
 import { perApp } from '../state/per-app.ts';
 import type { WorkContent, WorkItem } from '../state/work.ts';
 import { resumedItem, setResumed } from '../work/resume.ts';
-import type { createDraft } from './decision-draft.ts';
+import type { Draft, createDraft } from './decision-draft.ts';
 
 export interface RemovedSite {
   readonly id: string;
@@ -49,8 +49,12 @@ export const decisionStorageOf = perApp((app, draft: ReturnType<typeof createDra
   const removals = createStore(() => ({ all: [] as readonly RemovedSite[] }));
   let document = app.work.open();
   let isOpening = false;
+  let lastTable: Draft['table'] = null;
+  /** A table is read again at each keystroke in its field, which must not make an item each time. */
+  let holdsOnlyTable = false;
   const switchTo = (item?: WorkItem): void => {
     document = app.work.open(item);
+    holdsOnlyTable = false;
     removals.setState({ all: [] });
     if (item) setResumed(app.storage, 'decision', item.id);
   };
@@ -69,11 +73,18 @@ export const decisionStorageOf = perApp((app, draft: ReturnType<typeof createDra
   };
   const last = resumedItem(app, 'decision');
   if (last) open(last);
-  draft.store.subscribe(({ file }, { file: before }) => {
+  draft.store.subscribe(({ file, table, ticked }, { file: before, ticked: tickedBefore }) => {
     if (isOpening || file === before) return;
     const content = decisionContent(file);
     if (isReplaced(file, before))
       return switchTo(app.work.list().find(({ text }) => text === content.text));
+    if (ticked === tickedBefore) holdsOnlyTable = false;
+    else if (table !== lastTable) {
+      // A table replaces every site and round trip, so it starts a new item.
+      if (!holdsOnlyTable) switchTo();
+      holdsOnlyTable = true;
+      lastTable = table;
+    }
     const gone = before.sites.filter(({ id }) => indexOf(file, id) < 0);
     removals.setState(({ all }) => ({
       all: [...gone.map(({ id }) => ({ id, from: before })), ...all],

@@ -21,7 +21,9 @@ interface Demo {
   readonly recording: Recording | null;
 }
 
-interface OpenDemo extends Pick<Demo, 'of' | 'recording'> {
+interface OpenDemo extends Pick<Demo, 'of'> {
+  /** As last saved. */
+  recording: Demo['recording'];
   readonly store: StoreApi<LessonDraft>;
   readonly save: (recording: Recording, change?: Partial<LessonDraft>) => void;
 }
@@ -33,6 +35,20 @@ const keyOf = ({ seed, interventions }: Run): string => `${seed} ${interventions
 
 const isFor = (run: Run, { of, recording }: Pick<Demo, 'of' | 'recording'>): boolean =>
   of === keyOf(run) && (!recording || isSameRunPart(recording.run.scenario, run.scenario));
+
+/** Files, links and the map order an intervention's fields differently. */
+const sortedJson = (value: unknown): string =>
+  JSON.stringify(value, (_, part: unknown) =>
+    typeof part === 'object' && part !== null
+      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => a.localeCompare(b)))
+      : part,
+  );
+
+/** True if saving this run over the demo would lose none of its steps. */
+const continues = (run: Run, { recording }: Pick<Demo, 'recording'>): boolean =>
+  (recording?.run.interventions ?? []).every(
+    (one, at) => sortedJson(one) === sortedJson(run.interventions[at]),
+  );
 
 export function readDemo(text: string): Demo | null {
   const { of, draft, run, playhead, fragment } =
@@ -51,25 +67,30 @@ export function openDemo(app: App, { of, draft, recording }: Demo, item?: WorkIt
   const store = createStore(() => draft);
   const document = app.work.open(item);
   const save: OpenDemo['save'] = ({ run, playhead }, change = {}) => {
+    demo.recording = { run, playhead };
     store.setState(change);
     const file = { version: 1, kind: 'demo', of, draft: store.getState(), run, playhead };
     document.save({ kind: 'demo', title: file.draft.title, text: JSON.stringify(file) });
     setResumed(app.storage, 'demo', document.id());
   };
   if (item) setResumed(app.storage, 'demo', item.id);
-  const demo = { of, recording, store, save };
+  const demo: OpenDemo = { of, recording, store, save };
   openDemos.set(app, demo);
   return demo;
 }
 
-/** The demo that is being written for this run, or a new one. */
+/** The demo that is being written for this run, or a new one. If the run departs from a demo's steps, the new one copies its texts. */
 export function demoOf(app: App, recording: Recording): OpenDemo {
   const { run } = recording;
   const current = openDemos.get(app);
-  if (current && isFor(run, current)) return current;
+  const isCurrent = current !== undefined && isFor(run, current);
+  if (isCurrent && continues(run, current)) return current;
+  let draft = isCurrent ? current.store.getState() : undefined;
   for (const item of [resumedItem(app, 'demo'), ...app.work.list()]) {
     const demo = item?.kind === 'demo' && readDemo(item.text);
-    if (demo && isFor(run, demo)) return openDemo(app, demo, item);
+    if (!demo || !isFor(run, demo)) continue;
+    if (continues(run, demo)) return openDemo(app, demo, item);
+    draft ??= demo.draft;
   }
-  return openDemo(app, { of: keyOf(run), draft: EMPTY, recording });
+  return openDemo(app, { of: keyOf(run), draft: draft ?? EMPTY, recording });
 }

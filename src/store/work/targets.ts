@@ -35,6 +35,9 @@ export function readTargets(text: string): Limits | null {
   return targets && thresholds && { targets, thresholds };
 }
 
+const isPreset = (targets: Targets): boolean =>
+  Object.values(TARGETS).some((preset) => JSON.stringify(preset) === JSON.stringify(targets));
+
 /** Restores the last targets and saves every change. Returns a function that opens other ones, or the defaults. */
 export function keepTargets(app: App, store: LimitsStore): (item?: WorkItem) => boolean {
   let document = app.work.open();
@@ -55,6 +58,9 @@ export function keepTargets(app: App, store: LimitsStore): (item?: WorkItem) => 
   if (last) open(last);
   store.subscribe(({ targets, thresholds }, before) => {
     if (isOpening || (targets === before.targets && thresholds === before.thresholds)) return;
+    // A preset replaces every target, so the user's own stay as an item of their own.
+    const isPresetChosen = Object.values(TARGETS).includes(targets);
+    if (isPresetChosen && !isPreset(before.targets)) document = app.work.open();
     const text = JSON.stringify({ version: 1, kind: 'targets', targets, thresholds }, null, 2);
     document.save({ kind: 'targets', title: '', text });
     setResumed(app.storage, 'targets', document.id());

@@ -142,8 +142,11 @@ export const PANEL_KEYS: readonly (readonly [key: string, panel: PanelId])[] = O
 
 const toggles =
   (panel: PanelId): KeyHandler =>
-  ({ app: { store, actions } }) =>
-    actions.openPanel(store.getState().panel === panel ? null : panel);
+  ({ app: { store, actions } }) => {
+    const { panel: open, page } = store.getState();
+    const behind = page === panel ? null : page;
+    actions.openPanel(open === panel ? behind : panel);
+  };
 
 const HANDLERS: ReadonlyMap<string, { readonly act: KeyHandler; readonly repeats: boolean }> =
   new Map([

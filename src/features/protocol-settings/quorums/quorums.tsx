@@ -91,7 +91,6 @@ function WhileCut({ agreement }: { readonly agreement: QuorumAnalysis }) {
   const { cuts, copies, write, read } = agreement;
   return (
     <>
-      {' '}
       <h3>
         {text.whileCut} <small>({text.noticed})</small>
       </h3>
@@ -118,7 +117,6 @@ function AdvancedSettings({ tuner }: { readonly tuner: Tuner }) {
   const untouched = !patience.byHand && !copiesByHand && !Object.values(origin).includes('hand');
   return (
     <>
-      {' '}
       <details className="tunable-rest">
         <summary>
           <b>{text.upkeep}</b>

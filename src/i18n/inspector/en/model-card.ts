@@ -1,7 +1,6 @@
 import { count } from '../../format.ts';
 
 export const modelCard = {
-  title: 'Model and limits',
   lead: 'Each replica runs the protocol itself, message by message, in this page. Nothing below is a recording, and nothing is drawn that did not happen in the run.',
   scenario: 'Scenario',
   service: (p: { id: string; protocol: string; copies: number }) =>

@@ -2,7 +2,6 @@ import { count } from '../../format.ts';
 import type { ModelCardWords } from '../en/model-card.ts';
 
 export const modelCard: ModelCardWords = {
-  title: 'Model aur uski limits',
   lead: 'Har replica isi page mein khud protocol chalata hai, ek-ek message karke. Neeche kuch bhi recording nahi hai, aur jo run mein nahi hua woh dikhaya nahi jaata.',
   scenario: 'Scenario',
   service: (p) => `Service “${p.id}”: ${p.protocol}, ${count(p.copies)} replicas`,

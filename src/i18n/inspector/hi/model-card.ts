@@ -2,7 +2,6 @@ import { count } from '../../format.ts';
 import type { ModelCardWords } from '../en/model-card.ts';
 
 export const modelCard: ModelCardWords = {
-  title: 'मॉडल और उसकी सीमाएँ',
   lead: 'हर replica इसी पेज में ख़ुद प्रोटोकॉल चलाता है, एक-एक मैसेज करके। नीचे कुछ भी रिकॉर्डिंग नहीं है, और जो रन में नहीं हुआ वह दिखाया नहीं जाता।',
   scenario: 'सिनेरियो',
   service: (p) => `सर्विस “${p.id}”: ${p.protocol}, ${count(p.copies)} replica`,

@@ -37,7 +37,7 @@ import { draft, gridRuns, loadRuns } from './jobs.ts';
 import { LoadSection } from './load.tsx';
 import { DecisionField } from './number-field.tsx';
 import { DecisionGrid, Scrolling } from './results.tsx';
-import { openAddressed, useDecisionGrid, usePausedRun } from './use-decision-grid.ts';
+import { openAddressed, useDecisionGrid } from './use-decision-grid.ts';
 import './decide.css';
 
 export function DecidePanel() {
@@ -63,7 +63,6 @@ function Decide(props: {
   const { text, says, problems } = props;
   const { app } = useShell();
   useState(() => openAddressed(app));
-  usePausedRun();
   const isWide = !useBreakpoint('narrow');
   const { file: typed, table: pasted, ticked, problem: unread } = useStore(draft.store);
   const { file, resolved, problem, plan, outcome } = useDecisionGrid(typed, unread);

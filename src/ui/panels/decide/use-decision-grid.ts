@@ -8,7 +8,6 @@ import type { Draft } from '../../../store/jobs/decision-draft.ts';
 import { decisionStorageOf } from '../../../store/jobs/decision-storage.ts';
 import type { App } from '../../../store/state/app.ts';
 import { PAGES } from '../../../store/state/destinations.ts';
-import { useShell } from '../../base/context.ts';
 import { useExtraSite } from './extra-site.tsx';
 import { draft, gridRuns } from './jobs.ts';
 
@@ -36,16 +35,6 @@ function useSettledFile(file: DecisionFile): DecisionFile {
     return () => clearTimeout(timer);
   }, [file]);
   return settled;
-}
-
-/** Pauses the main run, which is hidden behind this page and would occupy a CPU core. */
-export function usePausedRun(): void {
-  const { app } = useShell();
-  useEffect(() => {
-    const { playing, run } = app.store.getState();
-    app.actions.play(false);
-    return () => void (playing && app.store.getState().run === run && app.actions.play(true));
-  }, [app]);
 }
 
 /** While mounted, runs the simulations that fill the results grid for the form's current inputs. */

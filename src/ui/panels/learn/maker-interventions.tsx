@@ -49,7 +49,7 @@ export function MakerInterventions({ tongue: context, material, onChange }: Prop
     const next = { scenario, run: { ...run, interventions }, playhead: until };
     app.actions.showRun(next.run, until);
     app.actions.openPanel('maker');
-    if (interventions.length > 0) demoOf(app, next).save(next);
+    if (interventions.length > 0) demoOf(app, last ? material : next).save(next);
     onChange(next);
   };
   return (

@@ -55,6 +55,9 @@ export function PartsPanel() {
           {link}
         </>
       )}
+      <RowButton onClick={() => actions.openPanel('inspect')}>
+        <b>{context.words.bar.inspect}</b>
+      </RowButton>
       <RowButton onClick={() => actions.openPanel('teach')}>
         <b>{context.says.handout.print}</b>
       </RowButton>
