@@ -127,8 +127,10 @@ test('a scenario built in the editor has the same trace hash in the page and on 
     new URL((await schema.getAttribute('href'))!, page.url()).href,
   );
   expect(await served.json()).toMatchObject({ title: 'CAP Local scenario, version 1' });
-  await press(page, button(editor, en.share));
-  const url = await editor.getByLabel(en.link).inputValue();
+  await press(page, page.getByRole('button', { name: 'Share', exact: true }));
+  const sheet = page.getByRole('dialog');
+  const url = await sheet.getByRole('textbox').inputValue();
+  await press(page, button(sheet, 'Close'));
   const link = decodeLink(url);
   expect(link.ok && link.value.run).toEqual(run);
 

@@ -251,10 +251,6 @@ export const en = {
     csv: 'Save results as CSV',
     json: 'Save results as JSON',
     file: 'Save as a file',
-    link: 'Link to this decision',
-    copy: 'Copy link',
-    copied: 'Copied.',
-    copyFailed: 'The link is selected; copy it with your keyboard.',
   },
   report: {
     title: 'Choosing a consistency level',

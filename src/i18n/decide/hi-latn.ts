@@ -248,10 +248,6 @@ export const hiLatn: DecideMessages = {
     csv: 'Results ka CSV save kijiye',
     json: 'Results ka JSON save kijiye',
     file: 'File save kijiye',
-    link: 'Is decision ka link',
-    copy: 'Link copy kijiye',
-    copied: 'Link copy ho gaya.',
-    copyFailed: 'Link select ho gaya hai; keyboard se copy kijiye.',
   },
   report: {
     title: 'Consistency level ka chunav',

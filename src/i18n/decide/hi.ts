@@ -241,10 +241,6 @@ export const hi: DecideMessages = {
     csv: 'नतीजों की CSV सेव कीजिए',
     json: 'नतीजों का JSON सेव कीजिए',
     file: 'फ़ाइल सेव कीजिए',
-    link: 'इस फ़ैसले का लिंक',
-    copy: 'लिंक कॉपी कीजिए',
-    copied: 'लिंक कॉपी हो गया।',
-    copyFailed: 'लिंक चुन लिया गया है; कीबोर्ड से कॉपी कीजिए।',
   },
   report: {
     title: 'Consistency level का चुनाव',

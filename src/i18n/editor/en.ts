@@ -44,7 +44,7 @@ const forValueKind = (name: ValueKind) => {
 export const en = {
   ofKept: forValueKind,
   title: 'Build a topology',
-  lead: 'What runs now stays until you press Run it. Nothing here leaves this device.',
+  lead: 'The open run is kept until you press Run it. Nothing here leaves this device.',
   begin: {
     label: 'Begin with',
     running: 'What runs now',
@@ -60,14 +60,8 @@ export const en = {
   runsNot: (p: { n: number }) => `It cannot run yet: ${problems(p.n)} to fix.`,
   save: 'Save as a file',
   open: 'Open a file',
-  share: 'Share link',
-  link: 'Link to this system',
   reduced: (p: { fields: string }) =>
     `Some parts of this system name things that no longer exist. They are left out of: ${p.fields}.`,
-  linkTooLarge: 'Too large for a link. Save it as a file instead.',
-  copy: 'Copy',
-  copied: 'Copied.',
-  copyFailed: 'Could not copy. The link is selected: copy it by hand.',
   refused: (p: { reason: string }) =>
     `This file was not opened. ${p.reason} What you have here stays.`,
   /** Labels for interventions on a single message. */

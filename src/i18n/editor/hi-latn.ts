@@ -42,7 +42,7 @@ const ofKept: EditorMessages['ofKept'] = (name) => {
 export const hiLatn: EditorMessages = {
   ofKept,
   title: 'Topology banaiye',
-  lead: 'Jo chal raha hai, woh “Chalaiye” dabane tak bana rahega. Yahan ki koi cheez is device se bahar nahi jaati.',
+  lead: 'Jo run khula hai, woh “Chalaiye” dabane tak bana rahega. Yahan ki koi cheez is device se bahar nahi jaati.',
   begin: {
     label: 'Shuruaat',
     running: 'Jo abhi chal raha hai',
@@ -58,14 +58,8 @@ export const hiLatn: EditorMessages = {
   runsNot: (p) => `Abhi nahi chal sakta. Theek karna baaki: ${count(p.n)}.`,
   save: 'File mein save kijiye',
   open: 'File kholiye',
-  share: 'Link share kijiye',
-  link: 'Is system ka link',
   reduced: (p) =>
     `Is system ke kuch hisson mein aisi cheezon ke naam hain jo ab nahi hain. Woh hisse inmein se hata diye jaayenge: ${p.fields}.`,
-  linkTooLarge: 'Link ke liye bahut bada hai. File mein save kijiye.',
-  copy: 'Copy',
-  copied: 'Copy ho gaya.',
-  copyFailed: 'Copy nahi hua. Link select ho gaya hai, khud copy kijiye.',
   refused: (p) => `Yeh file nahi khuli. ${p.reason} Yahan jo bana hai, woh waisa hi hai.`,
   deeds: {
     label: 'Message ka kya karna hai',

@@ -19,9 +19,7 @@ import type { WordedNote, MeasuredGrid } from '../../../report/decision/text.ts'
 import { bullets, table } from '../../../report/report.ts';
 import { decisionText, encodeDecision, tableNotes } from '../../../store/jobs/decision-draft.ts';
 import { loadKeyOf } from '../../../store/jobs/decision-runs.ts';
-import { PAGES } from '../../../store/state/destinations.ts';
 import { useShell } from '../../base/context.ts';
-import { CopyField } from '../../base/copy-field.tsx';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { PrintedReport, rendered } from '../../base/report.tsx';
@@ -30,7 +28,6 @@ import { linkTerms } from '../../base/terms.tsx';
 import { useBreakpoint } from '../../base/use-breakpoint.ts';
 import { Button, QuietButton } from '../../base/buttons.tsx';
 import { GridProgress } from '../grid/grid.tsx';
-import { usePageAddress } from '../share/page-address.ts';
 import { Answers } from './answers.tsx';
 import { ExtraSiteSection } from './extra-site.tsx';
 import { draft, gridRuns, loadRuns } from './jobs.ts';
@@ -231,30 +228,21 @@ function TakeAlong({
   warnings,
 }: Part & { readonly file: DecisionFile; readonly warnings: readonly WordedNote[] }) {
   const { take: says } = text;
-  const { url } = usePageAddress();
   const save = (label: string, name: string, content: (() => string) | null) => (
     <QuietButton disabled={!content} onClick={() => saveFile(name, new Blob([content!()]))}>
       {label}
     </QuietButton>
   );
   return (
-    <CopyField
-      label={says.link}
-      text={`${url}?${PAGES.decide}=${encodeDecision(file)}`}
-      copy={says.copy}
-      says={says}
-      more={
-        <>
-          {save(says.file, 'decision.json', () => decisionText(file))}
-          {save(says.csv, 'decision-results.csv', outcome && (() => decisionCsv(outcome)))}
-          {save(
-            says.json,
-            'decision-results.json',
-            outcome && (() => `${JSON.stringify(decisionData(outcome, warnings))}\n`),
-          )}
-        </>
-      }
-    />
+    <div className="panel-buttons">
+      {save(says.file, 'decision.json', () => decisionText(file))}
+      {save(says.csv, 'decision-results.csv', outcome && (() => decisionCsv(outcome)))}
+      {save(
+        says.json,
+        'decision-results.json',
+        outcome && (() => `${JSON.stringify(decisionData(outcome, warnings))}\n`),
+      )}
+    </div>
   );
 }
 

@@ -1,9 +1,6 @@
-import { useMemo, useState } from 'react';
-import { draftLink, draftText, readDraft, reducedIn } from '../../../store/editor/draft.ts';
-import { CopyField } from '../../base/copy-field.tsx';
+import { useMemo } from 'react';
+import { draftText, readDraft, reducedIn } from '../../../store/editor/draft.ts';
 import { saveFile } from '../../base/save-file.ts';
-import { usePageAddress } from '../share/page-address.ts';
-import { ReachNote } from '../share/reach-note.tsx';
 import { useEditor } from './context.ts';
 import { refusalText } from '../../text/problem-text.ts';
 import { QuietButton } from '../../base/buttons.tsx';
@@ -33,7 +30,6 @@ export function Documents() {
         <QuietButton onClick={save}>{text.save}</QuietButton>
         <FileButton onFile={open}>{text.open}</FileButton>
       </div>
-      <Link key={problems.length === 0 ? 'sound' : 'unsound'} />
       <p className="second">
         {/* Opens in a new tab, so that the draft is not lost. */}
         <a href="scenario.schema.json" target="_blank" rel="noreferrer">
@@ -42,40 +38,5 @@ export function Documents() {
       </p>
       <p className="second">{text.schemaMeans}</p>
     </div>
-  );
-}
-
-/** Creates a share link to the draft on request, and hides it once the draft is edited. */
-function Link() {
-  const { draft, says: text, problems } = useEditor();
-  const [shared, setShared] = useState<{ of: typeof draft; fragment: string } | null>(null);
-  const fragment = shared?.of === draft ? shared.fragment : null;
-  return (
-    <>
-      <QuietButton
-        disabled={problems.length > 0}
-        onClick={() => setShared({ of: draft, fragment: draftLink(draft) })}
-      >
-        {text.share}
-      </QuietButton>
-      {fragment === '' && <p>{text.linkTooLarge}</p>}
-      {fragment !== null && fragment !== '' && <LinkField fragment={fragment} />}
-    </>
-  );
-}
-
-function LinkField({ fragment }: { readonly fragment: string }) {
-  const { says: text } = useEditor();
-  const address = usePageAddress();
-  return (
-    <>
-      <CopyField
-        says={text}
-        label={text.link}
-        copy={text.copy}
-        text={`${address.url}#${fragment}`}
-      />
-      <ReachNote address={address} />
-    </>
   );
 }
