@@ -14,7 +14,7 @@ export function Page(props: {
   readonly navigation?: ReactNode;
   readonly children: ReactNode;
 }) {
-  const { buttons } = useMessages();
+  const { bar, buttons } = useMessages();
   const { openPanel } = useActions();
   const page = useApp((state) => state.page);
   const isEmbedded = useApp((state) => state.embedded);
@@ -39,9 +39,14 @@ export function Page(props: {
           {props.lead !== undefined && <p>{props.lead}</p>}
           {props.navigation}
           {(isEmbedded || isPresenting) && (
-            <ToolButton aria-label={buttons.close} onClick={() => openPanel(null)}>
-              <ToolIcon kind="close" />
-            </ToolButton>
+            <>
+              <ToolButton aria-label={bar.share} onClick={() => openPanel('share')}>
+                <ToolIcon kind="share" />
+              </ToolButton>
+              <ToolButton aria-label={buttons.close} onClick={() => openPanel(null)}>
+                <ToolIcon kind="close" />
+              </ToolButton>
+            </>
           )}
         </div>
         {linkTerms(props.children)}

@@ -36,7 +36,7 @@ it('no menu of the header has more than eight entries, and the keyboard reaches 
   }
 });
 
-it('without a header, Settings has at most eight entries and leads to pages that can be closed', async () => {
+it('without a header, Settings has at most eight entries and leads to pages that can be shared and closed', async () => {
   const app = await renderApp({ embedded: true });
   fireEvent.click(await find.button('Settings'));
   expect(get.dialog('Settings').querySelector('.settings')!.childElementCount).toBeLessThanOrEqual(
@@ -44,7 +44,9 @@ it('without a header, Settings has at most eight entries and leads to pages that
   );
   click(/^Menu/);
   fireEvent.click(get.link(/^Tools/));
-  click('Close', await find.page('Tools'));
+  click('Share', await find.page('Tools'));
+  click('Close', await find.dialog('Share this page'));
+  click('Close', get.page('Tools'));
   expect(app.state().page).toBeNull();
 });
 
