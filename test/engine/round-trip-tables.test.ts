@@ -210,3 +210,24 @@ describe('finding a site', () => {
     expect(searchSites(sites, 'mum')).toEqual(['ap-south-1', 'asia-south1']);
   });
 });
+
+test.each([
+  `${GRID}\nSource: ping,12/03/2025`,
+  `${GRID}\nMeasured,2025-03`,
+  GRID.replace(/\d$/gm, '$&,99.9%').replace('Tokyo', 'Tokyo,Uptime'),
+  `RTT measured each way\n${GRID}`,
+  `Round trips (one-way is half)\n${GRID}`,
+  `Probes in Us\n${GRID}`,
+  ...['east_us', 'Mumbai (S)', '3 (Tokyo)', 'To Kwa Wan'].map((name) =>
+    GRID.replaceAll('Tokyo', name),
+  ),
+  ',Kolkata,eastUs\nPune,36,120\nKolkata,,95.5',
+  '#,Pune,Kolkata,Tokyo,Site\n1,1,36,120,Pune\n2,36,1,95.5,Kolkata\n3,120,95.5,1,Tokyo',
+])('a name or remark is not taken for a time, a unit or a direction: %j', (text) => {
+  expect(read(text)).toMatchObject(EXPECTED);
+});
+
+test('the hyphenated name of a single row is not split into a pair', () => {
+  expect(read(',eu-west\nus-east,80').names).toEqual(['us-east', 'eu-west']);
+  expect(read('Link,RTT\nhq-dr,80').names).toEqual(['hq', 'dr']);
+});

@@ -34,7 +34,9 @@ const DIRECTION = /(?<=[\ds]) \(?(?:(one[- ]way)|rtt|round[- ]trip)\)?$/i;
 const PING_LABEL = /^(?:rtt |round-trip )?min\/avg\/max(?:\/\w+)? ?[=:] ?/i;
 const WINDOWS_PING = /^minimum = (\w+), maximum = (\w+), average = (\w+)$/i;
 /** Meant as a time, readable or not, so that `>300` is reported as a cell and not taken for a name. */
-const LIKE_A_TIME = /^(?:[>≥]=? ?\d|\d[\d.,]* ?(?:ms)? ?(?:[(/+%?]|[-–] ?[\d.]+$))/i;
+const LIKE_A_TIME = /^(?:[>≥]=? ?\d|\d[\d.,]* ?(?:ms)? ?(?:[(/+?]|[-–] ?[\d.]+$))/i;
+/** A date, or a numbered name such as `1 (Mumbai)`. */
+const NOT_A_TIME = /^(?:\d\d?\/\d\d?\/20\d\d\b|20\d\d[-/]\d\d?\b|\d+ \(\p{Lu}\p{Ll})/u;
 
 export const plain = (text: string): string =>
   text
@@ -57,7 +59,9 @@ export function isTime(cell: string): boolean {
   if (cell === '' || cell.length > LONGEST_CELL) return false;
   if (SINGLE.test(cell)) return true;
   const text = bare(plain(cell));
-  return [SINGLE, BOUND, RANGE, LIKE_A_TIME].some((form) => form.test(text));
+  return (
+    !NOT_A_TIME.test(text) && [SINGLE, BOUND, RANGE, LIKE_A_TIME].some((form) => form.test(text))
+  );
 }
 
 export const isName = (cell: string): boolean => !isTime(cell) && !NOT_MEASURED.test(cell);
@@ -95,7 +99,10 @@ export function typicalOf(headings: readonly string[]): number {
 
 /** Matches "(s)", "in seconds" and "rtt_us", but neither the country in "in US" nor "Region(s)". */
 const UNIT =
-  /(?:(?:^| )[([]|\b(?:[Ii]n|IN|[Uu]nits?:?),? |_|(?<=[a-z])(?=Us|Sec|Micro))(?:([μuU]s(?:ec)?|[Mm]icros(?:econds)?|MICROSECONDS)|[Ss](?:ecs?|econds|ECS?|ECONDS)?)(?=[)\].,:]| \(|$)/;
+  /(?:(?:^| )[([]|\b(?:[Ii]n|IN|[Uu]nits?:?),? |_|(?<=[a-z])(?=Us|Sec|Micro))(?:((?:[μu]|(?<! )U)s(?:ec)?|[Mm]icros(?:econds)?|MICROSECONDS)|[Ss](?:ecs?|econds|ECS?|ECONDS)?)(?=[)\].,:]| \(|$)/;
+/** The country, as in "east_us". After the name of a measure, the same letters are a unit. */
+const COUNTRY =
+  /(?<!rtts?|lat|latenc(?:y|ies)|times?|way|trips?|avg|average|mean|median|p\d\d|ping|delay|owd|value|duration)(?:_|(?<=[a-z]))us\b/gi;
 const ONE_WAY = String.raw`(?:\b(?:(?:one|1|each) ?way|owd|unidirectional|ek ?tarfa)\b|एक ?तरफ)`;
 const ROUND_TRIP = String.raw`\b(?:rtts?|round ?trips?)\b`;
 const HALF_TRIP = new RegExp(
@@ -104,7 +111,7 @@ const HALF_TRIP = new RegExp(
 );
 /** A mention of what the times are not, as in "not one-way" or "double for the round trip". */
 const CONTRAST = new RegExp(
-  String.raw`\b(?:not|(?:double|halve|by 2|by two)[a-z ]{0,12} for|to get|twice|2 ?[x×*]) ?(?:the |an? )?(?:${ONE_WAY}|${ROUND_TRIP})`,
+  String.raw`\b(?:not|(?:double|halve|by 2|by two)[a-z ]{0,12} for|to get|twice|2 ?[x×*]) ?(?:the |an? )?(?:${ONE_WAY}|${ROUND_TRIP})|${ONE_WAY} is (?:about )?half\b|measured each way`,
   'g',
 );
 const DIRECTIONS = [new RegExp(ONE_WAY), new RegExp(ROUND_TRIP)];
@@ -113,7 +120,9 @@ const STATISTICS = new RegExp(String.raw`\b${STATISTIC}(?: ?/ ?${STATISTIC})+`);
 
 /** What a table's title, headings and footnotes say about its numbers. */
 export function scaleOf(captions: readonly string[]): Scale {
-  const unit = captions.map((caption) => UNIT.exec(plain(caption))).findLast(Boolean);
+  const unit = captions
+    .map((caption) => UNIT.exec(plain(caption).replace(COUNTRY, '')))
+    .findLast(Boolean);
   const words = wordsOf(captions.join('\n').replaceAll(', ', ' '))
     .replace(HALF_TRIP, 'one way')
     .replace(CONTRAST, '');

@@ -14,6 +14,8 @@ interface Block {
   readonly rows: Row[];
 }
 
+const ROW_NUMBER = /^(?:#|id|index|row|(?:s[lr]?\.? ?)?no\.?)$/i;
+
 /** A column's name, without a remark such as "(one-way)" or "(s)". */
 const columnName = (cell: string): string =>
   cell
@@ -25,6 +27,10 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
   const known = new Set([...labels].flatMap((name) => [foldedName(name), ...tagsOf(name).all]));
   const isLabel = (name: string): boolean =>
     known.has(foldedName(name)) || tagsOf(name).all.some((tag) => known.has(tag));
+  // A row's own name holds no remark and no unit, even if it is `Mumbai (S)`.
+  const rowNames = new Set([...labels].map(foldedName));
+  const isRowName = (cell: string): boolean => rowNames.has(foldedName(cell));
+  const nameOf = (cell: string): string => (isRowName(cell) ? cell : columnName(cell));
   const blocks: Block[] = [];
   let captions: string[] = [];
   let columns = new Set<string>();
@@ -33,13 +39,13 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
     const block = blocks.at(-1);
     const [first, ...others] = cells.filter(isName);
     const hasTime = cells.some(isTime);
-    const namesRows = !hasTime && others.slice(0, MAX_PLACES).map(columnName).some(isLabel);
+    const namesRows = !hasTime && others.slice(0, MAX_PLACES).map(nameOf).some(isLabel);
     if (block && (hasTime || (first && columns.has(foldedName(first)) && !namesRows))) {
       block.rows.push(row);
       continue;
     }
     if (first === undefined) continue;
-    captions.push([first, ...others].join(', '));
+    captions.push([first, ...others].filter((cell) => !isRowName(cell)).join(', '));
     const below = rows.slice(i + 1, i + 50);
     // A header that shares no name with the rows is known only by standing directly above them.
     const next = below.find((one) => one.cells.some(isName))?.cells ?? [];
@@ -49,7 +55,7 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
     if (hasTime || !(namesRows || isOnTop || isOfOneRow)) continue;
     // If the header row is shorter than the rows below it, it was probably pasted without its empty top-left cell.
     const isShort = below.some((one) => one.cells.length > cells.length);
-    const head = (isShort && isLabel(cells[0]!) ? ['', ...cells] : cells).map(columnName);
+    const head = (isShort && isLabel(cells[0]!) ? ['', ...cells] : cells).map(nameOf);
     columns = new Set(head.slice(1).map(foldedName));
     blocks.push({ head, captions, rows: [] });
     captions = [];
@@ -129,7 +135,8 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
       for (const [column, text] of cells.entries()) {
         const to = head[column] ?? '';
         // Skip the row's name, empty cells, and extra cells to the left of the name, such as a row number.
-        if (column === at || text === '' || (column < at && !isNameLast && !isPlace(to))) continue;
+        const isExtra = column < at && (!isNameLast || ROW_NUMBER.test(to)) && !isPlace(to);
+        if (column === at || text === '' || isExtra) continue;
         if (to === '' && isTime(text)) return failed('long-row', { line: row.line, from, text });
         if (to === '' || !isSite(to)) continue;
         if (isTime(text)) timed.add(to);

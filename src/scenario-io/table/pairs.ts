@@ -75,7 +75,17 @@ function layoutOf(rows: readonly Row[]) {
     .some(({ cells }) =>
       cells.some((cell, at) => anyTimes.has(at) && (isSite(cell) || tagsOf(cell).isKnown)),
     );
-  if (isGrid) return null;
+  // A lone `dc-a` below `dc-b` is the one cell of a triangle, not the pair of `dc` and `a`.
+  const isHyphenated = (cell = ''): boolean => /^[^ ]+-\w+$/.test(cell);
+  const isOneCell =
+    pairs.length === 1 &&
+    columns.length === 1 &&
+    isHyphenated(pairs[0]!.cells[columns[0]!]) &&
+    !endsIn(pairs[0]!, columns)!.every((end) => tagsOf(end).isKnown) &&
+    above.some(({ cells }) =>
+      cells.some((cell, at) => times.has(at) && isName(cell) && typicalOf([cell]) < 0),
+    );
+  if (isGrid || isOneCell) return null;
   const isHeader = (row: Row): boolean =>
     !endsIn(row, columns)?.some(isSite) &&
     row.cells.some((cell, at) => times.has(at) && at > 0 && isName(cell));
