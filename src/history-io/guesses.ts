@@ -10,8 +10,7 @@ export const futureReads = (
 ): readonly SuspectInitialValue[] =>
   beginnings
     .flatMap(({ doubts = [] }) => doubts)
-    // Registers commonly start at 0, and workloads commonly write it.
-    .filter(({ isWrittenLater, value }) => isWrittenLater && value !== 0)
+    .filter(({ isWrittenLater }) => isWrittenLater)
     .filter(({ key, value }) => JSON.stringify(firstUnder(init, key)) === JSON.stringify(value));
 
 /** The initial state with nil in place of the `doubts`. */

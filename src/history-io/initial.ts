@@ -21,7 +21,7 @@ export interface SuspectInitialValue {
   readonly value: unknown;
   /** True if `value` cannot be the key's initial value, so reading it shows a bug in the system under test. */
   readonly isRejected: boolean;
-  /** True if a later write, which did not fail, gives the key this value. */
+  /** True if the key is given this value later, and no other key shows that keys begin with it. */
   readonly isWrittenLater?: boolean;
   /** True if another key had been given this value before. */
   readonly isOfOtherKey?: boolean;
@@ -48,7 +48,8 @@ export function initialCandidates(
     if (type === 'ok' && f !== 'write') origins.read(key, seenBy(event));
   }
   for (const { type, f, key, asked: value } of operationsOf(events))
-    if (type !== 'fail' && f !== 'read') origins.mayHold(key, madeBy({ f, value }));
+    if (f === 'write' || (type !== 'fail' && f !== 'read'))
+      origins.mayHold(key, madeBy({ f, value }));
   return [...byKey(events)].map(([key, own]) => {
     const candidates = firstValues(own);
     const answers = own.filter(({ type }) => type === 'ok');
@@ -88,8 +89,9 @@ class Origins {
   /** Values that a read returned before any write of them to any key, such as a shared initial value of 0. */
   private readonly early = new Set<string>();
   private readonly effective = new Set<string>();
+  private common: ReadonlySet<string> | undefined;
 
-  /** Notes a write that did not fail. */
+  /** Notes a write that may be the source of a value. A time-out is often recorded as a failed write. */
   mayHold(key: string | null, value: unknown): void {
     this.effective.add(JSON.stringify([key, value]));
   }
@@ -125,13 +127,24 @@ class Origins {
     return isWritten && !this.wasGiven(key, value) && !this.early.has(name);
   }
 
+  /** True if a key that is never given `value` begins with it. Ask only after the last event. */
+  private isCommon(value: unknown): boolean {
+    this.common ??= new Set(
+      [...this.early].filter((name) =>
+        [...this.unwritten.get(name)!].some((key) => !this.given.get(name)?.has(key)),
+      ),
+    );
+    return this.common.has(JSON.stringify(value));
+  }
+
   /**
    * Returns a doubt if `value`, a candidate initial value of `key`, may have come from a later write, or from another
    * key that was given it before any read returned it.
    */
   doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
     if (!this.isUnwritten(key, value)) return null;
-    const isWrittenLater = this.effective.has(JSON.stringify([key, value]));
+    const isWrittenLater =
+      this.effective.has(JSON.stringify([key, value])) && !this.isCommon(value);
     const isOfOtherKey = !this.early.has(JSON.stringify(value));
     if (!isWrittenLater && !isOfOtherKey) return null;
     return { key, value, isRejected: this.isAnothers(key, value), isWrittenLater, isOfOtherKey };
@@ -206,9 +219,9 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
     if (type === 'invoke' && isChange(event)) {
       open.set(process, JSON.stringify(madeBy(event)));
       tried.add(open.get(process)!);
-    } else if (type === 'ok' && f === 'read' && !tried.has(JSON.stringify(event.value))) {
+    } else if (type === 'ok' && f !== 'write' && !tried.has(JSON.stringify(seenBy(event)))) {
       // It was there before any write tried to store it.
-      others.add(JSON.stringify(event.value));
+      others.add(JSON.stringify(seenBy(event)));
     }
     const value = open.get(process);
     if (type === 'invoke' || value === undefined) continue;

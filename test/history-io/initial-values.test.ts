@@ -59,8 +59,7 @@ test('a linearizable register history passes without a declared initial value, o
     const verdict = text.includes('"ok"') ? 'ok' : 'unknown';
     const [judged] = read(text).map((one) => judgeRecord(one));
     const isDoubted = judged?.kind === 'history' && judged.why === 'initial';
-    const isRewritten =
-      init !== 0 && acts.some(([, f, a, b]) => f !== 'read' && (f === 'cas' ? b : a) === init);
+    const isRewritten = acts.some(([, f, a, b]) => f !== 'read' && (f === 'cas' ? b : a) === init);
     expect(isDoubted && !isRewritten).toBe(false);
     expect(isDoubted ? judgedText(text, { init }) : judged).toMatchObject({
       judgement: { verdict },

@@ -23,6 +23,8 @@ const rounds = (...all: string[][]): string =>
 describe('a verdict that rests on a guess', () => {
   test.each([
     [...done(0, 'read', 'nil', '4'), ...done(1, 'write', '4')],
+    [...done(0, 'read', 'nil', '4'), '1 invoke write 4', '1 fail write 4'],
+    [...done(0, 'cas', '[4 5]'), '1 invoke write 4', '1 fail write 4'],
     [...done(0, 'cas', '[4 5]'), ...done(1, 'cas', '[5 4]')],
     [...done(0, 'read', '["k" nil]', '["k" 4]'), '1 invoke write ["k" 4]'],
     [...done(0, 'txn', '[[:read :k 4]]'), ...done(1, 'txn', '[[:write :k 4]]')],
@@ -36,20 +38,12 @@ describe('a verdict that rests on a guess', () => {
     ]);
   });
 
-  test('stands if the later write failed, and gets only a warning if the value is 0', () => {
-    const later = (value: string, type: string) =>
-      judged(
-        edn(
-          ...done(0, 'read', 'nil', value),
-          `1 invoke write ${value}`,
-          `1 ${type} write ${value}`,
-        ),
-      );
-    expect(later('4', 'fail')).toMatchObject({ judgement: { verdict: 'ok' }, warnings: [] });
-    expect(later('0', 'ok')).toMatchObject({
-      judgement: { verdict: 'ok' },
-      warnings: [{ kind: 'initial-written-later' }],
-    });
+  test('is unknown for a later 0 too, unless a key that is never given 0 begins with it', () => {
+    const events = [...done(0, 'read', '["k" nil]', '["k" 0]'), ...done(1, 'write', '["k" 0]')];
+    expect(judged(edn(...events)).why).toBe('initial');
+    expect(
+      judged(edn(...done(0, 'read', '["j" nil]', '["j" 0]'), ...events)).judgement.verdict,
+    ).toBe('ok');
   });
 
   test('is unknown if a numbered operation has fields that were ignored', () => {
