@@ -89,9 +89,10 @@ export async function battery(
     ].map(({ name }) => name);
   const [missed, met] = [namesWith('missed', 'no'), namesWith('met', 'yes')];
   // What is required by name must have been tested, or a pipeline would pass on nothing.
+  const untested = tests.filter(({ verdict }) => verdict === 'untested');
   const unmet = new Set([
     ...(values.strict ? missed : []),
-    ...required.filter((name) => !met.includes(name)),
+    ...required.filter((name) => !met.includes(name) || untested.some((one) => one.name === name)),
   ]);
   const { name: scenario } = chosen.scenario;
   const { seed } = chosen.run;

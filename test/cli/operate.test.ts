@@ -12,7 +12,7 @@ vi.setConfig({ testTimeout: 300_000 });
 
 const CITIES = ['pune', 'nagpur', 'nashik'];
 
-function ownFile(raft: object = {}, events: object[] = []): string {
+function ownFile(raft: object = {}, events: object[] = [], client: object = {}): string {
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-operate-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const latency = { kind: 'constant', micros: '8 ms' };
@@ -35,6 +35,7 @@ function ownFile(raft: object = {}, events: object[] = []): string {
       access: latency,
       deadline: '800 ms',
       key: 'cash',
+      ...client,
     })),
     cuts: [],
     timeline: [
@@ -101,6 +102,16 @@ test.each([
     expect(result).toMatchObject({ code, stdout: expect.stringMatching(text) });
   },
 );
+
+test('`battery --require` fails on a test whose safety is untested @ci', async () => {
+  const file = ownFile({}, [], { workload: { readShare: 1 } });
+  expect(
+    await command(['battery', file, '--mode', 'ap', '--require', 'split-brain']),
+  ).toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(/Split brain.*Availability: Met\n.*No write was confirmed/),
+  });
+});
 
 test('`simulate` reports the split brain of any scenario, also as a reading', async () => {
   const file = ownFile({ members: ['pune'] }, [
