@@ -4,6 +4,7 @@ import { TIME_TEXT } from '../engine/index.ts';
 import { ownScenario, systemSchema } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';
 import { systemDescriptions, systemMeans, systemTitle } from '../i18n/cli/schema.ts';
+import { scenarioJsonSchema } from './schema.ts';
 
 type Schema = Parameters<typeof toJsonSchema>[0];
 type Node = Record<string, unknown>;
@@ -40,13 +41,38 @@ function mapped(part: unknown, replace: (part: Node) => unknown): unknown {
   );
 }
 
+/** A scenario inside a system takes the file's `version`, so it is described field by field. */
+function innerScenario(): Node {
+  const { properties, required } = JSON.parse(scenarioJsonSchema()) as {
+    properties: Node;
+    required: string[];
+  };
+  return {
+    type: 'object',
+    properties: Object.fromEntries(
+      Object.keys(properties).map((name) => [
+        name,
+        { $ref: `scenario.schema.json#/properties/${name}` },
+      ]),
+    ),
+    required: required.filter((name) => name !== 'version'),
+    additionalProperties: false,
+  };
+}
+
+/** The field of a try or a reading that has a default. Only the engine checks that a product or ratio has its unit. */
+function defaultedIn(fields: object): string | null {
+  if ('steps' in fields) return 'from';
+  return 'measure' in fields || 'op' in fields ? 'unit' : null;
+}
+
 /** The text of `public/system.schema.json`, which refers to the scenario's schema beside it. */
 export function systemJsonSchema(): string {
-  const definitions: Node = {};
+  const definitions: Node = { scenario: innerScenario() };
   const names = new Map<unknown, string>();
   const reference = (to: string) => ({ kind: 'schema', type: 'any', to });
   const replace = (part: Node) => {
-    if (part === (ownScenario as unknown)) return reference('scenario.schema.json');
+    if (part === (ownScenario as unknown)) return reference('#/$defs/scenario');
     if (part['type'] !== 'lazy') return undefined;
     const getter = part['getter'] as (input: unknown) => Schema;
     if (!names.has(getter)) {
@@ -64,6 +90,9 @@ export function systemJsonSchema(): string {
       overrideSchema: ({ valibotSchema: one, jsonSchema: json }) => {
         if ('to' in one) return { $ref: String(one.to) };
         if (json.pattern === TIME_TEXT.source) return { $ref: 'scenario.schema.json#/$defs/time' };
+        const defaulted = json.properties && defaultedIn(json.properties);
+        if (defaulted && json.required)
+          return { ...json, required: json.required.filter((name) => name !== defaulted) };
         const isMeasure = one.type === 'variant' && 'key' in one && one.key === 'measure';
         return isMeasure ? { oneOf: mergedByMeasure(json.oneOf as Node[]) } : undefined;
       },

@@ -63,6 +63,21 @@ test('the published case study schema equals the output of `schema --system`', a
     expect(validate(JSON.parse(edited({ [path]: 'wrong' }))), path).toBe(false);
 });
 
+test.each([
+  ['scenario.version', true],
+  ['scenario.detectionDelay', true],
+  ['tries.0.from', true],
+  ['readings.reads.unit', true],
+  ['scenario.sites', false],
+  ['tries.0.steps', false],
+])(
+  'the published schema and the reader agree on whether %s may be left out',
+  (path, isOptional) => {
+    const text = edited({ [path]: undefined });
+    expect([validate(JSON.parse(text)), readRunFile(text).ok]).toEqual([isOptional, isOptional]);
+  },
+);
+
 test('--print includes a case study’s text in the selected language, or in all three languages', async () => {
   const languages = async (...more: string[]) =>
     Object.keys(JSON.parse((await command(['systems', 'trains', '--print', ...more])).stdout).text);

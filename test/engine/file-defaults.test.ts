@@ -131,3 +131,13 @@ test('text that the page would never show gets a warning', () => {
     'measured.1',
   ]);
 });
+
+test('the default workload leaves a longest chain time to confirm its payments', () => {
+  const { run } = opened({
+    ...SHORT,
+    duration: '90 s',
+    ...withShop({ mode: 'longest-chain' }),
+    ...withClient({ workload: { readShare: 0 } }),
+  });
+  expect(outcomes(simulated(run)).slice(0, 2)).toEqual(['ok', 'ok']);
+});

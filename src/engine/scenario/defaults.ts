@@ -25,29 +25,31 @@ export const DEFAULTED_FIELDS: Readonly<Record<string, readonly string[]>> = {
 const itemsOf = (list: unknown): unknown[] =>
   Array.isArray(list) ? list.slice(0, LIMITS.hosts) : [];
 
+/** Blocks take long: six confirmations of a longest chain need 12 s on average. */
+const hasBlocks = ({ mode }: UnknownFields): boolean =>
+  SERVICE_MODES.some((one) => one === mode && agreesOnBlocks(one));
+
 /** One end of a range stands for both. The first request waits for Raft's first election. */
-function scheduleDefaults({
-  gapMin,
-  gapMax,
-  payMin,
-  payMax,
-  writesTime,
-}: UnknownFields): UnknownFields {
+function scheduleDefaults(
+  { gapMin, gapMax, payMin, payMax, writesTime }: UnknownFields,
+  service: UnknownFields,
+): UnknownFields {
+  // A client gives up its open request when the next is due, whatever its deadline.
+  const gap = hasBlocks(service) ? 30 * SECOND : SECOND;
   const amount = writesTime === true ? 0 : 1;
   return {
     start: SECOND,
-    gapMin: gapMax ?? SECOND,
-    gapMax: gapMin ?? SECOND,
+    gapMin: gapMax ?? gap,
+    gapMax: gapMin ?? gap,
     readShare: 0.5,
     payMin: payMax ?? amount,
     payMax: payMin ?? amount,
   };
 }
 
-/** Blocks take long: six confirmations of a longest chain need 12 s on average. */
-const connectionDefaults = ({ mode }: UnknownFields): UnknownFields => ({
+const connectionDefaults = (service: UnknownFields): UnknownFields => ({
   access: '1 ms',
-  deadline: SERVICE_MODES.some((one) => one === mode && agreesOnBlocks(one)) ? 60 * SECOND : SECOND,
+  deadline: hasBlocks(service) ? 60 * SECOND : SECOND,
 });
 
 function filledClient(
@@ -64,7 +66,7 @@ function filledClient(
     'host' in client ? (siteOf.get(client['host']) ?? [...siteOf.values()][0]) : undefined;
   const workload = fillOne(client['workload'], (given) => {
     const keys = 'key' in client ? [client['key']] : Object.keys(fieldsIn(service['initial']));
-    return filled(given, { kind: 'open-loop', keys, ...scheduleDefaults(given) });
+    return filled(given, { kind: 'open-loop', keys, ...scheduleDefaults(given, service) });
   });
   return filled(
     client,
@@ -105,7 +107,7 @@ export function withDefaults(scenario: UnknownFields): UnknownFields {
         const service = typeof name === 'string' ? byName[name] : Object.values(byName)[0];
         return filled(crowd, {
           ...connectionDefaults(fieldsIn(service)),
-          ...scheduleDefaults(crowd),
+          ...scheduleDefaults(crowd, fieldsIn(service)),
         });
       }),
       cuts: fillEach(scenario['cuts'], (cut) => filled(cut, { groups: [] })),
