@@ -22,6 +22,7 @@ import {
   cellFigures,
   columnName,
   decisionProblemText,
+  gridKey,
   gridNotes,
 } from '../report/decision/text.ts';
 import {
@@ -174,7 +175,7 @@ function plainText(
       text.grid.title,
       text.grid.worstCity,
       aligned([['', ...levels], ...grid(false)]),
-      text.grid.key,
+      gridKey(text, plan),
       gridNotes(text, plan, cells),
       trafficText(text, plan),
     ],

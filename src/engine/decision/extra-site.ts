@@ -28,7 +28,7 @@ function hoursWithOneMore(
 
 /**
  * Plans `level` with a witness as the last site. It has just enough replicas that a majority outlives any one site, and
- * is as far from each site as that site's median neighbour. Null if that exceeds a limit.
+ * is as far from each site as that site's median neighbour with replicas. Null if that exceeds a limit.
  */
 export function planExtraSite(decision: DecisionInput, level: DecisionLevel): GridPlan | null {
   const { sites, roundTripsMs } = decision;
@@ -44,9 +44,12 @@ export function planExtraSite(decision: DecisionInput, level: DecisionLevel): Gr
   const id = ['New witness', ...sites.map((_, i) => `New witness ${i + 2}`)].find(
     (name) => !sites.some((site) => foldedName(site.id) === foldedName(name)),
   )!;
-  const trips = roundTripsMs.map(
-    (row, i) => row.toSpliced(i, 1).toSorted((a, b) => a - b)[Math.floor((row.length - 1) / 2)]!,
-  );
+  const trips = roundTripsMs.map((row, i) => {
+    // A site with clients alone says nothing about where a replica may be, so it counts only if there is no other.
+    const toReplicas = row.filter((_, j) => j !== i && sites[j]!.replicas > 0);
+    const others = toReplicas.length > 0 ? toReplicas : row.toSpliced(i, 1);
+    return others.toSorted((a, b) => a - b)[Math.floor(others.length / 2)]!;
+  });
   return planGrid({
     ...decision,
     sites: [...sites, { id, replicas, rate: 0, ...(hosting.some(isInIndia) && { inIndia: true }) }],

@@ -88,8 +88,10 @@ export const en = {
     rival: (p: P<'level' | 'failure' | 'hours' | 'assumed'> & { more: boolean }) =>
       `${p.level} wins if “${p.failure}” lasts ${p.more ? 'over' : 'under'} about ${p.hours} a year (assumed: ${p.assumed}).`,
     ifMerged: (p: P<'level'>) => `Data that merges would allow ${p.level}.`,
-    ifNotMerged: 'Data that does not merge, such as money, would need Raft or SERIAL.',
+    ifNotMerged:
+      'Data that does not merge, such as money, would need Raft or SERIAL, and perhaps a longer deadline.',
     nothing: 'No change in the hours of one failure would.',
+    noRival: 'No other level here passes step 1, whatever the hours of failure.',
     tryMachines: 'Faster machines than assumed, fewer replicas, or data split into shards.',
     tryKeys: 'More keys: under Paxos, requests for one key pre-empt each other.',
     tryDeadline: 'A longer deadline, or shorter round trips.',
@@ -142,9 +144,11 @@ export const en = {
       `Counts are totals of ${plural(p.n, 'run')}, and do not affect a cell’s colour. Writes can be lost even with no failure: two clients read the same value, both writes are confirmed, and last write wins keeps only one.`,
     lostMark: 'confirmed writes lost',
     lost: (p: P<'lost'>) => `${p.lost} lost`,
-    key: 'Each cell: availability in the worst city · p99 of a write, or cities served · confirmed writes lost in all its runs.',
+    key: (p: { hasStale: boolean }) =>
+      `Each cell: availability in the worst city · p99 of a write, or cities served · confirmed writes lost in all its runs${p.hasStale ? ' · stale reads' : ''}.`,
     leader: (p: P<'name'>) =>
       `Raft starts with its leader in ${p.name}: no site with clients makes the mean write shorter.`,
+    replicaPairs: 'Only pairs of sites with replicas are run apart, and they share those hours.',
     noPairs: 'Pairs apart were not run, and their hours count as calm.',
     stale: (p: P<'stale'>) => `${p.stale} stale`,
     staleMark: 'stale reads',
@@ -169,6 +173,8 @@ export const en = {
     add: 'Add this witness',
     money: (p: P<'cost' | 'saving'> & { replicas: number }) =>
       `A site with ${plural(p.replicas, 'replica')} and no clients costs ${p.cost} a year, and saves ${p.saving}.`,
+    addsLoss: (p: P<'cost' | 'loss'> & { replicas: number }) =>
+      `A site with ${plural(p.replicas, 'replica')} and no clients costs ${p.cost} a year, and saves nothing: the losses of all cities together rise by ${p.loss}.`,
     noSaving: (p: P<'range'>) => `nothing beyond the noise (${p.range})`,
     pays: 'It pays for itself.',
     doesNotPay: 'At the assumed hours and prices, it does not pay for itself.',
@@ -359,7 +365,7 @@ export const en = {
     'too-few-in-india': (p: P<'names'>) =>
       `Without replicas in ${p.names}, too few sites or replicas are left. Add a data centre in India, or mark one as being there ("inIndia": true).`,
     'site-loss': (p: P<'level' | 'names'>) =>
-      `Under ${p.level}, one site (${p.names}) confirms writes alone. If it is lost for good, confirmed writes can be lost too.`,
+      `Under ${p.level}, a write can be confirmed within a single site (${p.names}). If such a site is lost for good, confirmed writes can be lost too.`,
     estimated: (p: P<'a' | 'b' | 'ms'>) =>
       `${p.a}–${p.b} is assumed: ${p.ms} ms, at 2.4 ms per 100 km.`,
     skipped: (p: P<'name'>) => `“${p.name}” is not taken for a data centre.`,

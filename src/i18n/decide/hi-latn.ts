@@ -83,8 +83,10 @@ export const hiLatn: DecideMessages = {
     rival: (p) =>
       `Agar “${p.failure}” saal mein lagbhag ${p.hours} se ${p.more ? 'zyada' : 'kam'} rahe, toh ${p.level} behtar hai (maana hua: ${p.assumed}).`,
     ifMerged: (p) => `Agar data merge ho sake, toh ${p.level} bhi chalega.`,
-    ifNotMerged: 'Agar data paise ki tarah merge na ho sake, toh Raft ya SERIAL chahiye.',
+    ifNotMerged:
+      'Agar data paise ki tarah merge na ho sake, toh Raft ya SERIAL chahiye, aur shayad lambi deadline bhi.',
     nothing: 'Kisi ek failure ke ghante badalne se salaah nahi badalti.',
+    noRival: 'Failure ke ghante jo bhi hon, yahan koi aur level step 1 paar nahi karta.',
     tryMachines:
       'Jab machines maani hui speed se tez hon, replicas kam hon, ya data shards mein baanta jaye.',
     tryKeys: 'Jab keys zyada hon: Paxos mein ek hi key ki requests ek doosre ko rokti hain.',
@@ -138,9 +140,12 @@ export const hiLatn: DecideMessages = {
       `Khoye writes ${count(p.n)} run ka jod hain, aur cell ka rang inse nahi badalta. Yeh bina failure ke bhi kho sakte hain: do clients ek hi value padhte hain, dono ke writes confirm hote hain, aur last write wins sirf ek ko rakhta hai.`,
     lostMark: 'khoye hue confirmed writes',
     lost: (p) => `${p.lost} khoye`,
-    key: 'Har cell mein: sabse bure shehar ki availability · write ka p99, ya chalu shehar · kul khoye hue confirmed writes.',
+    key: (p) =>
+      `Har cell mein: sabse bure shehar ki availability · write ka p99, ya chalu shehar · kul khoye hue confirmed writes${p.hasStale ? ' · stale reads' : ''}.`,
     leader: (p) =>
       `Raft ka pehla leader ${p.name} mein hai: clients wali kisi aur site se average write isse tez nahi hota.`,
+    replicaPairs:
+      'Link sirf replica wali sites ki jodiyon ke tode gaye hain; woh ghante unhi mein bante hain.',
     noPairs:
       'Jodiyon ke link tod kar nahi chalaya gaya; woh ghante bina failure ke gine gaye hain.',
     stale: (p) => `${p.stale} stale`,
@@ -166,6 +171,8 @@ export const hiLatn: DecideMessages = {
     add: 'Yeh witness jodiye',
     money: (p) =>
       `${p.replicas} replica aur bina clients ki site ka saal ka kharch ${p.cost} hai, aur bachat ${p.saving}.`,
+    addsLoss: (p) =>
+      `${p.replicas} replica aur bina clients ki site ka saal ka kharch ${p.cost} hai, aur bachat kuch nahi: sab shehron ka kul nuksaan ${p.loss} badh jaata hai.`,
     noSaving: (p) => `noise se zyada kuch nahi (${p.range})`,
     pays: 'Iska kharch nikal aata hai.',
     doesNotPay: 'Maane hue ghanton aur keematon par iska kharch nahi nikalta.',
@@ -356,7 +363,7 @@ export const hiLatn: DecideMessages = {
     'too-few-in-india': (p) =>
       `${p.names} ke replicas hatane par bahut kam sites ya replicas bachte hain. India mein ek data centre jodiye, ya kisi ko India ka mark kijiye ("inIndia": true).`,
     'site-loss': (p) =>
-      `${p.level} mein ek hi site (${p.names}) akele writes confirm karti hai. Woh tabaah ho toh confirmed writes bhi kho sakte hain.`,
+      `${p.level} mein write ek hi site ke andar confirm ho sakta hai (${p.names}). Aisi koi site tabaah ho toh confirmed writes bhi kho sakte hain.`,
     estimated: (p) =>
       `${p.a}–${p.b} maana hua hai: ${p.ms} ms, har 100 km par 2.4 ms ke hisaab se.`,
     skipped: (p) => `“${p.name}” ko data centre nahi maana gaya.`,

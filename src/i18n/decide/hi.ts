@@ -82,8 +82,9 @@ export const hi: DecideMessages = {
     rival: (p) =>
       `अगर “${p.failure}” साल में लगभग ${p.hours} से ${p.more ? 'ज़्यादा' : 'कम'} रहे, तो ${p.level} बेहतर है (माना हुआ: ${p.assumed})।`,
     ifMerged: (p) => `अगर डेटा मर्ज हो सके, तो ${p.level} भी चलेगा।`,
-    ifNotMerged: 'अगर डेटा पैसे की तरह मर्ज न हो सके, तो Raft या SERIAL चाहिए।',
+    ifNotMerged: 'अगर डेटा पैसे की तरह मर्ज न हो सके, तो Raft या SERIAL चाहिए, और शायद लंबी समय-सीमा भी।',
     nothing: 'किसी एक ख़राबी के घंटे बदलने से सलाह नहीं बदलती।',
+    noRival: 'ख़राबी के घंटे जो भी हों, यहाँ कोई और level पहला क़दम पार नहीं करता।',
     tryMachines: 'जब मशीनें मानी हुई रफ़्तार से तेज़ हों, replica कम हों, या डेटा कई shard में बाँटा जाए।',
     tryKeys: 'जब key ज़्यादा हों: Paxos में एक ही key की रिक्वेस्ट एक-दूसरे को रोकती हैं।',
     tryDeadline: 'जब समय-सीमा लंबी हो, या round trip छोटे।',
@@ -132,9 +133,11 @@ export const hi: DecideMessages = {
       `${count(p.n)} बार चलाया; खोए write सबका जोड़ हैं, और सेल का रंग इनसे नहीं बदलता। ये बिना ख़राबी के भी खो सकते हैं: दो क्लाइंट एक ही वैल्यू पढ़ते हैं, दोनों के write पक्के होते हैं, और last write wins सिर्फ़ एक को रखता है।`,
     lostMark: 'पक्के होकर खोए write',
     lost: (p) => `${p.lost} खोए`,
-    key: 'हर सेल में: सबसे बुरे शहर की availability · write का p99, या चालू शहर · पक्के होकर खोए कुल write।',
+    key: (p) =>
+      `हर सेल में: सबसे बुरे शहर की availability · write का p99, या चालू शहर · पक्के होकर खोए कुल write${p.hasStale ? ' · stale read' : ''}।`,
     leader: (p) =>
       `Raft का पहला leader ${p.name} में है: क्लाइंट वाली किसी और साइट से औसत write इससे तेज़ नहीं होता।`,
+    replicaPairs: 'लिंक सिर्फ़ replica वाली साइटों की जोड़ियों के तोड़े गए हैं; वे घंटे उन्हीं में बँटते हैं।',
     noPairs: 'जोड़ियों के लिंक तोड़कर नहीं चलाया गया; वे घंटे बिना ख़राबी के गिने गए हैं।',
     stale: (p) => `${p.stale} stale`,
     staleMark: 'stale read',
@@ -159,6 +162,8 @@ export const hi: DecideMessages = {
     add: 'यह witness जोड़िए',
     money: (p) =>
       `${p.replicas} replica और बिना क्लाइंट की साइट का साल का ख़र्च ${p.cost} है, और बचत ${p.saving}।`,
+    addsLoss: (p) =>
+      `${p.replicas} replica और बिना क्लाइंट की साइट का साल का ख़र्च ${p.cost} है, और बचत कुछ नहीं: सब शहरों का कुल नुक़सान ${p.loss} बढ़ जाता है।`,
     noSaving: (p) => `noise से ज़्यादा कुछ नहीं (${p.range})`,
     pays: 'इसका ख़र्च निकल आता है।',
     doesNotPay: 'माने हुए घंटों और क़ीमतों पर इसका ख़र्च नहीं निकलता।',
@@ -341,7 +346,7 @@ export const hi: DecideMessages = {
     'too-few-in-india': (p) =>
       `${p.names} के replica हटाने पर बहुत कम साइट या replica बचते हैं। भारत में एक डेटा सेंटर जोड़िए, या किसी पर भारत का निशान लगाइए ("inIndia": true)।`,
     'site-loss': (p) =>
-      `${p.level} में एक ही साइट (${p.names}) अकेले write पक्के करती है। वह तबाह हो तो पक्के write भी खो सकते हैं।`,
+      `${p.level} में write एक ही साइट के अंदर पक्का हो सकता है (${p.names})। ऐसी कोई साइट तबाह हो तो पक्के write भी खो सकते हैं।`,
     estimated: (p) => `${p.a}–${p.b} माना हुआ है: ${p.ms} ms, हर 100 km पर 2.4 ms के हिसाब से।`,
     skipped: (p) => `“${p.name}” को डेटा सेंटर नहीं माना गया।`,
   },

@@ -12,6 +12,7 @@ import {
   cellFigures,
   columnName,
   columnsIn,
+  gridKey,
   gridNotes,
   decisionLevelName,
   decisionNoteText,
@@ -92,7 +93,7 @@ export function decisionReport(
       text.grid.title,
       el('p', text.grid.worstCity),
       gridTable(text, outcome, false),
-      el('p.note', `${text.grid.key} ${gridNotes(text, plan, outcome.cells)}`),
+      el('p.note', `${gridKey(text, plan)} ${gridNotes(text, plan, outcome.cells)}`),
     ),
     section(text.siteLoss.title, gridTable(text, outcome, true), el('p.note', text.siteLoss.key)),
   ];

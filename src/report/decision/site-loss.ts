@@ -58,16 +58,19 @@ export function extraSiteText(
   );
   const { extra } = text;
   const range = text.range({ from: roughRupees(saving.low), to: roughRupees(saving.high) });
+  const site = { replicas: witness.replicas, cost: rupees(cost) };
+  const loss = { low: Math.abs(saving.high), value: -saving.value, high: -saving.low };
   const [result = '', note = ''] = [
     [
-      extra.money({
-        replicas: witness.replicas,
-        cost: rupees(cost),
-        saving:
-          saving.low < 0 && saving.high > 0
-            ? extra.noSaving({ range })
-            : rupeeEstimate(text, saving),
-      }),
+      saving.high <= 0 && Math.round(saving.value) < 0
+        ? extra.addsLoss({ ...site, loss: rupeeEstimate(text, loss) })
+        : extra.money({
+            ...site,
+            saving:
+              saving.low < 0 && saving.high > 0
+                ? extra.noSaving({ range })
+                : rupeeEstimate(text, saving),
+          }),
       saving.low > cost ? extra.pays : saving.high < cost ? extra.doesNotPay : extra.unclear,
       extra.effect({
         level: decisionLevelName(text, chosen.level),

@@ -144,6 +144,9 @@ export function provenanceOf(text: DecideMessages, now: Date): string {
 export const basisOf = ({ verdict }: DecideMessages, runs: number): string =>
   (runs < DECISION_RUNS ? verdict.firstLook : verdict.result)({ n: runs });
 
+export const gridKey = ({ grid }: DecideMessages, { decision }: GridPlan): string =>
+  grid.key({ hasStale: decision.data === 'merges' });
+
 export function gridNotes(
   text: DecideMessages,
   { decision, leaderSite }: GridPlan,
@@ -155,6 +158,9 @@ export function gridNotes(
     decision.levels.includes('RAFT') &&
       text.grid.leader({ name: siteName(text, decision.sites[leaderSite]!.id) }),
     !hasPairs(decision) && text.grid.noPairs,
+    hasPairs(decision) &&
+      decision.sites.some(({ replicas }) => replicas === 0) &&
+      text.grid.replicaPairs,
   ]
     .filter(Boolean)
     .join(' ');

@@ -160,7 +160,7 @@ export function recommendationText(text: DecideMessages, outcome: MeasuredGrid):
     details: [
       [verdict.costsLabel, costs],
       [text.siteLoss.title, siteLoss],
-      [verdict.changesLabel, changes || verdict.nothing],
+      [verdict.changesLabel, changes || (isOnly ? verdict.noRival : verdict.nothing)],
     ],
   };
 }

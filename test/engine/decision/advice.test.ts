@@ -11,7 +11,7 @@ import { en } from '../../../src/i18n/decide/en.ts';
 import { decisionData } from '../../../src/report/decision/data.ts';
 import { rupeeLines, trafficText } from '../../../src/report/decision/parts.ts';
 import { extraSiteText } from '../../../src/report/decision/site-loss.ts';
-import { decisionNoteText } from '../../../src/report/decision/text.ts';
+import { decisionNoteText, gridKey, gridNotes } from '../../../src/report/decision/text.ts';
 import type { MeasuredGrid } from '../../../src/report/decision/text.ts';
 import { recommendationText, stepRows } from '../../../src/report/decision/verdict.ts';
 import { createDraft } from '../../../src/store/jobs/decision-draft.ts';
@@ -20,6 +20,7 @@ import { fileOf, measured, planOf, resolved } from './measured.ts';
 vi.setConfig({ testTimeout: 120_000 });
 
 const THREE = { A: [1, 4], B: [1, 4], C: [1, 4] } as const;
+const ONE_ABROAD = { Mumbai: [1, 4], Hyderabad: [1, 4], Frankfurt: [1, 4] } as const;
 const plan = (...given: Parameters<typeof fileOf>) => planOf(fileOf(...given));
 const verdictOf = (grid: MeasuredGrid): string =>
   recommendationText(en, grid).details.flat().join(' ');
@@ -172,6 +173,26 @@ describe('a witness', () => {
     expect(resolved(draft.store.getState().file).decision).toEqual(larger.plan.decision);
   });
 
+  test('is said to raise losses if it takes the majority from the busy site', () => {
+    const today = measured(plan({ A: [2, 100], B: [1, 5] }, 16, { hours: { off: 4 } }), ['off']);
+    const larger = measured(planExtraSite(today.plan.decision, 'RAFT')!, ['off', 'lost']);
+    const extraSite = extraSiteOf(today, larger.plan, larger.cells[0]!);
+    // A stops for 2 hours and B is spared them: 95 requests a second more, at ₹1 each.
+    const { result } = extraSiteText(en, { ...today, extraSite })!;
+    expect(result).toMatch(/saves nothing.*rise by ₹6,80,000/);
+    expect(result).not.toContain('-₹');
+  });
+
+  test('is placed among the replicas, however far away other clients are', () => {
+    const roundTripsMs = [
+      [0, 14, 120],
+      [14, 0, 135],
+      [120, 135, 0],
+    ];
+    const { decision } = plan(ONE_ABROAD, 0, { roundTripsMs, keepInIndia: true });
+    expect(planExtraSite(decision, 'RAFT')!.decision.roundTripsMs[3]).toEqual([14, 14, 135, 0.5]);
+  });
+
   test('saves nothing where a majority already outlives any site', () => {
     const today = measured(plan(THREE, 16), ['off']);
     const larger = measured(planExtraSite(today.plan.decision, 'RAFT')!, ['off']);
@@ -182,6 +203,24 @@ describe('a witness', () => {
 test('a slow replica that is alone at its site adds 50 ms each way, to its clients and to its followers', () => {
   const [calm, slow] = measured(plan(THREE, 10), ['slow']).cells[0]!;
   expect(slow!.sites[0]!.writeMs.p50! - calm!.sites[0]!.writeMs.p50!).toBeCloseTo(200, 0);
+});
+
+describe('the report', () => {
+  test('names stale reads in the key only where cells count them', () => {
+    expect(gridKey(en, plan(THREE, 10, { data: 'merges' }))).toContain('stale reads');
+    expect(gridKey(en, plan(THREE, 10))).not.toContain('stale');
+  });
+
+  test('says that a site without replicas is in no pair', () => {
+    const notes = (keepInIndia: boolean) =>
+      gridNotes(en, plan(ONE_ABROAD, 90, { keepInIndia }), []);
+    expect(notes(true)).toContain(en.grid.replicaPairs);
+    expect(notes(false)).not.toContain(en.grid.replicaPairs);
+  });
+
+  test('does not present the only level that fits as a winner on hours', () => {
+    expect(verdictOf(measured(plan(THREE, 10), ['lost']))).toContain(en.verdict.noRival);
+  });
 });
 
 describe('costs', () => {
