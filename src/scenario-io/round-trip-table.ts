@@ -18,10 +18,21 @@ export interface RoundTripTable extends Pick<Entries, 'skipped' | 'notes' | 'isG
   readonly names: readonly string[];
 }
 
+const JSON_SYNTAX = /["'] ?:|[[{] ?["']|^[ \t]*[\]}]|\d ?[\]}],/m;
+
 export function readRoundTripTable(written: string): Noted<RoundTripTable> {
   if (written.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
   const text = written.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
-  const split = isJson(text) ? jsonRows(text) : rowsOf(text);
+  if (!isJson(text)) return tableOf(rowsOf(text));
+  const json = tableOf(jsonRows(text));
+  if (json.ok || json.problem.kind !== 'not-json') return json;
+  // The bracket may only open a title, as in `{draft}`, unless JSON goes on below it.
+  if (JSON_SYNTAX.test(text.trimStart().replace(/.*/, ''))) return json;
+  const titled = tableOf(rowsOf(text));
+  return titled.ok ? titled : json;
+}
+
+function tableOf(split: ReturnType<typeof jsonRows | typeof rowsOf>): Noted<RoundTripTable> {
   if (!split.ok) return split;
   const { rows, notes } = Array.isArray(split.value)
     ? { rows: split.value, notes: [] }

@@ -231,3 +231,97 @@ test('the hyphenated name of a single row is not split into a pair', () => {
   expect(read(',eu-west\nus-east,80').names).toEqual(['us-east', 'eu-west']);
   expect(read('Link,RTT\nhq-dr,80').names).toEqual(['hq', 'dr']);
 });
+
+const UPPER = ',Kolkata,Tokyo\nPune,36,120\nKolkata,,95.5';
+const LOWER = ',Pune,Kolkata\nKolkata,36,\nTokyo,120,95.5';
+
+test.each([GRID, UPPER, LOWER, PAIRS, STACKED, json(MAP)])(
+  'a site may be named Self: %j',
+  (text) => {
+    for (const site of SITES) {
+      const sites = SITES.map((name) => name.replace(site, 'Self'));
+      expect(read(text.replaceAll(site, 'Self'), sites)).toMatchObject(EXPECTED);
+    }
+  },
+);
+
+test.each([
+  GRID.replace(/\b1\b/g, 'self'),
+  STACKED.replaceAll('1ms', 'self'),
+  `Pune,Pune,self\n${PAIRS}`,
+  json(MAP).replace('null', '"self"'),
+  'Pune,Kolkata,Tokyo,\nself,36,120,Pune\n36,self,95.5,Kolkata\n120,95.5,self,Tokyo',
+])('“self” on the diagonal is no site: %j', (text) => {
+  expect(read(text, SITES)).toMatchObject(EXPECTED);
+});
+
+test.each(['{draft} Survey', '{{title}}', '[[Network]]', '{"run": 3}'])(
+  'the title %s does not make a table JSON',
+  (title) => {
+    for (const text of [GRID, PAIRS]) expect(read(`${title}\n${text}`)).toMatchObject(EXPECTED);
+  },
+);
+
+test.each([
+  json(MAP).slice(0, -1),
+  `{\n${pairs('"$1-$2": $3,')}`,
+  `[\n${pairs('["$1","$2",$3,0],')}`,
+])('JSON that is cut short is refused as JSON: %j', (text) => {
+  expect(readRoundTripTable(text)).toMatchObject({ problem: { kind: 'not-json' } });
+});
+
+test.each([
+  'Samples,100,200',
+  'Probe,Count,Size\nping,100,64',
+  'Survey,draft\nSamples,100,200',
+  'Year,Month\n2025,3',
+  'ping-test,100,64',
+])('numbers above the header are no round trips: %j', (preamble) => {
+  for (const text of [GRID, UPPER, GRID.replace(/[A-Z]/g, 'dc-$&')])
+    expect(read(`${preamble}\n${text}`)).toMatchObject(EXPECTED);
+});
+
+test.each([
+  'Timeouts are in seconds',
+  '* Ping interval in seconds.',
+  'Note: recovery time is given in seconds',
+  'Times are medians. Failover happens in seconds',
+  'Uptime (s)',
+  'Replication is one-way',
+])('a footnote about something else converts nothing: %s', (footnote) => {
+  for (const text of [GRID, PAIRS]) expect(read(`${text}\n${footnote}`)).toMatchObject(EXPECTED);
+});
+
+test.each([
+  'All times are in seconds',
+  '* In seconds.',
+  'Note: measured in seconds',
+  'Unit: s',
+  'Network latencies between our sites are in seconds',
+  'Source: ping, values in seconds',
+])('a footnote about the times gives their unit: %s', (footnote) => {
+  for (const text of [GRID, PAIRS]) {
+    const seconds = text.replace(/[\d.]+/g, '$&e-3');
+    expect(read(`${seconds}\n${footnote}`)).toMatchObject(EXPECTED);
+  }
+});
+
+test.each(['1-3', '<5', '~2', '24/7'])(
+  'remarks such as %s are left out with a warning',
+  (remark) => {
+    for (const text of [GRID, UPPER, LOWER]) {
+      const wide = text.replace(/\n.+/g, `$&,${remark}`);
+      for (const table of [wide, wide.replace('\n', ',Racks\n'), `${text}\nRacks,${remark}`])
+        expect(read(table, SITES)).toMatchObject({ ...EXPECTED, notes: ['skipped'] });
+    }
+  },
+);
+
+test('a triangle of ranges keeps the sites that have only a row or a column', () => {
+  expect(read(',Lab,Backup\nHQ,35-37,110-130\nLab,1,95-96')).toMatchObject(EXPECTED);
+});
+
+test('a column loses its “To” only if it then names a row', () => {
+  expect(read(UPPER.replace('Tokyo', 'To Kwa Wan')).names).toContain('To Kwa Wan');
+  expect(read(GRID.replace(/,(?=[A-Z])/g, ',To '))).toMatchObject({ ...EXPECTED, names: SITES });
+});

@@ -20,7 +20,7 @@ export interface CellTime {
 export const WITHIN_SITE_MS = 5;
 const LONGEST_CELL = 100;
 
-const NOT_MEASURED = /^(?:[-\u2010-\u2015\u2212:]*|x|#?n\/?a|nan|null|none|self)$/i;
+const NOT_MEASURED = /^(?:[-\u2010-\u2015\u2212:]*|x|#?n\/?a|nan|null|none)$/i;
 const NUMBER = String.raw`([+-]?(?:\d+(?:[.,]\d*)?|[.,]\d+)(?:e[+-]?\d+)?)`;
 const TIME = String.raw`${NUMBER} ?((?:[muμ]|milli|micro)?s(?:ecs?|econds?)?)?`;
 const whole = (pattern: string): RegExp => new RegExp(`^${pattern}$`, 'i');
@@ -63,6 +63,12 @@ export function isTime(cell: string): boolean {
     !NOT_A_TIME.test(text) && [SINGLE, BOUND, RANGE, LIKE_A_TIME].some((form) => form.test(text))
   );
 }
+
+/** One number, unlike `1-3` or `24/7`, which could as well be remarks. */
+export const isPlainTime = (cell: string): boolean => SINGLE.test(plain(cell));
+
+/** Marks the diagonal where a time belongs, but is a name anywhere else. */
+export const isSelf = (cell: string): boolean => /^self$/i.test(cell);
 
 export const isName = (cell: string): boolean => !isTime(cell) && !NOT_MEASURED.test(cell);
 
@@ -136,6 +142,26 @@ export function scaleOf(captions: readonly string[]): Scale {
   };
 }
 
+const AFTER_SUBJECT =
+  /\b(?:is|are|was|were|in|between|from|measured|given|shown|expressed|reported)\b|[([]/;
+const LATENCY = /^(?:latenc(?:y|ies)|rtts?|owd|trips?|delays?|pings?)$/;
+/** Words that refer to a table's numbers only if no other word narrows them, as "recovery" does "time". */
+const GENERAL =
+  /^(?:all|the|these|this|they|each|every(?:thing)?|above|here|nb|one|way|round|table|data|entries|avg|mean|p|(?:note|time|timing|value|number|figure|cell|result|measurement|unit|median|average)s?)$/;
+
+/** The sentences of a footnote that speak of the table's times, unlike "Timeouts are in seconds". */
+export const aboutTimes = (footnote: string): string[] =>
+  footnote.split(/[.;] /).filter((sentence) => {
+    const [opening = '', rest] = wordsOf(sentence).split(AFTER_SUBJECT, 2);
+    const subject =
+      opening
+        .split(/[:,](?= ?[a-z])/)
+        .at(-1)!
+        .match(/[a-z]+/g) ?? [];
+    const noun = subject.findLast((word) => !GENERAL.test(word));
+    return rest === undefined || noun === undefined || LATENCY.test(noun);
+  });
+
 const msPer = (unit: string): number =>
   /^s/i.test(unit) ? 1000 : /^(?:[uμ]|micro)/i.test(unit) ? 0.001 : 1;
 
@@ -163,7 +189,7 @@ type Unreadable = 'bad-cell' | 'ambiguous-cell';
 /** Parses a cell as a round trip; null if none was measured. `1,200` is ambiguous: it could mean 1.2 or 1200. */
 export function timeIn(written: string, scale: Scale): CellTime | null | Unreadable {
   const text = plain(written);
-  if (NOT_MEASURED.test(text)) return null;
+  if (NOT_MEASURED.test(text) || isSelf(text)) return null;
   if (text.length > LONGEST_CELL) return 'bad-cell';
   const time = numberIn(bare(text), scale);
   if (time.form !== 'summary' && /(?<!\d)[1-9],\d{3}(?![\de])/i.test(text)) return 'ambiguous-cell';

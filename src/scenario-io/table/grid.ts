@@ -2,25 +2,34 @@
 import { cityNamed, foldedName } from '../../engine/internal.ts';
 import { failed } from '../decision-notes.ts';
 import type { Noted } from '../decision-notes.ts';
-import { WITHIN_SITE_MS, isName, isTime, roundTripIn, scaleOf } from './cell.ts';
+import {
+  WITHIN_SITE_MS,
+  aboutTimes,
+  isName,
+  isPlainTime,
+  isSelf,
+  isTime,
+  roundTripIn,
+  scaleOf,
+} from './cell.ts';
 import type { Scale } from './cell.ts';
 import { MAX_PLACES, isSummary } from './entries.ts';
 import type { Entries, Entry, Row } from './entries.ts';
-import { tagsOf } from './places.ts';
+import { agree, tagsOf } from './places.ts';
 
 interface Block {
   readonly head: readonly string[];
   readonly captions: readonly string[];
   readonly rows: Row[];
+  /** True if the header names none of the rows. */
+  readonly isGuessed: boolean;
 }
 
 const ROW_NUMBER = /^(?:#|id|index|row|(?:s[lr]?\.? ?)?no\.?)$/i;
 
 /** A column's name, without a remark such as "(one-way)" or "(s)". */
 const columnName = (cell: string): string =>
-  cell
-    .replace(/(?<=.) [([](?:(?:one[- ]way|rtt)(?:,? ms)?|[µμ]?s)[)\]]$/i, '')
-    .replace(/^to /i, '');
+  cell.replace(/(?<=.) [([](?:(?:one[- ]way|rtt)(?:,? ms)?|[µμ]?s)[)\]]$/i, '');
 
 /** Groups the rows under their headers, since the text may hold several tables. */
 function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
@@ -30,7 +39,11 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
   // A row's own name holds no remark and no unit, even if it is `Mumbai (S)`.
   const rowNames = new Set([...labels].map(foldedName));
   const isRowName = (cell: string): boolean => rowNames.has(foldedName(cell));
-  const nameOf = (cell: string): string => (isRowName(cell) ? cell : columnName(cell));
+  const nameOf = (cell: string): string => {
+    if (isRowName(cell)) return cell;
+    const name = columnName(cell);
+    return /^to /i.test(name) && !isRowName(name) && isLabel(name.slice(3)) ? name.slice(3) : name;
+  };
   const blocks: Block[] = [];
   let captions: string[] = [];
   let columns = new Set<string>();
@@ -39,7 +52,11 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
     const block = blocks.at(-1);
     const [first, ...others] = cells.filter(isName);
     const hasTime = cells.some(isTime);
-    const namesRows = !hasTime && others.slice(0, MAX_PLACES).map(nameOf).some(isLabel);
+    // After a preamble, the header of a small triangle may name a row in its first column only.
+    const mayBeHeader =
+      block?.isGuessed && cells[0] === '' && others.length > 0 && !columns.has(foldedName(first!));
+    const headings = mayBeHeader ? [first!, ...others] : others;
+    const namesRows = !hasTime && headings.slice(0, MAX_PLACES).map(nameOf).some(isLabel);
     if (block && (hasTime || (first && columns.has(foldedName(first)) && !namesRows))) {
       block.rows.push(row);
       continue;
@@ -57,10 +74,62 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
     const isShort = below.some((one) => one.cells.length > cells.length);
     const head = (isShort && isLabel(cells[0]!) ? ['', ...cells] : cells).map(nameOf);
     columns = new Set(head.slice(1).map(foldedName));
-    blocks.push({ head, captions, rows: [] });
+    blocks.push({ head, captions, rows: [], isGuessed: !namesRows && !isOfOneRow });
     captions = [];
   }
-  return { blocks, footnotes: captions };
+  const footnotes = captions.flatMap(aboutTimes);
+  const [top, next, ...others] = blocks;
+  if (
+    !top?.isGuessed ||
+    !next?.rows.length ||
+    top.head.slice(1).some((name) => tagsOf(name).isKnown)
+  )
+    return { blocks, footnotes, preamble: [] };
+  // A real header follows, so the first was part of a preamble, whose title still applies.
+  const titled = {
+    ...next,
+    captions: [...top.captions.slice(0, -1), top.head[0]!, ...next.captions],
+  };
+  const preamble = top.rows.flatMap(({ cells }) => cells.find(isName) ?? []);
+  return { blocks: [titled, ...others], footnotes, preamble };
+}
+
+/** Blanks `self` where it moves from column to column: a row's name would stay in one. */
+function withoutSelfMarks(rows: readonly Row[]): Row[] {
+  const marked = new Set(
+    rows.filter(
+      ({ cells }) =>
+        cells.some(isSelf) && cells.some(isTime) && !cells.filter(isName).every(isSelf),
+    ),
+  );
+  const columns = new Set([...marked].map(({ cells }) => cells.findIndex(isSelf)));
+  return rows.map((row) =>
+    columns.size > 1 && marked.has(row)
+      ? { ...row, cells: row.cells.map((cell) => (isSelf(cell) ? '-' : cell)) }
+      : row,
+  );
+}
+
+/** In a table of plain numbers, the rows and columns that have only cells like `1-3`, and name no place. */
+function remarksAmong(entries: readonly Entry[], headings: ReadonlySet<string>): string[] {
+  const times = entries.filter(({ text }) => isTime(text));
+  const numbers = times.filter(
+    ({ from, to, text }) => isPlainTime(text) && foldedName(from) !== foldedName(to),
+  );
+  if (numbers.length === 0 || headings.size > 2 * MAX_PLACES) return [];
+  const measured = new Set(numbers.flatMap(({ from, to }) => [from, to]));
+  const namesAt = (end: 'from' | 'to') => [...new Set(times.map((entry) => entry[end]))];
+  const unmatched = (names: readonly string[], across: readonly string[]): string[] => {
+    const others = across.map(tagsOf);
+    return names.filter((name) => {
+      const tags = tagsOf(name);
+      return !measured.has(name) && !tags.isKnown && !others.some((other) => agree(tags, other));
+    });
+  };
+  return [
+    ...unmatched(namesAt('from'), [...headings]),
+    ...unmatched(namesAt('to'), namesAt('from')),
+  ];
 }
 
 const filled = ({ cells }: Row): readonly string[] =>
@@ -98,7 +167,7 @@ function restoreCorners(rows: Row[]): Noted<string[]> {
 }
 
 export function readGrid(written: readonly Row[]): Noted<Entries> {
-  const rows = [...written];
+  const rows = withoutSelfMarks(written);
   const labels = new Set(
     rows.flatMap(({ cells }) => (cells.some(isTime) ? (cells.find(isName) ?? '') : [])),
   );
@@ -114,7 +183,8 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
     if (isSummary(name)) skipped.add(name);
     return !isSummary(name);
   };
-  const { blocks, footnotes } = blocksOf(rows, labels);
+  const { blocks, footnotes, preamble } = blocksOf(rows, labels);
+  for (const name of preamble) skipped.add(name);
   let scale: Scale = scaleOf(footnotes);
   const { unit = 'ms' } = scale;
   for (const block of blocks) {
@@ -124,6 +194,9 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
       unit,
       ...scaleOf(block === blocks.at(-1) ? [...footnotes, ...captions] : captions),
     };
+    const isPlain = block.rows.every(({ cells }) =>
+      cells.every((cell, at) => !head[at] || !isTime(cell) || isPlainTime(cell)),
+    );
     for (const row of block.rows) {
       const { cells } = row;
       const at = cells.findIndex(isName);
@@ -137,7 +210,11 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
         // Skip the row's name, empty cells, and extra cells to the left of the name, such as a row number.
         const isExtra = column < at && (!isNameLast || ROW_NUMBER.test(to)) && !isPlace(to);
         if (column === at || text === '' || isExtra) continue;
-        if (to === '' && isTime(text)) return failed('long-row', { line: row.line, from, text });
+        if (to === '' && isTime(text)) {
+          if (!isPlain || isPlainTime(text))
+            return failed('long-row', { line: row.line, from, text });
+          skipped.add(text);
+        }
         if (to === '' || !isSite(to)) continue;
         if (isTime(text)) timed.add(to);
         entries.push({ from, to, text, at: row.positions?.[column] ?? row, scale });
@@ -145,8 +222,13 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
     }
   }
   if (timed.size === 0) return failed('no-table');
-  // A column without times is one of remarks, unless it has the name of a row or of a known place.
   const headings = new Set(blocks.flatMap(({ head }) => head).filter(Boolean));
+  for (const name of remarksAmong(entries, headings)) {
+    timed.delete(name);
+    ofRows.delete(name);
+    skipped.add(name);
+  }
+  // A column without times is one of remarks, unless it has the name of a row or of a known place.
   const used = new Set(entries.flatMap(({ to, text }) => (isName(text) ? [to] : [])));
   const columns = [...headings].filter(
     (name) =>

@@ -2,7 +2,7 @@
 import { foldedName } from '../../engine/internal.ts';
 import { failed } from '../decision-notes.ts';
 import type { Noted } from '../decision-notes.ts';
-import { isName, isOtherMeasure, isTime, scaleOf, typicalOf, wordsOf } from './cell.ts';
+import { aboutTimes, isName, isOtherMeasure, isTime, scaleOf, typicalOf, wordsOf } from './cell.ts';
 import { isSummary } from './entries.ts';
 import type { Entries, Entry, Row } from './entries.ts';
 import { tagsOf } from './places.ts';
@@ -75,6 +75,14 @@ function layoutOf(rows: readonly Row[]) {
     .some(({ cells }) =>
       cells.some((cell, at) => anyTimes.has(at) && (isSite(cell) || tagsOf(cell).isKnown)),
     );
+  // A row of a preamble can look like a pair, and then the grid's header comes after it.
+  const isGridBelow = rows
+    .slice(above.length, rows.indexOf(pairs.at(-1)!))
+    .some(
+      (row) =>
+        !hasTime(row) &&
+        row.cells.some((cell, at) => anyTimes.has(at) && !columns.includes(at) && isSite(cell)),
+    );
   // A lone `dc-a` below `dc-b` is the one cell of a triangle, not the pair of `dc` and `a`.
   const isHyphenated = (cell = ''): boolean => /^[^ ]+-\w+$/.test(cell);
   const isOneCell =
@@ -85,7 +93,7 @@ function layoutOf(rows: readonly Row[]) {
     above.some(({ cells }) =>
       cells.some((cell, at) => times.has(at) && isName(cell) && typicalOf([cell]) < 0),
     );
-  if (isGrid || isOneCell) return null;
+  if (isGrid || isGridBelow || isOneCell) return null;
   const isHeader = (row: Row): boolean =>
     !endsIn(row, columns)?.some(isSite) &&
     row.cells.some((cell, at) => times.has(at) && at > 0 && isName(cell));
@@ -119,7 +127,10 @@ export function readPairs(rows: readonly Row[]): Noted<Entries> | null {
       found.push({ from, to, text: cells[column] ?? '', at });
     } else if (hasTime(at) && i > (header < 0 ? start : header)) {
       return failed('no-pair', { line: at.line, text: cells.find(isTime)! });
-    } else captions.push(cells.filter(Boolean).join(', '));
+    } else {
+      const caption = cells.filter(Boolean).join(', ');
+      for (const text of i > start ? aboutTimes(caption) : [caption]) captions.push(text);
+    }
   }
   const heading = head[column] ?? '';
   // A column may state the direction of each row.

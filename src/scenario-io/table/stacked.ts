@@ -1,7 +1,7 @@
 /** Restores a table that was copied from a web page, where the browser put each cell on a line of its own. */
 import { failed } from '../decision-notes.ts';
 import type { Noted } from '../decision-notes.ts';
-import { isName, isTime } from './cell.ts';
+import { isName, isSelf, isTime } from './cell.ts';
 import { MAX_PLACES } from './entries.ts';
 import type { Row } from './entries.ts';
 import { agree, isRegionCode, tagsOf } from './places.ts';
@@ -52,12 +52,14 @@ export function withWholeNames(rows: Row[]): Row[] {
 /** Groups the cells into runs of names, each with the values that follow it. */
 function runsOf(rows: readonly Row[]) {
   const runs: { names: Cell[]; values: Cell[] }[] = [{ names: [], values: [] }];
+  // A site is named twice, in its row and its column. A mark on the diagonal comes once for each site.
+  const marksDiagonal = rows.flatMap(({ cells }) => cells.filter(isSelf)).length > 2;
   for (const { cells, line } of rows) {
     for (const text of cells.filter(Boolean)) {
       const { names, values } = runs.at(-1)!;
       const last = values.at(-1);
       if (last && /^[mµμ]?s$/.test(text)) last.text += text;
-      else if (!isName(text)) values.push({ text, line });
+      else if (!isName(text) || (marksDiagonal && isSelf(text))) values.push({ text, line });
       else if (last) runs.push({ names: [{ text, line }], values: [] });
       else names.push({ text, line });
     }
