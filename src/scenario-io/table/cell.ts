@@ -20,7 +20,7 @@ export interface CellTime {
 export const WITHIN_SITE_MS = 5;
 const LONGEST_CELL = 100;
 
-const NOT_MEASURED = /^(?:[-\u2010-\u2015\u2212:]*|x|#?n\/?a|nan|null|none|self)$/i;
+const NOT_MEASURED = /^(?:[-\u2010-\u2015\u2212:]*|x|#?n\/?a|nan|null|none)$/i;
 const NUMBER = String.raw`([+-]?(?:\d+(?:[.,]\d*)?|[.,]\d+)(?:e[+-]?\d+)?)`;
 const TIME = String.raw`${NUMBER} ?((?:[muμ]|milli|micro)?s(?:ecs?|econds?)?)?`;
 const whole = (pattern: string): RegExp => new RegExp(`^${pattern}$`, 'i');
@@ -34,7 +34,9 @@ const DIRECTION = /(?<=[\ds]) \(?(?:(one[- ]way)|rtt|round[- ]trip)\)?$/i;
 const PING_LABEL = /^(?:rtt |round-trip )?min\/avg\/max(?:\/\w+)? ?[=:] ?/i;
 const WINDOWS_PING = /^minimum = (\w+), maximum = (\w+), average = (\w+)$/i;
 /** Meant as a time, readable or not, so that `>300` is reported as a cell and not taken for a name. */
-const LIKE_A_TIME = /^(?:[>≥]=? ?\d|\d[\d.,]* ?(?:ms)? ?(?:[(/+%?]|[-–] ?[\d.]+$))/i;
+const LIKE_A_TIME = /^(?:[>≥]=? ?\d|\d[\d.,]* ?(?:ms)? ?(?:[(/+?]|[-–] ?[\d.]+$))/i;
+/** A date, or a numbered name such as `1 (Mumbai)`. */
+const NOT_A_TIME = /^(?:\d\d?\/\d\d?\/20\d\d\b|20\d\d[-/]\d\d?\b|\d+ \(\p{Lu}\p{Ll})/u;
 
 export const plain = (text: string): string =>
   text
@@ -57,8 +59,16 @@ export function isTime(cell: string): boolean {
   if (cell === '' || cell.length > LONGEST_CELL) return false;
   if (SINGLE.test(cell)) return true;
   const text = bare(plain(cell));
-  return [SINGLE, BOUND, RANGE, LIKE_A_TIME].some((form) => form.test(text));
+  return (
+    !NOT_A_TIME.test(text) && [SINGLE, BOUND, RANGE, LIKE_A_TIME].some((form) => form.test(text))
+  );
 }
+
+/** One number, unlike `1-3` or `24/7`, which could as well be remarks. */
+export const isPlainTime = (cell: string): boolean => SINGLE.test(plain(cell));
+
+/** Marks the diagonal where a time belongs, but is a name anywhere else. */
+export const isSelf = (cell: string): boolean => /^self$/i.test(cell);
 
 export const isName = (cell: string): boolean => !isTime(cell) && !NOT_MEASURED.test(cell);
 
@@ -95,7 +105,10 @@ export function typicalOf(headings: readonly string[]): number {
 
 /** Matches "(s)", "in seconds" and "rtt_us", but neither the country in "in US" nor "Region(s)". */
 const UNIT =
-  /(?:(?:^| )[([]|\b(?:[Ii]n|IN|[Uu]nits?:?),? |_|(?<=[a-z])(?=Us|Sec|Micro))(?:([μuU]s(?:ec)?|[Mm]icros(?:econds)?|MICROSECONDS)|[Ss](?:ecs?|econds|ECS?|ECONDS)?)(?=[)\].,:]| \(|$)/;
+  /(?:(?:^| )[([]|\b(?:[Ii]n|IN|[Uu]nits?:?),? |_|(?<=[a-z])(?=Us|Sec|Micro))(?:((?:[μu]|(?<! )U)s(?:ec)?|[Mm]icros(?:econds)?|MICROSECONDS)|[Ss](?:ecs?|econds|ECS?|ECONDS)?)(?=[)\].,:]| \(|$)/;
+/** The country, as in "east_us". After the name of a measure, the same letters are a unit. */
+const COUNTRY =
+  /(?<!rtts?|lat|latenc(?:y|ies)|times?|way|trips?|avg|average|mean|median|p\d\d|ping|delay|owd|value|duration)(?:_|(?<=[a-z]))us\b/gi;
 const ONE_WAY = String.raw`(?:\b(?:(?:one|1|each) ?way|owd|unidirectional|ek ?tarfa)\b|एक ?तरफ)`;
 const ROUND_TRIP = String.raw`\b(?:rtts?|round ?trips?)\b`;
 const HALF_TRIP = new RegExp(
@@ -104,7 +117,7 @@ const HALF_TRIP = new RegExp(
 );
 /** A mention of what the times are not, as in "not one-way" or "double for the round trip". */
 const CONTRAST = new RegExp(
-  String.raw`\b(?:not|(?:double|halve|by 2|by two)[a-z ]{0,12} for|to get|twice|2 ?[x×*]) ?(?:the |an? )?(?:${ONE_WAY}|${ROUND_TRIP})`,
+  String.raw`\b(?:not|(?:double|halve|by 2|by two)[a-z ]{0,12} for|to get|twice|2 ?[x×*]) ?(?:the |an? )?(?:${ONE_WAY}|${ROUND_TRIP})|${ONE_WAY} is (?:about )?half\b|measured each way`,
   'g',
 );
 const DIRECTIONS = [new RegExp(ONE_WAY), new RegExp(ROUND_TRIP)];
@@ -113,7 +126,9 @@ const STATISTICS = new RegExp(String.raw`\b${STATISTIC}(?: ?/ ?${STATISTIC})+`);
 
 /** What a table's title, headings and footnotes say about its numbers. */
 export function scaleOf(captions: readonly string[]): Scale {
-  const unit = captions.map((caption) => UNIT.exec(plain(caption))).findLast(Boolean);
+  const unit = captions
+    .map((caption) => UNIT.exec(plain(caption).replace(COUNTRY, '')))
+    .findLast(Boolean);
   const words = wordsOf(captions.join('\n').replaceAll(', ', ' '))
     .replace(HALF_TRIP, 'one way')
     .replace(CONTRAST, '');
@@ -126,6 +141,26 @@ export function scaleOf(captions: readonly string[]): Scale {
     ...(statistics && { statistics }),
   };
 }
+
+const AFTER_SUBJECT =
+  /\b(?:is|are|was|were|in|between|from|measured|given|shown|expressed|reported)\b|[([]/;
+const LATENCY = /^(?:latenc(?:y|ies)|rtts?|owd|trips?|delays?|pings?)$/;
+/** Words that refer to a table's numbers only if no other word narrows them, as "recovery" does "time". */
+const GENERAL =
+  /^(?:all|the|these|this|they|each|every(?:thing)?|above|here|nb|one|way|round|table|data|entries|avg|mean|p|(?:note|time|timing|value|number|figure|cell|result|measurement|unit|median|average)s?)$/;
+
+/** The sentences of a footnote that speak of the table's times, unlike "Timeouts are in seconds". */
+export const aboutTimes = (footnote: string): string[] =>
+  footnote.split(/[.;] /).filter((sentence) => {
+    const [opening = '', rest] = wordsOf(sentence).split(AFTER_SUBJECT, 2);
+    const subject =
+      opening
+        .split(/[:,](?= ?[a-z])/)
+        .at(-1)!
+        .match(/[a-z]+/g) ?? [];
+    const noun = subject.findLast((word) => !GENERAL.test(word));
+    return rest === undefined || noun === undefined || LATENCY.test(noun);
+  });
 
 const msPer = (unit: string): number =>
   /^s/i.test(unit) ? 1000 : /^(?:[uμ]|micro)/i.test(unit) ? 0.001 : 1;
@@ -154,7 +189,7 @@ type Unreadable = 'bad-cell' | 'ambiguous-cell';
 /** Parses a cell as a round trip; null if none was measured. `1,200` is ambiguous: it could mean 1.2 or 1200. */
 export function timeIn(written: string, scale: Scale): CellTime | null | Unreadable {
   const text = plain(written);
-  if (NOT_MEASURED.test(text)) return null;
+  if (NOT_MEASURED.test(text) || isSelf(text)) return null;
   if (text.length > LONGEST_CELL) return 'bad-cell';
   const time = numberIn(bare(text), scale);
   if (time.form !== 'summary' && /(?<!\d)[1-9],\d{3}(?![\de])/i.test(text)) return 'ambiguous-cell';
