@@ -41,7 +41,6 @@ for (const [language, tag] of LANGUAGES) {
 
 const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<unknown>])[] = [
   ['Settings', (page) => openMenu({ page })],
-  ['My work', (page) => goTo({ page }, 'work')],
   [
     'the quorum settings',
     async (page) => {
@@ -68,7 +67,7 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<un
   ['operations behind a balance', (page) => page.locator('.row-balance button').first().click()],
 ];
 
-test('the main page and every panel pass axe, and panels trap and restore focus @touch @prove', async ({
+test('the main page and every panel pass axe, and panels never hide the focus and restore it @touch @prove', async ({
   page,
   isMobile,
 }) => {
@@ -84,22 +83,30 @@ test('the main page and every panel pass axe, and panels trap and restore focus 
       // Scroll to the top, or axe would flag whichever controls happen to be under the sticky header.
       await dialog.evaluate((element) => element.scrollTo(0, 0));
       for (const finding of await axeViolations(page)) found.push(`${name}: ${finding}`);
-      // Tab repeatedly. Focus may reach the site header, but nothing behind the panel.
+      // Focus may reach the site header and what a modeless panel leaves usable, but nothing behind the panel.
       for (let press = 0; press < 12; press++) {
         await page.keyboard.press('Tab');
-        const inside = await dialog.evaluate(
-          (element) =>
-            element.contains(document.activeElement) ||
-            Boolean(document.activeElement?.closest('.site-header')) ||
-            document.activeElement === document.body,
-        );
-        expect(inside, `${name}, press ${press}`).toBe(true);
+        const behind = await dialog.evaluate((element) => {
+          const focused = document.activeElement!;
+          if (focused === document.body || focused.closest('dialog, .site-header')) return null;
+          const { x, y, width, height } = focused.getBoundingClientRect();
+          const isBehind =
+            !element.hasAttribute('data-modeless') ||
+            element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+          return isBehind ? focused.outerHTML.slice(0, 120) : null;
+        });
+        if (behind) found.push(`${name}: focus behind the panel, on ${behind}`);
       }
+      // A modeless panel takes Escape only while it has the focus.
+      if ((await dialog.getAttribute('data-modeless')) !== null)
+        await dialog.getByRole('button', { name: 'Close', exact: true }).focus();
       await page.keyboard.press('Escape');
       await expect(dialog).toHaveCount(0);
       await expect(page.locator('button:focus')).toHaveCount(1);
     });
   }
+  await expect(await goTo({ page }, 'work')).toBeFocused();
+  for (const finding of await axeViolations(page)) found.push(`My work: ${finding}`);
   expect(found).toEqual([]);
 });
 

@@ -78,7 +78,7 @@ test('the Laboratory panel runs its experiments as simulations in the browser an
   await page.getByLabel(lab.own.read).selectOption('2');
   await page.getByLabel(lab.own.write).selectOption('2');
   await expect(atOnce).toContainText('100.0\u00a0%');
-  await on.button({ page }, words.buttons.close).click();
+  await on.goTo({ page }, 'playground');
   await expect(page.locator('main.stage')).toHaveAttribute('data-beat', 'free');
 });
 

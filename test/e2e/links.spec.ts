@@ -18,7 +18,7 @@ import {
   replayed,
   runOf,
 } from './run-by-link.ts';
-import { goTo } from './steps/page.ts';
+import { fullPage, goTo } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 const balances = (page: Page): Promise<string[]> => page.locator('.row-balance').allInnerTexts();
@@ -195,7 +195,7 @@ test('an invalid share link on a first visit shows an error and starts the guide
   await expect(page.locator('main.stage')).toHaveAttribute('data-beat', /hello|agree|cut/);
 });
 
-test('a share link pasted into the Open dialog loads its run @prove', async ({ page }) => {
+test('a share link pasted into My work loads its run @prove', async ({ page }) => {
   await openFreePlay(page);
   const run = runOf('cp', { interventions: [pay(1_200_001, 'asha', 50)] });
   await goTo({ page }, 'work');
@@ -256,7 +256,7 @@ test('opening a scenario file loads it if valid, and otherwise names the bad fie
       mimeType: 'application/json',
       buffer: Buffer.from(text),
     });
-    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await expect(fullPage({ page })).toHaveCount(0);
   };
   await open(file({}));
   await expect(toast(page)).toHaveCount(0);

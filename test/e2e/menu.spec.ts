@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { en as editor } from '../../src/i18n/editor/en.ts';
 import { en as lanes } from '../../src/i18n/compare/en.ts';
+import { en as inspect } from '../../src/i18n/inspect/en.ts';
 import { openFreePlay, openRun, runOf, waitForFreePlay } from './run-by-link.ts';
 import { goTo, openMenu, unfoldBar } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -41,18 +42,19 @@ test('Settings has no horizontal scroll on a small phone, and its last row is re
   await expect(menu.getByRole('button').last()).toBeInViewport({ ratio: 1 });
 });
 
-test('the space-time diagram opens from the panel that explains a violation, and Back returns to that panel @touch @prove', async ({
+test('the space-time diagram opens from the panel that explains a violation, and the Why tab returns to the proof @touch @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
   await page.getByRole('button', { name: 'See why' }).first().click();
-  await page.getByRole('button', { name: /^Space-time diagram/ }).click();
-  const panel = page.getByRole('dialog');
+  const panel = page.getByRole('tabpanel');
+  const proof = (await panel.getByRole('figure').textContent())!;
+  await page.getByRole('button', { name: inspect.why.diagram }).click();
   await expect(panel.locator('.st-told .panel-lead')).not.toBeEmpty();
   await expect(panel.locator('.st-told h3, .st-told button').first()).toBeAttached();
-  expect(await panel.evaluate((dialog) => dialog.scrollTop)).toBe(0);
-  await panel.getByRole('button', { name: 'Back' }).click();
-  await expect(panel).toHaveAccessibleName('See why');
+  expect(await panel.evaluate((one) => one.scrollTop)).toBe(0);
+  await page.getByRole('tab', { name: 'Why' }).click();
+  await expect(panel.getByRole('figure')).toHaveText(proof);
 });
 
 test('the editor’s error for a rejected file is visible without scrolling @prove', async ({

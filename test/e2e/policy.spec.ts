@@ -5,7 +5,7 @@ import { expect, unguarded as test, watchPolicy } from './steps/test.ts';
 
 const TEXT_AS_CODE = 'require-trusted-types-for';
 
-const INJECTIONS: readonly (readonly [directive: string, smuggle: () => void])[] = [
+const INJECTIONS: readonly (readonly [directive: string, smuggle: (otherOrigin: string) => void])[] = [
   [
     TEXT_AS_CODE,
     () => {
@@ -47,11 +47,11 @@ const INJECTIONS: readonly (readonly [directive: string, smuggle: () => void])[]
     },
   ],
   ['style-src-attr', () => document.body.setAttribute('style', 'opacity: 0.5')],
-  ['connect-src', () => void fetch('https://example.org/').catch(() => undefined)],
+  ['connect-src', (otherOrigin) => void fetch(otherOrigin).catch(() => undefined)],
   [
     'img-src',
-    () => {
-      new Image().src = 'https://example.org/picture.png';
+    (otherOrigin) => {
+      new Image().src = `${otherOrigin}picture.png`;
     },
   ],
 ];
@@ -66,10 +66,12 @@ test('the Content Security Policy blocks injected scripts, styles and requests t
   await expect(on.button(visit, visit.words.buttons.cutForMe)).toBeVisible();
   const title = await page.title();
   expect(broken).toEqual([]);
+  const { server, url } = await serveUnderSubPath();
+  page.once('close', () => server.close());
   for (const [directive, inject] of INJECTIONS) {
     broken.length = 0;
     // Ignore errors: most injections throw when the CSP blocks them.
-    await page.evaluate(inject).catch(() => undefined);
+    await page.evaluate(inject, url).catch(() => undefined);
     await expect
       .poll(() => broken.join('\n'))
       .toMatch(new RegExp(`^securitypolicyviolation ${directive} `, 'm'));
