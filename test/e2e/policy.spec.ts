@@ -5,7 +5,10 @@ import { expect, unguarded as test, watchPolicy } from './steps/test.ts';
 
 const TEXT_AS_CODE = 'require-trusted-types-for';
 
-const INJECTIONS: readonly (readonly [directive: string, smuggle: (otherOrigin: string) => void])[] = [
+const INJECTIONS: readonly (readonly [
+  directive: string,
+  smuggle: (otherOrigin: string) => void,
+])[] = [
   [
     TEXT_AS_CODE,
     () => {

@@ -53,7 +53,6 @@ export function startPresenterView(
   page.dataset['theme'] = 'light';
   page.setAttribute('data-room', '');
   screen.setState({ room: true });
-  app.store.setState({ led: true });
   // If the guided intro has ended, restart it for the audience.
   if (app.store.getState().openingStep === 'end') app.actions.startOpening();
   const unwatch = screen.subscribe(({ room }) => {

@@ -7,12 +7,20 @@ export function enterPresenterView(shell: PresenterShell, entered?: () => void):
   const { actions, store } = shell.app;
   const { sound } = store.getState();
   actions.setSound(true);
+  // Set at once, or the guided intro would advance by itself while the code loads.
+  store.setState({ led: true });
   // Request full screen now, during the user gesture. Presenter view works even if it is refused.
   document.documentElement.requestFullscreen?.().catch(() => undefined);
-  import('./present.ts').then(({ startPresenterView }) => {
-    startPresenterView(shell, sound);
-    entered?.();
-  }, actions.cannotOpen);
+  import('./present.ts').then(
+    ({ startPresenterView }) => {
+      startPresenterView(shell, sound);
+      entered?.();
+    },
+    () => {
+      store.setState({ led: false });
+      actions.cannotOpen();
+    },
+  );
 }
 
 const scrolls = (element: Element): boolean =>
