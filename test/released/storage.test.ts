@@ -1,7 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
+import { openPastedLink } from '../../src/features/my-work/open.ts';
 import { decodeLink } from '../../src/share/link.ts';
 import { editorOf } from '../../src/store/editor/editing.ts';
+import { draft as decisionDraft } from '../../src/ui/panels/decide/jobs.ts';
 import { demoOf, readDemo } from '../../src/store/lesson/draft-storage.ts';
 import { Finished } from '../../src/store/lesson/finished.ts';
 import { isShown, openAppHarness } from '../worker/app-harness.ts';
@@ -39,6 +41,15 @@ test('saving a preference keeps the other released fields', () => {
     theme: 'light',
     used: stored('cap-local').used,
   });
+});
+
+test('a released link to a decision opens when it is pasted into My work', () => {
+  const { app } = returnTo('storage.json');
+  openPastedLink(app, `https://example.org/${released('decision.link').trim()}`);
+  expect(app.store.getState().panel).toBe('decide');
+  expect(decisionDraft.store.getState().file.sites).toMatchObject(
+    JSON.parse(released('decision.json')).sites,
+  );
 });
 
 test('released drafts of a topology and of a lesson come back whole, and a finished lesson stays finished', () => {

@@ -5,7 +5,7 @@ import { Button } from '../../ui/base/buttons.tsx';
 import { useShell } from '../../ui/base/context.ts';
 import { FileButton } from '../../ui/base/inputs.tsx';
 import { usePanelChunk } from '../../ui/base/lazy.ts';
-import { openFile } from './open.ts';
+import { openFile, openPastedLink } from './open.ts';
 
 export function OpenOther({ text }: { readonly text: WorkMessages }) {
   const labels = usePanelChunk(loadPanels)?.system;
@@ -22,8 +22,7 @@ export function OpenOther({ text }: { readonly text: WorkMessages }) {
       className="work-other"
       onSubmit={(event) => {
         event.preventDefault();
-        app.actions.openPanel(null);
-        app.actions.openLink(pasted.trim().replace(/^[^#]*#/, ''));
+        openPastedLink(app, pasted.trim());
       }}
     >
       <h3>{text.openOther}</h3>

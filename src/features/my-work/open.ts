@@ -83,3 +83,16 @@ export async function openFile(app: App, file: File): Promise<OpenProblem | null
   await app.actions.openTextFile(file);
   return null;
 }
+
+/** Opens a link to a decision or to a run, whichever site it points at. */
+export function openPastedLink(app: App, link: string): void {
+  const decision = new URLSearchParams(/\?[^#]*/.exec(link)?.[0]).get('decide');
+  if (decision) {
+    decisionStorageOf(app, decisionDraft);
+    decisionDraft.readLink(decision);
+    app.actions.openPanel(FORMS.decision);
+  } else {
+    app.actions.openPanel(null);
+    app.actions.openLink(link.replace(/^[^#]*#/, ''));
+  }
+}

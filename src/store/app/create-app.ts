@@ -395,7 +395,7 @@ class Application implements App {
       openFile: (text) => this.features.with(({ openText }) => this.run(openText(text))),
       openTextFile: async (file) => {
         const features = await this.features.fetch();
-        if (features) this.run(await features.openAndKeep(file, this.work));
+        if (features) this.run(await features.openAndSave(file, this.work));
       },
       link: (choice) => this.offer(this.features.now(), choice),
       playSent: (play) => this.linkRestore.playSent(play),

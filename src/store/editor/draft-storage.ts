@@ -11,7 +11,7 @@ import { scenarioContent } from '../work/scenario-content.ts';
 import { draftFromRun, draftText, problemsOf, unfinishedDraft } from './draft.ts';
 
 /** Opens a file, and keeps it if it brings its own topology. */
-export async function openAndKeep(file: TextFile, work: WorkLibrary): Promise<OpenResult> {
+export async function openAndSave(file: TextFile, work: WorkLibrary): Promise<OpenResult> {
   const opened = await openTextFile(file);
   const draft =
     opened.ok && typeof opened.link.run.scenario !== 'string' && draftFromRun(opened.link.run);

@@ -8,7 +8,7 @@ import type { Rerun, BatteryPlan, BreakProgress, Incident } from '../../engine/i
 import type { TaskPool, Targets, Thresholds } from '../../engine/internal.ts';
 import { openWatcher, startTasks } from '../../worker/batch/client.ts';
 import type { App } from '../state/app.ts';
-import { keepTargets } from '../work/targets.ts';
+import { autosaveTargets } from '../work/targets.ts';
 
 export { linkTo } from '../../share/link-to.ts';
 
@@ -199,7 +199,7 @@ function createOperate(app: App) {
   }
 
   const follow = (): (() => void) => followRun(app, store, stop);
-  const openTargets = keepTargets(app, store);
+  const openTargets = autosaveTargets(app, store);
   return { store, openTargets, follow, advise, runBattery, searchForBreaks, stop };
 }
 

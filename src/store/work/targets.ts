@@ -39,7 +39,7 @@ const isPreset = (targets: Targets): boolean =>
   Object.values(TARGETS).some((preset) => JSON.stringify(preset) === JSON.stringify(targets));
 
 /** Restores the last targets and saves every change. Returns a function that opens other ones, or the defaults. */
-export function keepTargets(app: App, store: LimitsStore): (item?: WorkItem) => boolean {
+export function autosaveTargets(app: App, store: LimitsStore): (item?: WorkItem) => boolean {
   let document = app.work.open();
   let isOpening = false;
   const open = (item?: WorkItem): boolean => {
