@@ -15,7 +15,7 @@ import type { DecideMessages } from '../i18n/decide/en.ts';
 import { hi } from '../i18n/decide/hi.ts';
 import { hiLatn } from '../i18n/decide/hi-latn.ts';
 import { decisionCsv, decisionData } from '../report/decision/data.ts';
-import { loadLines, rupeeLines, trafficText } from '../report/decision/parts.ts';
+import { loadLines, priceLines, rupeeLines, trafficText } from '../report/decision/parts.ts';
 import type { LoadPoints } from '../report/decision/parts.ts';
 import { decisionReport } from '../report/decision/report.ts';
 import {
@@ -186,6 +186,9 @@ function plainText(
       `${text.rupees.title} (${text.rupees.assumed})`,
       aligned([year.head, ...year.rows]),
       ...year.notes,
+      aligned(
+        priceLines(text, plan.decision).map(({ label, value, source }) => [label, value, source]),
+      ),
     ],
     [
       subtitleOf(text, plan.decision),

@@ -151,7 +151,8 @@ export function resolveDecision(written: DecisionFile): Noted<Resolved> {
   const { decision } = placed.value;
   warnings.push(...placed.value.warnings);
   const total = sumBy(decision.sites, ({ replicas }) => replicas);
-  const half = decision.sites.find(({ replicas }) => 2 * replicas === total);
-  if (half) warnings.push({ kind: 'even-split', parameters: { a: half.id, total } });
+  const [a, b] = decision.sites.filter(({ replicas }) => 2 * replicas === total);
+  if (a)
+    warnings.push({ kind: 'even-split', parameters: { a: a.id, ...(b && { b: b.id }), total } });
   return { ok: true, value: { decision, warnings } };
 }

@@ -27,7 +27,7 @@ test('the HTML report of `decide` escapes markup in site names, and gives a comm
   const { stdout: html, code } = await decide('--levels', 'raft', '--html');
   expect([code, html.includes('<img'), html.includes('@page')]).toEqual([0, false, true]);
   expect(html).toMatch(/\d{4}-\d\d-\d\d, engine revision \d.*Choose Raft.*add a witness/s);
-  expect(html).toMatch(/worst city’s alone.*[01]\/2\sserved/s);
+  expect(html).toMatch(/worst city’s alone.*0%<\/b>\s· all\sdown/s);
   const repeated = /<code>cap-local (.*) --html<\/code>/.exec(html)![1]!.split(' ');
   const result = JSON.parse((await command([...repeated, '--json'])).stdout);
   expect(result).toMatchObject({ recommended: 'RAFT', sites: [{ id: FORMULA }, { id: MARKUP }] });
@@ -76,6 +76,7 @@ test('`decide` takes the deadline, rates and replicas of a table as options, and
   const options = ['--levels', 'raft', '--deadline', '0.3s', '--rate', '900,0', '--replicas', '1'];
   const { stdout, code } = await decide(...options, '--machine-rate', '500');
   expect(code).toBe(1);
+  expect(stdout).toMatch(/A machine, ₹ a month +25,000 +assumed/);
   expect(stdout).toMatch(/Over capacity.*you have 900/);
   expect(stdout).toMatch(
     /deadline 300\sms.*=1\+1 +1 +900\n.* 1 +0\n\d{4}-\d\d-\d\d, engine revision \d/s,

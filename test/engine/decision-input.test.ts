@@ -150,7 +150,7 @@ describe('parsing a table of round-trip times between sites', () => {
   });
 
   test.each([
-    [[3, 3], { a: 'Mumbai', total: 6 }],
+    [[3, 3], { a: 'Mumbai', b: 'Delhi', total: 6 }],
     [[1, 3, 2], { a: 'Delhi', total: 6 }],
     [[3, 2], undefined],
     [[3, 3, 1], undefined],

@@ -100,12 +100,14 @@ export function replicaSitesOf({ sites, hosts }: Scenario): number[] {
 }
 
 function levelSettings(
-  { roundTripsMs, deadline }: DecisionInput,
+  { sites, roundTripsMs, deadline }: DecisionInput,
   level: DecisionLevel,
   leader: string,
 ): Omit<ServiceSettings, 'hosts' | 'initial'> {
   if (level === 'RAFT') {
-    const least = Math.round(Math.max(400, 3 * Math.max(...roundTripsMs.flat())) * 1000);
+    const hasReplicas = (_: unknown, i: number): boolean => sites[i]!.replicas > 0;
+    const trips = roundTripsMs.filter(hasReplicas).flatMap((row) => row.filter(hasReplicas));
+    const least = Math.round(Math.max(400, 3 * Math.max(...trips)) * 1000);
     const start = { [leader]: { elapsed: 2 * least } };
     return {
       mode: 'cp',

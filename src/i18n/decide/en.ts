@@ -113,7 +113,7 @@ export const en = {
     available: '2. Fewest hours a year unanswered, in the worst city',
     quick: '3. If within 20% or the noise, the lower write p99',
     hours: (p: P<'hours'>) =>
-      `Assumed for each year, and shared equally among the cities or pairs – ${p.hours}. Brackets give the noise: the range that more runs could reach.`,
+      `Assumed for each year – ${p.hours}. Cities or pairs share these equally, but a storm hits all, and the slow replica is the leader or else in the busiest city. Brackets give the noise: the range that more runs could reach.`,
     calm: (p: P<'level' | 'name' | 'missed' | 'of' | 'hours'>) =>
       `With no failure, ${p.level} missed ${p.missed} of ${p.of} requests in ${p.name}, which counts as ${p.hours} a year on keys this busy.`,
     guaranteed: (p: { n: number }) => `Guaranteed; no breach in ${plural(p.n, 'run')}`,
@@ -123,6 +123,7 @@ export const en = {
       `No conflict in ${plural(p.n, 'run')}, but no guarantee`,
     'too-slow': (p: P<'name' | 'reads' | 'writes'>) =>
       `Misses the deadline even with no failure: ${p.name} gets ${p.writes} of writes and ${p.reads} of reads`,
+    norGuaranteed: 'no guarantee either',
     byCity: (p: P<'level' | 'cities'>) => `${p.level}, by city: ${p.cities}.`,
     ceilings: (p: P<'ceilings' | 'rate' | 'busy'>) =>
       `Ceilings in requests a second, from the busiest machine’s messages: ${p.ceilings} (assumed: one machine alone serves ${p.rate} when ${p.busy}% busy).`,
@@ -136,16 +137,17 @@ export const en = {
     title: 'Every level under every failure',
     lead: 'Press a cell for its cities and its run.',
     availability: 'availability in the worst city',
-    p99: 'p99 of a write, or cities served',
+    p99: 'p99 of a write, or cities down',
     worstCity:
-      'Each percentage is the worst city’s alone; the others may keep working. A city that gets under half of its writes, or of its reads, is not served, and is judged by those alone.',
-    served: (p: { n: number; of: number }) => `${p.n}/${p.of} served`,
+      'Each percentage is the worst city’s alone; the others may keep working. A city that gets under half of its writes, or of its reads, counts as down, and is judged by those alone.',
+    down: (p: { n: number }) => (p.n === 1 ? '1 city down' : `${p.n} down`),
+    allDown: 'all down',
     whyLost: (p: { n: number }) =>
       `Counts are totals of ${plural(p.n, 'run')}, and do not affect a cell’s colour. Writes can be lost even with no failure: two clients read the same value, both writes are confirmed, and last write wins keeps only one.`,
     lostMark: 'confirmed writes lost',
     lost: (p: P<'lost'>) => `${p.lost} lost`,
     key: (p: { hasStale: boolean }) =>
-      `Each cell: availability in the worst city · p99 of a write, or cities served · confirmed writes lost in all its runs${p.hasStale ? ' · stale reads' : ''}.`,
+      `Each cell: availability in the worst city · p99 of a write, or cities down · confirmed writes lost in all its runs${p.hasStale ? ' · stale reads' : ''}.`,
     leader: (p: P<'name'>) =>
       `Raft starts with its leader in ${p.name}: no site with clients makes the mean write shorter.`,
     replicaPairs: 'Only pairs of sites with replicas are run apart, and they share those hours.',
@@ -155,7 +157,7 @@ export const en = {
   },
   siteLoss: {
     title: 'If a site is lost for good',
-    key: 'The site is cut off, and destroyed 3 s later; an RPO that is not 0 grows with that gap. RPO: the age of the oldest confirmed write destroyed. RTO: the time until all other sites confirm writes again, including the wait for their next one. Both are the worst run’s. Lost writes include conflicts.',
+    key: 'The site is cut off, and destroyed 3 s later; an RPO that is not 0 grows with that gap. RPO: the age of the oldest confirmed write destroyed. RTO: the time until all other sites confirm writes within the deadline again, including the wait for their next one. Both are the worst run’s. Lost writes include conflicts.',
     rpo: 'recovery point',
     rto: 'recovery time',
     never: 'never',
@@ -165,6 +167,9 @@ export const en = {
     others: (p: P<'levels'>) => `${p.levels} would lose none.`,
     stops: (p: P<'names'>) =>
       `Without ${p.names}, writes stop or miss the deadline elsewhere too, until an operator steps in.`,
+    witnessKeeps: 'With a witness (see “One more site”), no confirmed write would be lost.',
+    noFailover: (p: P<'names'>) =>
+      `RTO leaves out clients in ${p.names} when the site that they ask is lost: they do not fail over.`,
     continues: 'Writes go on elsewhere (RTO 0).',
     resumes: (p: P<'rto'>) => `Writes resume elsewhere within ${p.rto} (RTO).`,
   },
@@ -181,6 +186,8 @@ export const en = {
     unclear: 'These runs cannot tell whether it pays for itself.',
     effect: (p: P<'level' | 'hours' | 'hoursNow' | 'p99' | 'p99Now'>) =>
       `Under ${p.level}, the worst city would go unanswered for ${p.hours}, against ${p.hoursNow} today; a write’s p99 would be ${p.p99}, against ${p.p99Now}.`,
+    unpriced: 'That leaves out the confirmed writes that it saves from a lost site.',
+    unused: (p: P<'level'>) => `${p.level} waits for no other site, so a witness cannot help it.`,
     noLongerFits: 'The level would no longer fit your deadline or traffic.',
     ifLost: 'If a site is then lost:',
     assumed: (p: P<'trips'> & { n: number }) =>
@@ -229,7 +236,7 @@ export const en = {
     weighted: (p: P<'percent'>) =>
       `Each failure counts by its hours, and most hours have none. Conflicts, whether they lose a write or miss a deadline, count for the ${p.percent}% of traffic on busy keys; the hours of step 2 count them in full. Stale reads and writes destroyed with a site have no price here. Amounts have two significant figures.`,
     notAStep: 'The three steps do not go by cost.',
-    struck: 'It was struck out in step 1.',
+    struck: (p: P<'level'>) => `${p.level} was struck out in step 1.`,
     assumed: 'assumed',
     rbi: 'RBI, Harmonisation of Turn Around Time, 20 Sep 2019',
     prices: {
@@ -356,8 +363,8 @@ export const en = {
       `${p.a}–${p.b} needs at least ${p.ms} ms at the speed of light in glass. One way, perhaps?`,
     'slow-within': (p: P<'a' | 'b' | 'within' | 'ms'>) =>
       `The round trip within ${p.a}, ${p.within} ms, is longer than the one to ${p.b}, so at most ${p.ms} ms is used. Are the cells in the right columns, and in ms?`,
-    'even-split': (p: P<'a' | 'total'>) =>
-      `${p.a} has exactly half of the ${p.total} replicas, so neither side has a majority when it is cut off. One replica in another data centre, with 0 requests, breaks the tie.`,
+    'even-split': (p: P<'a' | 'total'> & { b?: string }) =>
+      `${p.b ? `Each of ${p.a} and ${p.b}` : p.a} has exactly half of the ${p.total} replicas, so neither side has a majority when ${p.b ? 'either' : 'it'} is cut off. One replica in another data centre, with 0 requests, breaks the tie.`,
     residency: (p: P<'names'>) =>
       `Data residency: payment data must be stored only in India (RBI, Storage of Payment System Data, 6 April 2018), and every replica stores it, a witness too. Not known to be in India: ${p.names}. See “Keep replicas in India” (--keep-in-india).`,
     'replicas-in-india': (p: P<'names'>) =>

@@ -109,7 +109,7 @@ export const hiLatn: DecideMessages = {
     available: '2. Sabse bure shehar mein, saal ke sabse kam ghante bina jawab',
     quick: '3. Fark 20% ya noise tak ho toh write ka kam p99',
     hours: (p) =>
-      `Har saal ke maane hue ghante, jo shehron ya jodiyon mein barabar bante hain – ${p.hours}. Bracket mein noise hai: aur runs se number kahan tak ja sakta hai.`,
+      `Har saal ke maane hue ghante – ${p.hours}. Yeh shehron ya jodiyon mein barabar bante hain, par toofan sab par aata hai, aur slow replica leader hota hai, warna sabse busy shehar ka koi replica. Bracket mein noise hai: aur runs se number kahan tak ja sakta hai.`,
     calm: (p) =>
       `Bina failure ke bhi ${p.level} mein ${p.name} ki ${p.of} mein se ${p.missed} requests ko jawab nahi mila; itni busy keys par yeh saal ke ${p.hours} bante hain.`,
     guaranteed: (p) => `Guarantee hai; ${count(p.n)} baar chalaya, kabhi nahi tooti`,
@@ -118,6 +118,7 @@ export const hiLatn: DecideMessages = {
       `${count(p.n)} baar chalaya, conflict nahi hua, par guarantee nahi hai`,
     'too-slow': (p) =>
       `Bina failure ke bhi deadline nikal jaati hai: ${p.name} mein ${p.writes} writes aur ${p.reads} reads time par hote hain`,
+    norGuaranteed: 'guarantee bhi nahi',
     byCity: (p) => `${p.level} mein har shehar ka jod: ${p.cities}.`,
     ceilings: (p) =>
       `Sabse busy machine ke messages gin kar, har second requests ki capacity: ${p.ceilings} (maana hua: akeli machine ${p.busy}% busy reh kar ${p.rate} sambhalti hai).`,
@@ -132,16 +133,17 @@ export const hiLatn: DecideMessages = {
     title: 'Har level, har failure mein',
     lead: 'Shehron ka haal aur run dekhne ke liye cell dabaiye.',
     availability: 'sabse bure shehar ki availability',
-    p99: 'write ka p99, ya chalu shehar',
+    p99: 'write ka p99, ya band shehar',
     worstCity:
-      'Har percentage sirf sabse bure shehar ka hai; baaki shehar chalte reh sakte hain. Jis shehar ke aadhe writes, ya aadhe reads, bhi na hon, woh chalu nahi gina jaata, aur uska percentage unhi ka hai.',
-    served: (p) => `${p.n}/${p.of} chalu`,
+      'Har percentage sirf sabse bure shehar ka hai; baaki shehar chalte reh sakte hain. Jis shehar ke aadhe writes, ya aadhe reads, bhi na hon, woh band gina jaata hai, aur uska percentage unhi ka hai.',
+    down: (p) => `${p.n} city band`,
+    allDown: 'sab band',
     whyLost: (p) =>
       `Khoye writes ${count(p.n)} run ka jod hain, aur cell ka rang inse nahi badalta. Yeh bina failure ke bhi kho sakte hain: do clients ek hi value padhte hain, dono ke writes confirm hote hain, aur last write wins sirf ek ko rakhta hai.`,
     lostMark: 'khoye hue confirmed writes',
     lost: (p) => `${p.lost} khoye`,
     key: (p) =>
-      `Har cell mein: sabse bure shehar ki availability · write ka p99, ya chalu shehar · kul khoye hue confirmed writes${p.hasStale ? ' · stale reads' : ''}.`,
+      `Har cell mein: sabse bure shehar ki availability · write ka p99, ya band shehar · kul khoye hue confirmed writes${p.hasStale ? ' · stale reads' : ''}.`,
     leader: (p) =>
       `Raft ka pehla leader ${p.name} mein hai: clients wali kisi aur site se average write isse tez nahi hota.`,
     replicaPairs:
@@ -153,7 +155,7 @@ export const hiLatn: DecideMessages = {
   },
   siteLoss: {
     title: 'Agar ek site hamesha ke liye tabaah ho jaye',
-    key: 'Site pehle cut off hoti hai aur 3 s baad tabaah; cut lamba ho toh 0 se upar ka RPO bhi badhega. RPO: mita hua sabse purana confirmed write kitna purana tha. RTO: baaki sab sites kitni der mein phir writes confirm karti hain, agle write ke intezaar samet. Dono sabse bure run ke hain. Khoye writes mein conflicts bhi shaamil hain.',
+    key: 'Site pehle cut off hoti hai aur 3 s baad tabaah; cut lamba ho toh 0 se upar ka RPO bhi badhega. RPO: mita hua sabse purana confirmed write kitna purana tha. RTO: baaki sab sites kitni der mein phir deadline ke andar writes confirm karti hain, agle write ke intezaar samet. Dono sabse bure run ke hain. Khoye writes mein conflicts bhi shaamil hain.',
     rpo: 'kitni der ka data gaya',
     rto: 'recovery ka time',
     never: 'kabhi nahi',
@@ -163,6 +165,9 @@ export const hiLatn: DecideMessages = {
     others: (p) => `${p.levels} mein koi write nahi khota.`,
     stops: (p) =>
       `${p.names} ke bina doosri jagah bhi writes rukte hain ya deadline chookte hain, jab tak operator kuch na kare.`,
+    witnessKeeps: 'Witness ho toh koi confirmed write nahi khoyega (“Ek aur site” dekhiye).',
+    noFailover: (p) =>
+      `${p.names} ke clients jis site se jude hain wahi tabaah ho, toh RTO unko nahi ginta: woh failover nahi karte.`,
     continues: 'Baaki jagah writes chalte rehte hain (RTO 0).',
     resumes: (p) => `Baaki jagah writes ${p.rto} ke andar phir chalu hote hain (RTO).`,
   },
@@ -179,6 +184,10 @@ export const hiLatn: DecideMessages = {
     unclear: 'In runs se tay nahi hota ki iska kharch niklega ya nahi.',
     effect: (p) =>
       `${p.level} mein sabse bure shehar ko ${p.hours} jawab nahi milega, jo abhi ${p.hoursNow} hai; write ka p99 ${p.p99} hoga, jo abhi ${p.p99Now} hai.`,
+    unpriced:
+      'Site tabaah hone par yeh jo confirmed writes bachata hai, woh is hisaab mein nahi hain.',
+    unused: (p) =>
+      `${p.level} kisi doosri site ka intezaar nahi karta, isliye witness se koi fayda nahi.`,
     noLongerFits: 'Tab yeh level aapki deadline ya traffic ke liye fit nahi rahega.',
     ifLost: 'Tab agar ek site tabaah ho:',
     assumed: (p) =>
@@ -227,7 +236,7 @@ export const hiLatn: DecideMessages = {
     weighted: (p) =>
       `Har failure apne ghanton se gina jaata hai, aur zyadatar ghante bina failure ke hain. Conflict se write khoye ya deadline nikle, dono sirf busy keys wale ${p.percent}% traffic par gine gaye hain; step 2 ke ghanton mein yeh poore gine jaate hain. Stale reads aur site ke saath mite writes ki keemat shaamil nahi hai. Rakam do significant figures tak hai.`,
     notAStep: 'Teenon steps mein kharch nahi dekha jaata.',
-    struck: 'Yeh level step 1 mein bahar ho chuka hai.',
+    struck: (p) => `${p.level} step 1 mein bahar ho chuka hai.`,
     assumed: 'maana hua',
     rbi: 'RBI, Harmonisation of Turn Around Time, 20 Sep 2019',
     prices: {
@@ -355,7 +364,7 @@ export const hiLatn: DecideMessages = {
     'slow-within': (p) =>
       `${p.a} ke andar ka round trip (${p.within} ms) ${p.b} tak ke round trip se lamba hai, isliye zyada se zyada ${p.ms} ms liya gaya hai. Kya cells sahi columns mein aur ms mein hain?`,
     'even-split': (p) =>
-      `${p.total} mein se theek aadhe replicas ${p.a} mein hain, isliye uske katne par kisi bhi taraf majority nahi bachti. Kisi aur data centre mein 0 requests wala ek replica rakhne se yeh barabari toot jaati hai.`,
+      `${p.total} mein se theek aadhe replicas ${p.a} mein hain${p.b ? ` aur aadhe ${p.b} mein` : ''}, isliye ${p.b ? 'ek ke bhi' : 'uske'} katne par kisi bhi taraf majority nahi bachti. Kisi aur data centre mein 0 requests wala ek replica rakhne se yeh barabari toot jaati hai.`,
     residency: (p) =>
       `Data residency: payment data sirf India mein store hona chahiye (RBI, Storage of Payment System Data, 6 April 2018), aur har replica yeh data store karta hai, witness bhi. Inka India mein hona pata nahi: ${p.names}. “Replicas India mein hi rakhiye” (--keep-in-india) dekhiye.`,
     'replicas-in-india': (p) =>

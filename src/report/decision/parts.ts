@@ -1,6 +1,6 @@
 /** The tables of the consistency-level comparison, shared by the Decide panel and its printed report. */
-import { ceilingOf, totalOf, yearCostsOf } from '../../engine/internal.ts';
-import type { DecisionInput, GridPlan, LoadPoint } from '../../engine/internal.ts';
+import { DEFAULT_PRICES, ceilingOf, totalOf, yearCostsOf } from '../../engine/internal.ts';
+import type { DecisionInput, GridPlan, LoadPoint, Prices } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count } from '../../i18n/format.ts';
 import { el, table } from '../report.ts';
@@ -48,7 +48,9 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
           more: breakEven.more === (ranking === 'dearer'),
           hours: text.hours({ hours: [...new Set(breakEven.range.map(rough))].join('–') }),
         }),
-      standings[i]!.struck ? rupees.struck : ranking === 'cheaper' && rupees.notAStep,
+      standings[i]!.struck
+        ? rupees.struck({ level: name })
+        : ranking === 'cheaper' && rupees.notAStep,
     ]
       .filter(Boolean)
       .join(' ');
@@ -114,3 +116,10 @@ export function loadLines(
 
 export const priceSource = ({ rupees: says }: DecideMessages, name: string, isUsual: boolean) =>
   name === 'latePenalty' && isUsual ? says.rbi : says.assumed;
+
+export const priceLines = (text: DecideMessages, { prices }: DecisionInput) =>
+  (Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => ({
+    label: text.rupees.prices[name],
+    value: prices[name] < 1000 ? String(prices[name]) : count(prices[name]),
+    source: priceSource(text, name, prices[name] === DEFAULT_PRICES[name]),
+  }));

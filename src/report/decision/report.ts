@@ -1,11 +1,10 @@
-import { DEFAULT_PRICES, serviceMicrosOf } from '../../engine/internal.ts';
-import type { GridPlan, Language, Prices } from '../../engine/internal.ts';
+import { serviceMicrosOf } from '../../engine/internal.ts';
+import type { GridPlan, Language } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
-import { count } from '../../i18n/format.ts';
 import { exactTime } from '../../i18n/problems.ts';
 import { bullets, el, section, table } from '../report.ts';
 import type { Report } from '../report.ts';
-import { loadLines, priceSource, rupeeLines, stepsTable, trafficText } from './parts.ts';
+import { loadLines, priceLines, rupeeLines, stepsTable, trafficText } from './parts.ts';
 import type { LoadPoints } from './parts.ts';
 import {
   basisOf,
@@ -50,14 +49,10 @@ function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid, isSiteLo
 }
 
 function priceTables(text: DecideMessages, { decision }: GridPlan) {
-  const prices = (Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => {
-    const value = decision.prices[name];
-    const source = priceSource(text, name, value === DEFAULT_PRICES[name]);
-    return [
-      [text.rupees.prices[name], el('small', ` (${source})`)],
-      value < 1000 ? String(value) : count(value),
-    ];
-  });
+  const prices = priceLines(text, decision).map(({ label, value, source }) => [
+    [label, el('small', ` (${source})`)],
+    value,
+  ]);
   return [prices.slice(0, 5), prices.slice(5)].map((some) =>
     el('div', table([text.report.prices, ''], some)),
   );

@@ -28,8 +28,22 @@ export function siteLossText(
       : text.siteLoss.keeps;
   if (fatal.length > 0) return `${data} ${text.siteLoss.stops({ names: names(fatal) })}`;
   const rto = longest('rtoMs');
-  return `${data} ${rto === 0 ? text.siteLoss.continues : text.siteLoss.resumes({ rto: recoveryTime(text, rto) })}`;
+  const remote = plan.decision.sites.flatMap(({ replicas }, i) => (replicas === 0 ? i : []));
+  return [
+    data,
+    rto === 0 ? text.siteLoss.continues : text.siteLoss.resumes({ rto: recoveryTime(text, rto) }),
+    remote.length > 0 && text.siteLoss.noFailover({ names: names(remote) }),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
+
+/** True if the recommended level can lose confirmed writes with a site today, and cannot with the witness. */
+export const witnessPreventsLoss = ({
+  recommendation: { chosen },
+  extraSite,
+}: MeasuredGrid): boolean =>
+  Boolean(chosen?.soleHolders.length) && extraSite?.standing.soleHolders.length === 0;
 
 /** A warning for each level that is recommended, or ruled out, with writes that one data centre alone confirms. */
 export const siteLossWarnings = ({ plan, recommendation }: MeasuredGrid): WordedNote[] =>
@@ -43,10 +57,8 @@ export const siteLossWarnings = ({ plan, recommendation }: MeasuredGrid): Worded
       parameters: { level, names: soleHolders.map((i) => plan.decision.sites[i]!.id).join(', ') },
     }));
 
-export function extraSiteText(
-  text: DecideMessages,
-  { plan: today, extraSite, recommendation }: MeasuredGrid,
-) {
+export function extraSiteText(text: DecideMessages, outcome: MeasuredGrid) {
+  const { plan: today, extraSite, recommendation } = outcome;
   const { chosen } = recommendation;
   if (!extraSite || !chosen) return null;
   const { plan, row, standing, cost, saving } = extraSite;
@@ -60,6 +72,9 @@ export function extraSiteText(
   const range = text.range({ from: roughRupees(saving.low), to: roughRupees(saving.high) });
   const site = { replicas: witness.replicas, cost: rupees(cost) };
   const loss = { low: Math.abs(saving.high), value: -saving.value, high: -saving.low };
+  const level = decisionLevelName(text, chosen.level);
+  const payback =
+    saving.low > cost ? extra.pays : saving.high < cost ? extra.doesNotPay : extra.unclear;
   const [result = '', note = ''] = [
     [
       saving.high <= 0 && Math.round(saving.value) < 0
@@ -71,9 +86,10 @@ export function extraSiteText(
                 ? extra.noSaving({ range })
                 : rupeeEstimate(text, saving),
           }),
-      saving.low > cost ? extra.pays : saving.high < cost ? extra.doesNotPay : extra.unclear,
+      chosen.level.startsWith('LOCAL_') ? extra.unused({ level }) : payback,
+      witnessPreventsLoss(outcome) && extra.unpriced,
       extra.effect({
-        level: decisionLevelName(text, chosen.level),
+        level,
         hours: hoursEstimate(text, standing.downHours),
         hoursNow: hoursEstimate(text, chosen.downHours),
         p99: writeP99Text(text, plan, standing.writeP99),

@@ -122,10 +122,11 @@ export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSumm
       '',
     ] as const;
   const shares = cell.sites.flatMap(({ uptime }) => uptime ?? []);
-  const served = { n: shares.filter((share) => share >= SERVED).length, of: shares.length };
+  const n = shares.filter((share) => share < SERVED).length;
+  const down = n === shares.length ? text.grid.allDown : text.grid.down({ n });
   return [
     flooredPercent(cell.availability),
-    served.n < served.of ? text.grid.served(served) : writeP99Text(text, plan, cell.writeP99),
+    n > 0 ? down : writeP99Text(text, plan, cell.writeP99),
     lost,
     plan.decision.data === 'merges' && staleReads > 0
       ? text.grid.stale({ stale: count(staleReads) })

@@ -4,7 +4,7 @@ import type { CellSummary, Standing } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count } from '../../i18n/format.ts';
 import { hoursEstimate, rough, roughHours } from './rounding.ts';
-import { siteLossText } from './site-loss.ts';
+import { siteLossText, witnessPreventsLoss } from './site-loss.ts';
 import {
   columnName,
   decisionLevelName,
@@ -52,6 +52,9 @@ function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: Standing
   };
   if (!struck)
     return soleHolders.length > 0 ? text.steps.unlessLost(found) : text.steps.guaranteed(found);
+  // A level that answers too little to have conflicts earns no credit for having none.
+  if (struck === 'not-guaranteed' && standing.shortfall === 'too-slow')
+    return `${shortfallText(text, outcome, standing)}; ${text.steps.norGuaranteed}`;
   if (struck === 'breaks' || struck === 'not-guaranteed' || struck === 'site-loss')
     return text.steps[struck](found);
   return shortfallText(text, outcome, standing);
@@ -148,6 +151,9 @@ export function recommendationText(text: DecideMessages, outcome: MeasuredGrid):
   );
   const siteLoss = sentences(
     siteLossText(text, plan, chosen, row),
+    witnessPreventsLoss(outcome) &&
+      !outcome.extraSite?.standing.shortfall &&
+      text.siteLoss.witnessKeeps,
     chosen.soleHolders.length > 0 &&
       durable.length > 0 &&
       text.siteLoss.others({

@@ -11,7 +11,12 @@ import { en } from '../../../src/i18n/decide/en.ts';
 import { decisionData } from '../../../src/report/decision/data.ts';
 import { rupeeLines, trafficText } from '../../../src/report/decision/parts.ts';
 import { extraSiteText } from '../../../src/report/decision/site-loss.ts';
-import { decisionNoteText, gridKey, gridNotes } from '../../../src/report/decision/text.ts';
+import {
+  cellFigures,
+  decisionNoteText,
+  gridKey,
+  gridNotes,
+} from '../../../src/report/decision/text.ts';
 import type { MeasuredGrid } from '../../../src/report/decision/text.ts';
 import { recommendationText, stepRows } from '../../../src/report/decision/verdict.ts';
 import { createDraft } from '../../../src/store/jobs/decision-draft.ts';
@@ -183,6 +188,22 @@ describe('a witness', () => {
     expect(result).not.toContain('-₹');
   });
 
+  test.each([
+    ['RAFT', true],
+    ['LOCAL_QUORUM', false],
+  ] as const)('is named as the cure for lost writes only where it is one: %s', (level, helps) => {
+    const today = measured(
+      plan({ A: [2, 4], B: [1, 3] }, 16, { data: 'merges', levels: [level] }),
+      ['lost'],
+    );
+    const larger = measured(planExtraSite(today.plan.decision, level)!, ['lost']);
+    const grid = { ...today, extraSite: extraSiteOf(today, larger.plan, larger.cells[0]!) };
+    const { result } = extraSiteText(en, grid)!;
+    expect(verdictOf(grid).includes(en.siteLoss.witnessKeeps)).toBe(helps);
+    expect(result.includes(en.extra.unpriced)).toBe(helps);
+    expect(result.includes('cannot help')).toBe(!helps);
+  });
+
   test('is placed among the replicas, however far away other clients are', () => {
     const roundTripsMs = [
       [0, 14, 120],
@@ -206,6 +227,35 @@ test('a slow replica that is alone at its site adds 50 ms each way, to its clien
 });
 
 describe('the report', () => {
+  test('counts the cities that are down beside the worst city’s percentage', () => {
+    const grid = measured(plan(THREE, 10, { levels: ['QUORUM', 'ALL'] }), ['off']);
+    expect(grid.cells.map((row) => cellFigures(en, grid.plan, row[1]!).slice(0, 2))).toEqual([
+      ['0%', '1 city down'],
+      ['0%', 'all down'],
+    ]);
+  });
+
+  test('does not credit a level that answers nothing with having no conflict', () => {
+    const grid = measured(plan(THREE, 90, { levels: ['ALL'], deadline: '50 ms' }));
+    expect(stepRows(en, grid)[0]![1]).toMatch(/Misses the deadline.*no guarantee either/);
+  });
+
+  test('names both sites of an even split', () => {
+    const [note] = resolved(fileOf({ A: [2, 4], B: [2, 4] }, 10)).warnings;
+    expect(decisionNoteText(en, note!)).toContain('Each of A and B has exactly half');
+  });
+
+  test('names the clients that RTO leaves out', () => {
+    const verdict = (keepInIndia: boolean) =>
+      verdictOf(
+        measured(plan(ONE_ABROAD, 20, { keepInIndia, data: 'merges', levels: ['LOCAL_ONE'] }), [
+          'lost',
+        ]),
+      );
+    expect(verdict(true)).toContain('RTO leaves out clients in Frankfurt');
+    expect(verdict(false)).not.toContain('RTO leaves out');
+  });
+
   test('names stale reads in the key only where cells count them', () => {
     expect(gridKey(en, plan(THREE, 10, { data: 'merges' }))).toContain('stale reads');
     expect(gridKey(en, plan(THREE, 10))).not.toContain('stale');
@@ -249,7 +299,7 @@ describe('costs', () => {
     const { rows, notes } = rupeeLines(en, grid);
     expect(rows[0]![1]).toBe('₹43,000');
     expect(rows[1]![4]!.replaceAll(',', '')).toMatch(/^₹\d\d0* \(₹\d\d0* to ₹\d\d0*\)$/);
-    expect(notes[0]).toContain('cannot be ranked');
+    expect(notes[0]).toMatch(/cannot be ranked.*LOCAL_ONE was struck out/);
   });
 });
 
@@ -287,6 +337,23 @@ describe('data residency', () => {
     expect(grid.recommendation.chosen!.cityHours).toEqual([0, null, 2]);
     expect(() => plan(THREE, 20, { keepInIndia: true })).toThrow('too-few-in-india');
   });
+
+  test.each([
+    [true, 400_000],
+    [false, 900_000],
+  ])(
+    'leaves Raft’s election timeout to the sites with replicas (kept in India: %s)',
+    (keepInIndia, electionTimeoutMin) => {
+      const roundTripsMs = [
+        [0, 14, 300],
+        [14, 0, 300],
+        [300, 300, 0],
+      ];
+      expect(
+        plan(ONE_ABROAD, 0, { roundTripsMs, keepInIndia }).rows[0]!.run.scenario,
+      ).toMatchObject({ services: { main: { raft: { electionTimeoutMin } } } });
+    },
+  );
 
   test('goes by a site’s name unless the file says otherwise', () => {
     const site = { replicas: 1, rate: 1 };
