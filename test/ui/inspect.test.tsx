@@ -1,5 +1,6 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { linesOf } from '../../src/features/inspect/requests/lanes.ts';
 import { exactMoment } from '../../src/i18n/format.ts';
 import { findInspect, inspect, listedRequests } from './inspect.ts';
 import { renderFreePlay } from './render-app.tsx';
@@ -73,6 +74,9 @@ test('each count lists as many requests as the dashboard has, also after a seek 
   await house.eventually(() => expect(total()).toBeLessThan(all));
   expect(total()).toBe(house.state().slice.outcomes.requests);
   expect(document.querySelectorAll('.request-lane .request-bar')).toHaveLength(total());
+  expect(within(get.dialog('Inspect')).getByRole('figure')).toHaveTextContent(
+    /cut, 2 s.*now, 10 s/,
+  );
   fireEvent.click(get.radio(/^CP/, get.dialog('Inspect')));
   await house.eventually(() => expect(grid()).toHaveTextContent('Refused'));
   expect(total()).toBe(house.state().slice.outcomes.requests);
@@ -105,4 +109,9 @@ test('a figure selects the user’s own request, and a lane’s name lists only 
   expect(get.region('Selected request')).toHaveTextContent('Asha: pay ₹100');
   click(/^Asha/, within(get.dialog('Inspect')).getByRole('figure'));
   expect(await listedRequests(house)).toEqual([expect.stringContaining('Ashapay ₹100')]);
+});
+
+test('bars that would overlap take different lines, and a write keeps the middle one', () => {
+  const bars = [0, 1, 2, 9].map((left) => ({ left, right: left + 3, isWrite: left === 1 }));
+  expect(linesOf(bars)).toEqual([1, 0, -1, 0]);
 });

@@ -127,6 +127,7 @@ describe('the replica inspector', () => {
     const panel = await inspect(house, 'Replicas');
     click('Nariman Point', panel);
     house.settle();
+    expect(within(panel).getAllByRole('table')[0]).toHaveAccessibleName('Log entries');
     const logs = get.table('All logs, side by side', panel);
     const last = (place: string): string =>
       within(within(logs).getByRole('rowheader', { name: place }).closest('tr')!)

@@ -115,8 +115,13 @@ test('a number opens its requests, each with what was wrong and what was expecte
   click(/^\d anomalies/);
   const rows = await listedRequests(house);
   expect(rows).toHaveLength(house.state().slice.outcomes.anomalies);
-  expect(rows[1]).toMatch(/Ravicheck₹600Stale read Expected to see ₹200, which Asha wrote at 3.00/);
-  expect(rows[0]).toMatch(/Ashapay ₹400.*Lost write .* Ravi’s write at 4.00.s replaced it/);
+  expect(rows[1]).toMatch(/Ravicheck₹600Stale read Missed Asha’s write in Nariman Pt$/);
+  expect(rows[0]).toMatch(/Ashapay ₹400.*Lost write Ravi’s write replaced it$/);
+  const details = screen.getByRole('region', { name: 'Selected request' });
+  act(() => screen.getByRole('row', { name: /Stale read/ }).click());
+  expect(details).toHaveTextContent('at 3.00 s, which made the value there ₹200');
+  act(() => screen.getAllByRole('row')[1]!.click());
+  expect(details).toHaveTextContent('Ravi’s write at 4.00 s replaced it');
 });
 
 test('a lesson’s own window counts the payment made just before the cut, and ends with the lesson', async () => {

@@ -92,16 +92,20 @@ export const batteryRunsOf = (
     return incident ? [{ ...one, incident, verdict: verdictOf(one, incident) }] : [];
   });
 
+export function worstVerdictsOf(runs: readonly BatteryRun[], targets: Targets) {
+  const worst = VERDICTS.find((verdict) => runs.some((one) => one.verdict === verdict));
+  const availability = AVAILABILITY_VERDICTS.find((verdict) =>
+    runs.some((one) => availabilityVerdictOf(one, targets) === verdict),
+  );
+  return { verdict: worst ?? 'untested', availability: availability ?? 'untested' };
+}
+
 export const testsOf = (all: readonly BatteryRun[], targets: Targets) =>
   BATTERY_TESTS.map((name) => {
     const runs = all.filter(
       ({ test }) => (test === 'one-way' ? 'partial-partition' : test) === name,
     );
-    const worst = VERDICTS.find((verdict) => runs.some((one) => one.verdict === verdict));
-    const availability = AVAILABILITY_VERDICTS.find((verdict) =>
-      runs.some((one) => availabilityVerdictOf(one, targets) === verdict),
-    );
-    return { name, verdict: worst ?? 'untested', availability: availability ?? 'untested', runs };
+    return { name, ...worstVerdictsOf(runs, targets), runs };
   });
 
 export const ASKED_OF_RUNS = [

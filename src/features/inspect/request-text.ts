@@ -2,11 +2,44 @@ import type { OperationRecord, Scenario } from '../../engine/index.ts';
 import type { JudgedRequest } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { exactMoment } from '../../i18n/format.ts';
-import { personName } from '../../i18n/names.ts';
+import { personName, shortPlaceName } from '../../i18n/names.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { askedHost } from '../../ui/text/client-location.ts';
 import { whyText } from '../../ui/panels/operations/operations.tsx';
 import { ticketText } from '../../ui/text/phone-text.ts';
+
+function describeWrite(words: Messages, scenario: Scenario, write: OperationRecord) {
+  const host = askedHost(scenario, write);
+  return {
+    who: personName(words, scenario.clients[write.client]?.id ?? ''),
+    place: shortPlaceName(words, scenario.hosts.find(({ id }) => id === host)?.site ?? host),
+    at: exactMoment(write.invokedAt),
+  };
+}
+
+/** A request's answer and finding, short enough for one row. */
+export function briefText(
+  words: Messages,
+  { requests: text }: ProofMessages,
+  scenario: Scenario,
+  request: JudgedRequest,
+): { answer: string; finding: string } {
+  const { outcome, record, missed, replacedBy, violation, isDown } = request;
+  if (record?.outcome && (outcome === 'refused' || outcome === 'timedOut')) {
+    const { head, tail } = ticketText(words, record, askedHost(scenario, record));
+    return { answer: head, finding: isDown ? text.down : tail };
+  }
+  const finding = (): string => {
+    if (outcome === 'notSent') return isDown ? text.down : text.brief.notSent;
+    if (outcome === 'waiting') return record ? '' : text.queued;
+    if (outcome !== 'staleRead' && outcome !== 'otherAnomaly')
+      return replacedBy ? text.brief.replaced(describeWrite(words, scenario, replacedBy)) : '';
+    if (violation?.kind === 'thin-air') return text.brief.neverWritten;
+    const describe = outcome === 'staleRead' ? text.brief.missed : text.brief.conflicts;
+    return missed ? describe(describeWrite(words, scenario, missed)) : '';
+  };
+  return { answer: answerText(words, scenario, request), finding: finding() };
+}
 
 /** What was wrong with a request, and what was expected. Empty if nothing was. */
 export function requestFinding(
@@ -17,10 +50,7 @@ export function requestFinding(
 ): string {
   const { requests: text } = says;
   const { outcome, record, missed, lost, replacedBy, violation, isDown } = request;
-  const about = ({ client, invokedAt }: OperationRecord) => ({
-    who: personName(words, scenario.clients[client]?.id ?? ''),
-    at: exactMoment(invokedAt),
-  });
+  const about = (write: OperationRecord) => describeWrite(words, scenario, write);
   const valueOf = (write: OperationRecord, sees: number) => ({
     ...about(write),
     value: words.outcome.sees({ sees }),

@@ -7,6 +7,7 @@ import { loadProblems } from '../../i18n/catalogues.ts';
 import { problemText } from '../../i18n/problems.ts';
 import { useActions, useShell } from '../../ui/base/context.ts';
 import { useLazy } from '../../ui/base/lazy.ts';
+import { CoreTerms } from './core-terms.tsx';
 import { LearnPage } from './learn-page.tsx';
 import { lessonTextOf, titleOf } from '../../ui/text/lesson-text.ts';
 import { Button, QuietButton } from '../../ui/base/buttons.tsx';
@@ -55,6 +56,7 @@ export function LessonsPage() {
   const next = unfinished(BEGINNER_PATH)[0] ?? NUMBERED[0]!;
   return (
     <LearnPage title={menu.title}>
+      <CoreTerms label={menu.coreTerms} />
       <PageSection title={menu.basics} hint={tally(BEGINNER_PATH) ?? menu.startMeans}>
         <div className="panel-buttons lessons-start">
           <Button onClick={() => player.start({ lesson: next, step: 0 })}>{menu.start}</Button>

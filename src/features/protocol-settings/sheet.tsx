@@ -13,7 +13,7 @@ import { SwitchMode } from './switch-mode.tsx';
 import { SystemSettings } from './system-settings.tsx';
 import { Timeouts } from './timeouts.tsx';
 import { TunableWords } from './words.ts';
-import { HeadlineFigures } from '../../ui/page/dashboard/headline-figures.tsx';
+import { WithPinnedFigures } from '../../ui/page/dashboard/pinned-figures.tsx';
 import './sheet.css';
 
 /** The keys are released panel ids. */
@@ -35,8 +35,6 @@ export function ProtocolSettings() {
   const panel = useApp((state) => state.panel);
   const scenario = useApp((state) => state.scenario);
   const isOpening = useApp((state) => state.openingStep !== null);
-  const hasFigures =
-    useApp((state) => state.comparedRuns.length === 0 && state.lesson === null) && !isOpening;
   if (!text) return null;
   const hasSliders = system !== undefined && slidersOf(system.record, scenario).length > 0;
   // The opening is scripted, so there is nothing to set in it.
@@ -56,14 +54,11 @@ export function ProtocolSettings() {
           selected={tabs.indexOf(selected)}
           onSelect={(index) => app.actions.openPanel(tabs[index]!)}
         />
-        <div id={id} role="tabpanel" aria-label={text.tabs[selected]}>
-          <View />
-        </div>
-        {hasFigures && (
-          <div className="settings-figures">
-            <HeadlineFigures />
+        <WithPinnedFigures>
+          <div id={id} role="tabpanel" aria-label={text.tabs[selected]}>
+            <View />
           </div>
-        )}
+        </WithPinnedFigures>
       </Panel>
     </TunableWords>
   );

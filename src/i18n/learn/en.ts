@@ -162,6 +162,7 @@ export const en = {
   },
   menu: {
     title: 'Learn',
+    coreTerms: 'Core terms',
     basics: 'The basics',
     further: 'Go further',
     opening: 'Introduction',

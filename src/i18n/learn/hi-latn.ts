@@ -153,6 +153,7 @@ export const hiLatn: LessonUiMessages = {
   },
   menu: {
     title: 'Seekhiye',
+    coreTerms: 'Zaroori terms',
     basics: 'Basics',
     further: 'Aur aage',
     opening: 'Intro',

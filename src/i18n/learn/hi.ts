@@ -132,6 +132,7 @@ export const hi: LessonUiMessages = {
   },
   menu: {
     title: 'सीखिए',
+    coreTerms: 'ज़रूरी शब्द',
     basics: 'बुनियादी बातें',
     further: 'और आगे',
     opening: 'इंट्रो',

@@ -12,7 +12,8 @@ export const en = {
   stop: 'Stop',
   numberUpTo: (p: { most: number }) => `A number from 0 to ${count(p.most)}`,
   monitor: {
-    lead: 'What an operator would see. Suspicions come from the replicas; the other alerts from their state and the clients’ history. Cut a cable and watch.',
+    lead: 'What an operator would see. Suspicions come from the replicas; the other alerts from their state and the clients’ history.',
+    tryFault: 'Cut a cable and watch.',
     alerts: 'Alerts',
     quiet: 'quiet',
     raisedSince: (p: { at: string }) => `raised at ${p.at}`,
@@ -67,6 +68,8 @@ export const en = {
     title: 'Incident report',
     subtitle: (p: { system: string; setup: string; seed: number; at: string }) =>
       `${p.system} · ${p.setup} · seed ${p.seed} · the first ${p.at}`,
+    asOf: (p: { at: string }) => `As of ${p.at}.`,
+    trails: 'The report trails the live figures. Pause, and it catches up.',
     print: 'Print or save as PDF',
     overdue: (p: { n: number }) => `Still waiting past the deadline: ${plural(p.n, 'request')}.`,
     late: (p: { n: number }) => `Answered only after the deadline: ${plural(p.n, 'request')}.`,
@@ -204,6 +207,7 @@ export const en = {
     message: 'One message interfered with',
   },
   battery: {
+    overall: 'Overall, by the worst run',
     title: 'Test battery',
     lead: 'Six failures, generated for this system in place of its own, in its current mode.',
     start: 'Run the battery',

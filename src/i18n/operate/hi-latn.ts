@@ -14,7 +14,8 @@ export const hiLatn: OperateMessages = {
   stop: 'Rokiye',
   numberUpTo: (p) => `0 se ${count(p.most)} tak ka number likhiye`,
   monitor: {
-    lead: 'Operator ko yahi dikhta hai. Shak replicas khud batate hain; baaki alerts unki state aur clients ki history se bante hain. Koi cable kaatkar dekhiye.',
+    lead: 'Operator ko yahi dikhta hai. Shak replicas khud batate hain; baaki alerts unki state aur clients ki history se bante hain.',
+    tryFault: 'Koi cable kaatkar dekhiye.',
     alerts: 'Alerts',
     quiet: 'shaant',
     raisedSince: (p) => `${p.at} se baj raha hai`,
@@ -66,6 +67,9 @@ export const hiLatn: OperateMessages = {
   report: {
     title: 'Incident report',
     subtitle: (p) => `${p.system} · ${p.setup} · seed ${p.seed} · shuru ke ${p.at}`,
+    asOf: (p) => `${p.at} tak ka haal.`,
+    trails:
+      'Report live numbers se thoda peechhe chalti hai. Pause karne par barabar ho jaati hai.',
     print: 'Print kijiye ya PDF banaiye',
     overdue: (p) => `${count(p.n)} request deadline ke baad bhi intezaar mein.`,
     late: (p) => `${count(p.n)} request ka jawab deadline ke baad aaya.`,
@@ -199,6 +203,7 @@ export const hiLatn: OperateMessages = {
     message: 'Ek message se chhedchhad hui',
   },
   battery: {
+    overall: 'Kul nateeja, sabse kharab run se',
     title: 'Test battery',
     lead: 'Is system ke apne faults ki jagah chhah banaye hue failures, abhi wale mode mein.',
     start: 'Saare tests chalaiye',

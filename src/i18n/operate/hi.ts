@@ -14,7 +14,8 @@ export const hi: OperateMessages = {
   stop: 'रोकिए',
   numberUpTo: (p) => `0 से ${count(p.most)} तक की संख्या लिखिए`,
   monitor: {
-    lead: 'ऑपरेटर को यही दिखता है। शक replica खुद बताते हैं; बाकी अलर्ट उनकी state और क्लाइंट की history से बनते हैं। कोई केबल काटकर देखिए।',
+    lead: 'ऑपरेटर को यही दिखता है। शक replica खुद बताते हैं; बाकी अलर्ट उनकी state और क्लाइंट की history से बनते हैं।',
+    tryFault: 'कोई केबल काटकर देखिए।',
     alerts: 'अलर्ट',
     quiet: 'शांत',
     raisedSince: (p) => `${p.at} से बज रहा है`,
@@ -66,6 +67,8 @@ export const hi: OperateMessages = {
   report: {
     title: 'घटना की रिपोर्ट',
     subtitle: (p) => `${p.system} · ${p.setup} · seed ${p.seed} · शुरू के ${p.at}`,
+    asOf: (p) => `${p.at} तक का हाल।`,
+    trails: 'रिपोर्ट ताज़ा आँकड़ों से थोड़ा पीछे चलती है। रोकने पर बराबर हो जाती है।',
     print: 'प्रिंट कीजिए या PDF बनाइए',
     overdue: (p) => `${count(p.n)} रिक्वेस्ट डेडलाइन के बाद भी इंतज़ार में।`,
     late: (p) => `${count(p.n)} रिक्वेस्ट का जवाब डेडलाइन के बाद आया।`,
@@ -196,6 +199,7 @@ export const hi: OperateMessages = {
     message: 'एक मैसेज से छेड़छाड़ हुई',
   },
   battery: {
+    overall: 'कुल नतीजा, सबसे ख़राब रन से',
     title: 'सारे टेस्ट',
     lead: 'इस सिस्टम की अपनी गड़बड़ियों की जगह छह बनाई हुई गड़बड़ियाँ, अभी वाले mode में।',
     start: 'सारे टेस्ट चलाइए',

@@ -1,3 +1,4 @@
+import { least, sum } from 'd3';
 import type { ListedRequest } from '../../../engine/internal.ts';
 
 /** With more clients than this, those of one site share a lane, except for the ones that the user operates. */
@@ -30,4 +31,24 @@ export function lanesOf(requests: readonly ListedRequest[]): Lane[] {
   return [...lanes.values()].sort(
     (a, b) => (b.side ?? 0) - (a.side ?? 0) || a.place - b.place || a.clients[0]! - b.clients[0]!,
   );
+}
+
+interface Extent {
+  readonly left: number;
+  readonly right: number;
+  readonly isWrite: boolean;
+}
+
+/**
+ * Puts each bar of a lane on the middle line (0), or above (-1) or below it (1) where it would cover another. Writes
+ * are taller, so they choose first. If no line is free, a bar takes the one where it covers least.
+ */
+export function linesOf(bars: readonly Extent[]): number[] {
+  const lines = [0, 1, -1].map((offset) => ({ offset, placed: new Set<Extent>() }));
+  for (const bar of bars.toSorted((a, b) => Number(b.isWrite) - Number(a.isWrite))) {
+    const overlap = ({ left, right }: Extent): number =>
+      Math.max(0, Math.min(right, bar.right) - Math.max(left, bar.left));
+    least(lines, ({ placed }) => sum(placed, overlap))!.placed.add(bar);
+  }
+  return bars.map((bar) => lines.find(({ placed }) => placed.has(bar))!.offset);
 }

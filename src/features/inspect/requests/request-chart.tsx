@@ -3,19 +3,18 @@ import { memo, useMemo } from 'react';
 import type { MouseEvent } from 'react';
 import { SECOND } from '../../../engine/internal.ts';
 import type { ListedRequest, RequestFilter, RequestList } from '../../../engine/internal.ts';
-import { exactMoment, exactSeconds } from '../../../i18n/format.ts';
+import { exactMoment } from '../../../i18n/format.ts';
 import { personName, shortPlaceName } from '../../../i18n/names.ts';
-import { useApp, useShell } from '../../../ui/base/context.ts';
+import { useApp, useMessages, useShell } from '../../../ui/base/context.ts';
 import { useBreakpoint } from '../../../ui/base/use-breakpoint.ts';
 import type { ViewProps } from '../tab.ts';
-import { lanesOf } from './lanes.ts';
+import { lanesOf, linesOf } from './lanes.ts';
 import type { Lane } from './lanes.ts';
+import { RequestAxis } from './request-axis.tsx';
 import { useSideColours } from './side-colours.ts';
 
-/** The clients of a shared lane are spread over at most this many lines. */
-const MOST_LINES = 3;
-/** In percent of the width. A label beyond this would stick out. */
-const LAST_TICK = 90;
+/** In percent of the chart's width. */
+const LEAST_WIDTH = { wide: { read: 1.6, write: 2.4 }, compact: { read: 2.4, write: 4 } };
 const LEAST_SPAN = SECOND / 10;
 
 const endOf = ({ record, dueAt }: ListedRequest): number =>
@@ -33,18 +32,23 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
   const { app, words } = useShell();
   const { clients, sites } = useApp((state) => state.scenario);
   const colours = useSideColours();
-  const isCompact = useBreakpoint('compact');
   const { requests } = list;
-  const { lanes, from, to, x } = useMemo(() => {
-    const start = Math.min(...requests.map(({ dueAt }) => dueAt));
-    const end = Math.max(start + LEAST_SPAN, ...requests.map(endOf));
+  const { kind, since, until } = list.window;
+  const reachesNow = until === null && list.from + requests.length >= list.total;
+  // The clock is read when the list changes, so that the bars are not laid out again in every frame.
+  const { lanes, from, to, x, now } = useMemo(() => {
+    const time = reachesNow ? app.store.getState().slice.time : null;
+    const faultAt = kind === 'fault' && list.from === 0 ? since : Infinity;
+    const start = Math.min(faultAt, ...requests.map(({ dueAt }) => dueAt));
+    const end = Math.max(start + LEAST_SPAN, time ?? 0, ...requests.map(endOf));
     return {
       lanes: lanesOf(requests),
       from: start,
       to: end,
-      x: scaleLinear([start, end], [1, 96]),
+      now: time,
+      x: scaleLinear([start, end], [0, 96]),
     };
-  }, [requests]);
+  }, [app, requests, reachesNow, kind, since, list.from]);
   // Bars are too small for a finger, so a press takes the nearest in its lane.
   const selectNearest = ({ bars }: Lane, { currentTarget, clientX, clientY }: MouseEvent): void => {
     const nearest = least(bars.keys(), (at) => {
@@ -92,14 +96,7 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
           );
         })}
       </div>
-      <div className="request-axis" aria-hidden="true">
-        {x
-          .ticks(isCompact ? 3 : 5)
-          .filter((at) => x(at) < LAST_TICK)
-          .map((at) => (
-            <span key={at} style={{ left: `${x(at)}%` }}>{`${exactSeconds(at)}\u00a0s`}</span>
-          ))}
-      </div>
+      <RequestAxis x={x} window={list.window} now={now} />
     </figure>
   );
 }
@@ -115,25 +112,33 @@ const Bars = memo(function Bars({
   readonly x: (at: number) => number;
   readonly selected: number;
 }) {
-  const lines = Math.min(MOST_LINES, lane.clients.length);
-  return lane.bars.map((index, key) => {
+  const words = useMessages();
+  const leastWidth = LEAST_WIDTH[useBreakpoint('compact') ? 'compact' : 'wide'];
+  // Other systems count seats or likes.
+  const isMoney = words.outcome.sees({ sees: 1 }).includes('₹');
+  const bars = lane.bars.map((index) => {
     const request = requests[index]!;
-    const { client, outcome, dueAt, op } = request;
-    const line = lane.clients.indexOf(client) % lines;
+    const { outcome, dueAt, op } = request;
+    const isWrite = op.f !== 'read';
+    const left = x(dueAt);
     const end = outcome === 'waiting' ? 100 : x(endOf(request));
-    return (
-      <i
-        key={key}
-        className="request-bar"
-        data-outcome={outcome}
-        data-write={op.f !== 'read' || undefined}
-        data-selected={index === selected || undefined}
-        style={{
-          left: `${x(dueAt)}%`,
-          width: `${end - x(dueAt)}%`,
-          top: `${(100 * (line + 1)) / (lines + 1)}%`,
-        }}
-      />
-    );
+    const right = Math.max(end, left + leastWidth[isWrite ? 'write' : 'read']);
+    return { index, outcome, isWrite, left, right };
   });
+  const lines = linesOf(bars);
+  return bars.map(({ index, outcome, isWrite, left, right }, key) => (
+    <i
+      key={key}
+      className="request-bar"
+      data-outcome={outcome}
+      data-write={isWrite || undefined}
+      data-money={(isWrite && isMoney) || undefined}
+      data-selected={index === selected || undefined}
+      style={{
+        left: `${left}%`,
+        width: `${right - left}%`,
+        top: `${50 + lines[key]! * (isWrite ? 25 : 36)}%`,
+      }}
+    />
+  ));
 });

@@ -6,7 +6,7 @@ import { personName } from '../../../i18n/names.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useApp, useMessages } from '../../../ui/base/context.ts';
 import { askedText } from '../../../ui/panels/operations/operations.tsx';
-import { answerText, requestFinding } from '../request-text.ts';
+import { answerText, briefText, requestFinding } from '../request-text.ts';
 import type { ViewProps } from '../tab.ts';
 
 interface Props {
@@ -17,22 +17,26 @@ interface Props {
 export const canExplain = ({ outcome, violation }: ListedRequest): boolean =>
   violation !== undefined || ANOMALY_OUTCOMES.some((anomaly) => anomaly === outcome);
 
-function useRequestText({ proofText, request }: Props) {
+function useRequestText({ proofText, request }: Props, length: 'brief' | 'full') {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
   return {
     client: personName(words, scenario.clients[request.client]?.id ?? ''),
     asked: askedText(words, proofText, request),
-    answer: answerText(words, scenario, request),
     outcome: <b data-outcome={request.outcome}>{proofText.requests.names[request.outcome]}</b>,
-    finding: requestFinding(words, proofText, scenario, request),
+    ...(length === 'brief'
+      ? briefText(words, proofText, scenario, request)
+      : {
+          answer: answerText(words, scenario, request),
+          finding: requestFinding(words, proofText, scenario, request),
+        }),
   };
 }
 
 export const RequestCells = memo(function RequestCells(
   props: Props & { readonly colour: string | undefined },
 ) {
-  const { client, asked, answer, outcome, finding } = useRequestText(props);
+  const { client, asked, answer, outcome, finding } = useRequestText(props, 'brief');
   return (
     <>
       <td>{exactMoment(props.request.dueAt)}</td>
@@ -46,10 +50,10 @@ export const RequestCells = memo(function RequestCells(
   );
 });
 
-/** All that a row may have to cut short. */
+/** All that a row leaves out. */
 export function RequestDetails(props: Props & ViewProps) {
   const words = useMessages();
-  const { client, asked, answer, outcome, finding } = useRequestText(props);
+  const { client, asked, answer, outcome, finding } = useRequestText(props, 'full');
   const { requests: text } = props.text;
   const { record, dueAt, op, staleness } = props.request;
   const saw = op.f === 'update' ? record?.seen?.data : null;

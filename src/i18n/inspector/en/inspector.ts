@@ -26,7 +26,8 @@ export const inspector = {
   lastIndex: 'Last log index',
   journal: 'Records on disk',
   logs: 'All logs, side by side',
-  logsMean: 'Each column is one log index. The number in a box is the term of that log entry.',
+  logsMean:
+    'Only you see all logs at once. Each column is one log index. The number in a box is the entry’s term, which rises with each election.',
   entry: 'Index',
   older: 'Older entries',
   newer: 'Newer entries',

@@ -27,7 +27,8 @@ export const inspector: InspectorWords = {
   lastIndex: 'Aakhri log entry',
   journal: 'Disk par records',
   logs: 'Saare Raft logs, saath-saath',
-  logsMean: 'Har column ek index hai. Box ka number us log entry ka term hai.',
+  logsMean:
+    'Saare logs ek saath sirf aapko dikhte hain. Har column ek index hai. Box ka number us entry ka term hai, jo har election par badhta hai.',
   entry: 'Index',
   older: 'Purani entries',
   newer: 'Nayi entries',

@@ -25,7 +25,8 @@ export const inspector: InspectorWords = {
   lastIndex: 'आख़िरी log entry',
   journal: 'डिस्क पर रिकॉर्ड',
   logs: 'सारे log, साथ-साथ',
-  logsMean: 'हर कॉलम एक index है। बॉक्स का नंबर उस log entry का term है।',
+  logsMean:
+    'सारे log एक साथ सिर्फ़ आपको दिखते हैं। हर कॉलम एक index है। बॉक्स का नंबर उस entry का term है, जो हर election पर बढ़ता है।',
   entry: 'Index',
   older: 'पुरानी entry',
   newer: 'नई entry',

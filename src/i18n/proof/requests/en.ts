@@ -1,5 +1,5 @@
-/** Who made a write, and when. */
-type Write = { who: string; at: string };
+/** Who made a write, where and when. */
+type Write = { who: string; place: string; at: string };
 
 export const requests = {
   names: {
@@ -13,9 +13,17 @@ export const requests = {
     notSent: 'Not sent',
     waiting: 'Waiting',
   },
+  /** Short enough for one row of the list. */
+  brief: {
+    missed: (p: Write) => `Missed ${p.who}’s write in ${p.place}`,
+    conflicts: (p: Write) => `Conflicts with a write in ${p.place}`,
+    replaced: (p: Write) => `${p.who}’s write replaced it`,
+    neverWritten: 'Nobody wrote this value',
+    notSent: 'The client was still waiting',
+  },
   expected: (p: Write & { value: string }) =>
-    `Expected to see ${p.value}, which ${p.who} wrote at ${p.at}.`,
-  expectedWrite: (p: Write) => `Expected to see what ${p.who} wrote at ${p.at}.`,
+    `It missed ${p.who}’s write in ${p.place} at ${p.at}, which made the value there ${p.value}.`,
+  expectedWrite: (p: Write) => `It missed ${p.who}’s write in ${p.place} at ${p.at}.`,
   conflicts: (p: Write & { value: string }) =>
     `Conflicts with the ${p.value} that ${p.who} wrote at ${p.at}: one copy would not show both.`,
   sameValue: 'Two writes started from the same value.',

@@ -12,8 +12,16 @@ export const requests: typeof en = {
     notSent: 'Bheji nahi gayi',
     waiting: 'Intezaar mein',
   },
-  expected: (p) => `${p.value} dikhna chahiye tha, jo ${p.who} ne ${p.at} par likha.`,
-  expectedWrite: (p) => `${p.who} ne ${p.at} par jo likha, woh dikhna chahiye tha.`,
+  brief: {
+    missed: (p) => `${p.place} mein ${p.who} ka write nahi dikha`,
+    conflicts: (p) => `${p.place} ke write se conflict`,
+    replaced: (p) => `${p.who} ke write ne jagah le li`,
+    neverWritten: 'Yeh value kisi ne nahi likhi',
+    notSent: 'Client pehle se intezaar mein tha',
+  },
+  expected: (p) =>
+    `${p.who} ne ${p.at} par ${p.place} mein value ${p.value} kar di thi. Woh write isko nahi dikha.`,
+  expectedWrite: (p) => `${p.who} ne ${p.at} par ${p.place} mein jo likha, woh isko nahi dikha.`,
   conflicts: (p) =>
     `${p.who} ne ${p.at} par ${p.value} likha tha, usse yeh takrata hai: ek hi copy dono nahi dikha sakti.`,
   sameValue: 'Do writes ek hi value se shuru hue.',

@@ -12,8 +12,16 @@ export const requests: typeof en = {
     notSent: 'भेजी नहीं गई',
     waiting: 'इंतज़ार में',
   },
-  expected: (p) => `${p.value} दिखना चाहिए था, जो ${p.who} ने ${p.at} पर लिखा।`,
-  expectedWrite: (p) => `${p.who} ने ${p.at} पर जो लिखा, वह दिखना चाहिए था।`,
+  brief: {
+    missed: (p) => `${p.place} में ${p.who} का write नहीं दिखा`,
+    conflicts: (p) => `${p.place} के write से टकराव`,
+    replaced: (p) => `${p.who} के write ने जगह ले ली`,
+    neverWritten: 'यह वैल्यू किसी ने नहीं लिखी',
+    notSent: 'क्लाइंट पहले से इंतज़ार में था',
+  },
+  expected: (p) =>
+    `${p.who} ने ${p.at} पर ${p.place} में वैल्यू ${p.value} कर दी थी। वह write इसे नहीं दिखा।`,
+  expectedWrite: (p) => `${p.who} ने ${p.at} पर ${p.place} में जो लिखा, वह इसे नहीं दिखा।`,
   conflicts: (p) =>
     `${p.who} ने ${p.at} पर ${p.value} लिखा था, उससे यह टकराता है: एक ही कॉपी दोनों नहीं दिखा सकती।`,
   sameValue: 'दो write एक ही वैल्यू से शुरू हुए।',

@@ -8,7 +8,7 @@ import { GradeMark } from './grade-mark.tsx';
 import { availabilityText } from '../../text/figures.ts';
 import type { Grade } from '../../text/figures.ts';
 import { hasStretchedDelays } from '../../text/map-choice.ts';
-import { anomalyParts, gradedVerdict, outcomeGrade } from '../../text/outcomes.ts';
+import { gradedVerdict, outcomeGrade } from '../../text/outcomes.ts';
 import { sideName } from '../../text/sides.ts';
 import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import './headline-figures.css';
@@ -24,7 +24,6 @@ export function HeadlineFigures() {
   const outcomes = outcomesIn(metrics, isWholeRun);
   const { availability, sides, anomalies, overdue, latency } = outcomes;
   const verdict = gradedVerdict(words, scenario, metrics, outcomes);
-  const parts = anomalyParts(words, outcomes).map((part) => part.text);
   return (
     <section className="headline-figures" aria-label={labels.headline}>
       <Figure
@@ -51,11 +50,7 @@ export function HeadlineFigures() {
         grade={verdict.grade}
         value={verdict.text}
       >
-        {anomalies > 0 && (
-          <>
-            <b>{words.outcomes.count.anomalies({ n: anomalies })}</b> = {parts.join(' + ')}
-          </>
-        )}
+        {anomalies > 0 && <b>{words.outcomes.count.anomalies({ n: anomalies })}</b>}
       </Figure>
       <Figure
         term={labels.latency.term}

@@ -40,7 +40,9 @@ export function LatencyRow({ view }: ViewProps) {
             )}
           </Figure>
         )}
-        {hasStretchedDelays(view.scenario) && <p className="live-stretched">{says.stretched}</p>}
+        {p50 !== null && hasStretchedDelays(view.scenario) && (
+          <p className="live-stretched">{says.stretched}</p>
+        )}
       </div>
       <Chart
         view={view}

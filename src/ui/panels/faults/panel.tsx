@@ -4,6 +4,7 @@ import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
 import type { FaultSelection } from '../../base/screen.ts';
 import type { FaultMessages } from '../../../i18n/faults/en.ts';
 import { Button, ToggleButton } from '../../base/buttons.tsx';
+import { WithPinnedFigures } from '../../page/dashboard/pinned-figures.tsx';
 import { ActiveFaults } from './active-faults.tsx';
 import { LinkFaultsSection } from './link-section.tsx';
 import { ReplicaFaultsSection } from './replica-section.tsx';
@@ -43,22 +44,24 @@ function LoadedFaultsPanel({ says: text }: { readonly says: FaultMessages }) {
   const Section = SECTIONS[aim.part];
   return (
     <Panel title={text.title}>
-      <CrashLeader label={text.crashLeader} />
-      <fieldset className="break-parts">
-        <legend className="sr-only">{text.partsLabel}</legend>
-        {PARTS.map((part) => (
-          <ToggleButton
-            key={part}
-            aria-pressed={part === aim.part}
-            onClick={() => screen.setState({ aim: { ...aim, part } })}
-          >
-            {text.parts[part]}
-          </ToggleButton>
-        ))}
-      </fieldset>
-      <Section breaking={breaking} />
-      <ActiveFaults breaking={breaking} />
-      <p className="second">{text.means}</p>
+      <WithPinnedFigures>
+        <CrashLeader label={text.crashLeader} />
+        <fieldset className="break-parts">
+          <legend className="sr-only">{text.partsLabel}</legend>
+          {PARTS.map((part) => (
+            <ToggleButton
+              key={part}
+              aria-pressed={part === aim.part}
+              onClick={() => screen.setState({ aim: { ...aim, part } })}
+            >
+              {text.parts[part]}
+            </ToggleButton>
+          ))}
+        </fieldset>
+        <Section breaking={breaking} />
+        <ActiveFaults breaking={breaking} />
+        <p className="second">{text.means}</p>
+      </WithPinnedFigures>
     </Panel>
   );
 }

@@ -1,4 +1,10 @@
-import { ASKED_OF_TEAM, batteryRunsOf, checklistOf, testsOf } from '../../../engine/internal.ts';
+import {
+  ASKED_OF_TEAM,
+  batteryRunsOf,
+  checklistOf,
+  testsOf,
+  worstVerdictsOf,
+} from '../../../engine/internal.ts';
 import type {
   AvailabilityVerdict,
   BatteryPlan,
@@ -86,6 +92,11 @@ export function BatteryView(props: ViewProps) {
         done={all.length}
         of={plan?.cases.length ?? 0}
       />
+      {isDone && (
+        <p className="operate-head operate-overall">
+          <b>{says.overall}</b> <Verdicts w={w} {...worstVerdictsOf(all, state.targets)} />
+        </p>
+      )}
       {plan &&
         testsOf(all, state.targets).map(({ name, runs, ...verdicts }) =>
           runs.length === 0 && !isDone ? null : (

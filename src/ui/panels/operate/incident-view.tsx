@@ -32,6 +32,7 @@ export function IncidentView(props: ViewProps) {
   const shell = useShell();
   const scenario = useApp((now) => now.scenario.name);
   const { name: setup } = useRunName();
+  const isPlaying = useApp((now) => now.playing);
   const { url } = usePageAddress();
   const fragment = useMemo(
     () => live && linkTo({ run: live.run, until: live.incident.at }),
@@ -69,6 +70,9 @@ export function IncidentView(props: ViewProps) {
   };
   return (
     <>
+      <p className="second">
+        <b>{w.says.report.asOf({ at: moment(incident.at) })}</b> {isPlaying && w.says.report.trails}
+      </p>
       {rendered(summaryOf(w, incident))}
       <button type="button" className="button quiet" onClick={print}>
         {w.says.report.print}

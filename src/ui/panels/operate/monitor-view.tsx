@@ -37,7 +37,8 @@ export function MonitorView(props: ViewProps) {
   return (
     <>
       <p className="second">
-        {incident.requests > 0 ? says.lead : `${says.lead} ${w.says.report.noRequests}`}
+        {says.lead} {incident.events.length === 0 && says.tryFault}{' '}
+        {incident.requests === 0 && w.says.report.noRequests}
       </p>
       <table>
         <thead>

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { ReplicaInspection, RaftInspection, InspectedEntry } from '../../../engine/index.ts';
 import { operationName } from '../../text/parts.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
-import { FactTable, TitledTable } from '../../base/facts.tsx';
+import { FactTable, RowTable, TitledTable } from '../../base/facts.tsx';
 import type { Fact } from '../../base/facts.tsx';
 import { linkTerms } from '../../base/terms.tsx';
 import { ToolButton } from '../../base/buttons.tsx';
@@ -37,10 +37,13 @@ export function RaftParts({ seen, inside: shown }: PartsProps) {
         </p>
       )}
       <LogsHead
+        title={inside ? inspector.entries : inspector.logs}
         seen={seen}
         older={from > first ? () => setBack(last - to + COLUMNS) : null}
         newer={to < last ? () => setBack(Math.max(0, last - to - COLUMNS)) : null}
       />
+      {inside && <Entries seen={seen} cells={rows[seen.self] ?? []} />}
+      {inside && <h3>{inspector.logs}</h3>}
       <p className="second">{inspector.logsMean}</p>
       <Logs seen={seen} rows={rows} from={from} />
       <ul className="logs-legend">
@@ -52,7 +55,6 @@ export function RaftParts({ seen, inside: shown }: PartsProps) {
       </ul>
       {inside && <h3>{inspector.state}</h3>}
       {inside && <FactTable caption={inspector.state} facts={stateFacts(seen, inside)} />}
-      {inside && <Entries seen={seen} cells={rows[seen.self] ?? []} />}
       {inside && inside.match.length > 0 && (
         <TitledTable
           caption={inspector.match}
@@ -70,17 +72,19 @@ export function RaftParts({ seen, inside: shown }: PartsProps) {
 /** Heading with buttons to page through the logs. A null callback disables its button. */
 function LogsHead({
   seen,
+  title,
   older,
   newer,
 }: {
   readonly seen: InspectorContext;
+  readonly title: string;
   readonly older: (() => void) | null;
   readonly newer: (() => void) | null;
 }) {
   const { inspector } = seen.tongue.inside;
   return (
     <div className="logs-head">
-      <h3>{inspector.logs}</h3>
+      <h3>{title}</h3>
       <ToolButton
         aria-label={inspector.older}
         disabled={older === null}
@@ -205,7 +209,7 @@ function Entries({
   const held = cells.filter(({ entry }) => entry !== null).toReversed();
   if (held.length === 0) return null;
   return (
-    <TitledTable
+    <RowTable
       caption={inspector.entries}
       heads={[inspector.entry, inspector.term, inspector.what]}
       rows={held.map(({ index, entry, state }) => ({

@@ -1,0 +1,34 @@
+import type { Term } from '../../i18n/glossary/terms.ts';
+import { useShell } from '../../ui/base/context.ts';
+import { ENTRIES } from '../../ui/panels/glossary/entries.ts';
+
+const TERMS: readonly Term[] = [
+  'partition',
+  'consistency',
+  'availability',
+  'quorum',
+  'replica',
+  'leader',
+  'staleRead',
+];
+
+/** Opens the glossary entries that a newcomer needs first. */
+export function CoreTerms({ label }: { readonly label: string }) {
+  const { screen } = useShell();
+  return (
+    <p className="core-terms">
+      <b>{label}</b>
+      {TERMS.map((term) => (
+        <button
+          key={term}
+          type="button"
+          lang="en"
+          aria-haspopup="dialog"
+          onClick={() => screen.setState({ term })}
+        >
+          {ENTRIES[term][0].split(',')[0]}
+        </button>
+      ))}
+    </p>
+  );
+}
