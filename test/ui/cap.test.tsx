@@ -27,7 +27,8 @@ describe('the “See why” button that explains a client’s result', () => {
     expect(house.state().slice.operations.at(-1)).toMatchObject({ outcome: 'unknown' });
     const phone = get.region(/^Asha’s phone/);
     click('Pending: See why', phone);
-    expect((await listedRequests(house))[0]).toContain(
+    await listedRequests(house);
+    expect(get.region('Selected request').textContent).toContain(
       'It had gone out to other replicas before Nariman Point noticed that the leader was lost, so Nariman Point cannot say how it ended.',
     );
   });
@@ -36,6 +37,9 @@ describe('the “See why” button that explains a client’s result', () => {
     const house = await played('cp');
     const phone = get.region(/^Asha’s phone/);
     click('Failed: See why', phone);
-    expect((await listedRequests(house))[0]).toMatch(/Nariman Point reaches 2 of 5 replicas/);
+    await listedRequests(house);
+    expect(get.region('Selected request').textContent).toMatch(
+      /Nariman Point reaches 2 of 5 replicas/,
+    );
   });
 });
