@@ -8,10 +8,17 @@ declare const self: DedicatedWorkerGlobalScope;
 
 holdLifeline(self);
 
+/** Pending imports may resolve in any order, and an older query must not replace a newer one. */
+let lastQuery = Promise.resolve();
+
 const hear = openMailbox({
   loadFullEngine: async () => (await import('./full-engine.ts')).createSimulation,
   studies: (then) => {
-    import('./queries.ts').then(({ QueryRunner }) => then(QueryRunner)).catch(() => then(null));
+    const loading = import('./queries.ts').catch(() => null);
+    lastQuery = lastQuery
+      .then(() => loading)
+      .then((loaded) => then(loaded?.QueryRunner ?? null))
+      .catch(() => then(null));
   },
   wallMs: () => performance.now(),
   post: (message, transfer) => self.postMessage(message, transfer),
