@@ -5,7 +5,7 @@ import { Replaying } from '../../ui/base/replaying.tsx';
 import { ModeRow } from '../../ui/page/mode/mode.tsx';
 import { windowName } from '../../ui/text/outcomes.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';
-import { HeadlineFigures } from '../../ui/page/dashboard/headline-figures.tsx';
+import { HeadlineFigures } from '../../ui/panels/meters/headline-figures.tsx';
 
 export function Headline() {
   const words = useMessages();

@@ -15,7 +15,7 @@ import { outcomeGrade, gradedVerdict, windowName } from '../../text/outcomes.ts'
 import { hasStretchedDelays } from '../../text/map-choice.ts';
 import { sideName } from '../../text/sides.ts';
 import type { Grade } from '../../text/figures.ts';
-import { GradeMark } from '../dashboard/grade-mark.tsx';
+import { GradeMark } from '../../panels/meters/grade-mark.tsx';
 import type { ComparedSystem } from './comparison.ts';
 import { Scales } from './scales.tsx';
 import { useSeeWhy } from '../dashboard/use-see-why.ts';

@@ -17,7 +17,7 @@ import type { Grade } from '../../text/figures.ts';
 import { outcomeGrade } from '../../text/outcomes.ts';
 import { sideName } from '../../text/sides.ts';
 import { Chart, OtherFigure } from './chart.tsx';
-import { GradeMark } from './grade-mark.tsx';
+import { GradeMark } from '../../panels/meters/grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';
 import type { Counted, ViewProps } from './view.ts';
 

@@ -10,7 +10,7 @@ import { anomalyPoints, divergenceSteps } from '../../text/chart-series.ts';
 import { behindLabel, isOverdrawn } from '../../text/figures.ts';
 import { anomalyParts, anomalyText, gradedVerdict } from '../../text/outcomes.ts';
 import { Chart } from './chart.tsx';
-import { GradeMark } from './grade-mark.tsx';
+import { GradeMark } from '../../panels/meters/grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';
 import { useSeeWhy } from './use-see-why.ts';
 import type { Counted, DashboardView, ViewProps } from './view.ts';

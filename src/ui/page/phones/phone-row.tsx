@@ -5,7 +5,7 @@ import { OutcomeMark } from '../../base/icons/icons.tsx';
 import { useLazy } from '../../base/lazy.ts';
 import { shownPhones } from '../../base/screen.ts';
 import { latestOf } from '../../text/use-flows.ts';
-import { GradeMark } from '../dashboard/grade-mark.tsx';
+import { GradeMark } from '../../panels/meters/grade-mark.tsx';
 import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
 import { ValueAge, ClientBadge, Balance, usePhone, useDisplayedPhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';

@@ -5,7 +5,7 @@ import { useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { useScoreboard } from '../../base/scoreboard.ts';
 import { formatReading, useReadings } from '../../base/system.ts';
-import { GradeMark } from '../dashboard/grade-mark.tsx';
+import { GradeMark } from '../../panels/meters/grade-mark.tsx';
 import './scoreboard.css';
 
 /**

@@ -4,7 +4,7 @@ import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
 import type { FaultSelection } from '../../base/screen.ts';
 import type { FaultMessages } from '../../../i18n/faults/en.ts';
 import { Button, ToggleButton } from '../../base/buttons.tsx';
-import { WithPinnedFigures } from '../../page/dashboard/pinned-figures.tsx';
+import { WithPinnedFigures } from '../meters/pinned-figures.tsx';
 import { ActiveFaults } from './active-faults.tsx';
 import { LinkFaultsSection } from './link-section.tsx';
 import { ReplicaFaultsSection } from './replica-section.tsx';

@@ -26,13 +26,22 @@ const linked = (ids: readonly number[], text: ReactNode) => (
   </OperationsLink>
 );
 
+function AsOf({ w, at }: Pick<ViewProps, 'w'> & { readonly at: number }) {
+  const isPlaying = useApp((state) => state.playing);
+  const { asOf, trails } = w.says.report;
+  return (
+    <p className="second">
+      <b>{asOf({ at: moment(at) })}</b> {isPlaying && trails}
+    </p>
+  );
+}
+
 export function IncidentView(props: ViewProps) {
   const { w, operate, state } = props;
   const { live, targets } = state;
   const shell = useShell();
   const scenario = useApp((now) => now.scenario.name);
   const { name: setup } = useRunName();
-  const isPlaying = useApp((now) => now.playing);
   const { url } = usePageAddress();
   const fragment = useMemo(
     () => live && linkTo({ run: live.run, until: live.incident.at }),
@@ -70,9 +79,7 @@ export function IncidentView(props: ViewProps) {
   };
   return (
     <>
-      <p className="second">
-        <b>{w.says.report.asOf({ at: moment(incident.at) })}</b> {isPlaying && w.says.report.trails}
-      </p>
+      <AsOf w={w} at={incident.at} />
       {rendered(summaryOf(w, incident))}
       <button type="button" className="button quiet" onClick={print}>
         {w.says.report.print}
