@@ -193,10 +193,8 @@ describe.each(['mumbai', 'india'])(
       app.actions.setSpeed(1);
       app.actions.setMode(mode);
       until((now) => now.mode === mode && now.playhead > 2_800_000);
-      app.actions.payTogether([
-        { client: 'asha', amount: 5000 },
-        { client: 'ravi', amount: 5000 },
-      ]);
+      const phones = state().slice.phones.slice(0, 2);
+      app.actions.payTogether(phones.map(({ client }) => ({ client, amount: 5000 })));
       watch(harness, 1500);
       const { operations, outcomes } = state().slice;
       const own = operations.filter(({ byHand }) => byHand).map(({ outcome }) => outcome!);
