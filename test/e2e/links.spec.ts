@@ -218,12 +218,20 @@ const BAD_FILES: readonly (readonly [name: string, text: string, says: RegExp])[
     file({ duration: 'long' }),
     /“Duration, in s” should be a time.*\(duration\)/,
   ],
+  ['an unknown field', file({ onload: SCRIPT }), /onload is a field we do not know/],
+  ['no hosts', file({ hosts: undefined }), /“Machines” is missing.*\(hosts\)/],
+  ['a file over the size limit', file({ name: 'x'.repeat(1_100_000) }), /too large/],
+  ['deeply nested arrays', `${'['.repeat(60_000)}${']'.repeat(60_000)}`, /too large/],
+];
+
+/** Files whose faults can be corrected in the editor, which opens them as drafts. */
+const DRAFT_FILES: typeof BAD_FILES = [
   [
     'a negative latency',
     file({
       fibres: [{ ...firstFibre, latency: { kind: 'constant', micros: -5 } }, ...otherFibres],
     }),
-    /fibres\.0\.latency/,
+    /Cable coast road, .* should be at least 0\.001\sms/,
   ],
   [
     'a network link to an unknown site',
@@ -233,13 +241,9 @@ const BAD_FILES: readonly (readonly [name: string, text: string, says: RegExp])[
   [
     'a client of an unknown host',
     file({ clients: [{ ...firstClient, host: 'nobody' }, ...otherClients] }),
-    /called “nobody”.*clients\.0\.host/,
+    /Asha.*called “nobody”/i,
   ],
   ['a duplicate site id', file({ sites: [...mumbai.sites, mumbai.sites[0]] }), /used twice/],
-  ['an unknown field', file({ onload: SCRIPT }), /onload is a field we do not know/],
-  ['no hosts', file({ hosts: undefined }), /“Machines” is missing.*\(hosts\)/],
-  ['a file over the size limit', file({ name: 'x'.repeat(1_100_000) }), /too large/],
-  ['deeply nested arrays', `${'['.repeat(60_000)}${']'.repeat(60_000)}`, /too large/],
 ];
 
 test('opening a scenario file loads it if valid, and otherwise names the bad field @prove', async ({
@@ -256,14 +260,23 @@ test('opening a scenario file loads it if valid, and otherwise names the bad fie
       mimeType: 'application/json',
       buffer: Buffer.from(text),
     });
-    await expect(fullPage({ page })).toHaveCount(0);
   };
   await open(file({}));
+  await expect(fullPage({ page })).toHaveCount(0);
   await expect(toast(page)).toHaveCount(0);
   // The run starts playing at once. Pause it, because the checks below compare playback positions.
   await pause(page);
   const before = await readShareLink(page);
   expect(before.link.run.scenario).toMatchObject({ name: 'mine' });
+  for (const [name, text, message] of DRAFT_FILES) {
+    await test.step(name, async () => {
+      await open(text);
+      const editor = page.getByRole('main', { name: 'Build a topology' });
+      await expect(editor.getByRole('button', { name: message })).toBeInViewport();
+      await expect(editor.getByRole('button', { name: 'Run it' })).toBeDisabled();
+      await editor.getByRole('button', { name: 'Close', exact: true }).click();
+    });
+  }
   for (const [name, text, message] of BAD_FILES) {
     await test.step(name, async () => {
       await open(text);
