@@ -88,7 +88,8 @@ function missingParts(record: SystemRecord): ReadonlyMap<string, string> {
   const compared = (record.tries ?? [])
     .flatMap(({ steps }) => steps)
     .flatMap(({ action }) => (action?.kind === 'compare' ? action.strategy : []));
-  const named = new Set([...offered, ...compared, ...(grid?.rows ?? []), ...MODES]);
+  const claimed = (record.claims ?? []).flatMap(({ strategy }) => strategy ?? []);
+  const named = new Set([...offered, ...compared, ...claimed, ...(grid?.rows ?? []), ...MODES]);
   return new Map([
     ...Object.keys(scenario.strategies ?? {})
       .filter((id) => !named.has(id))

@@ -52,6 +52,20 @@ test('the list of requests follows the keyboard, the scrollbar and the chart', a
   await expect(page.getByRole('button', { name: 'Inspect' })).toBeFocused();
 });
 
+test('the list of requests follows a change of mode while the run is paused', async ({ page }) => {
+  await openRun(page, RUN, MOMENT);
+  const list = (await inspect(page, 'Requests')).getByRole('grid');
+  await expect(list).toContainText('Stale read');
+  for (const [mode, outcome] of [
+    [/^CP/, 'Refused'],
+    [/^AP/, 'Stale read'],
+    [/^Tunable/, 'Refused'],
+  ] as const) {
+    await page.getByRole('radio', { name: mode }).press('Space');
+    await expect(list).toContainText(outcome);
+  }
+});
+
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   test(`every view of Inspect fits its width and passes axe, in ${language} @touch @prove`, async ({
     page,
