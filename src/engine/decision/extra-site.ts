@@ -21,7 +21,7 @@ function hoursWithOneMore(
   return {
     ...hours,
     off: (hours.off * (sites.length + 1)) / sites.length,
-    apart: hosting < 2 ? 0 : (hours.apart * (hosting + 1)) / (hosting - 1),
+    apart: hosting < 2 ? hours.apart : (hours.apart * (hosting + 1)) / (hosting - 1),
     lost: (hours.lost * (hosting + 1)) / hosting,
   };
 }

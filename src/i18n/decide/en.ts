@@ -113,7 +113,7 @@ export const en = {
     available: '2. Fewest hours a year unanswered, in the worst city',
     quick: '3. If within 20% or the noise, the lower write p99',
     hours: (p: P<'hours'>) =>
-      `Assumed for each year – ${p.hours}. Cities or pairs share these equally, but a storm hits all, and the slow replica is the leader or else in the busiest city. Brackets give the noise: the range that more runs could reach.`,
+      `Assumed for each year – ${p.hours}. Cities or pairs share these equally, but a storm hits all, and the slow replica is the leader or else in the busiest city. Brackets give the noise, without rare misses that no run showed.`,
     calm: (p: P<'level' | 'name' | 'missed' | 'of' | 'hours'>) =>
       `With no failure, ${p.level} missed ${p.missed} of ${p.of} requests in ${p.name}, which counts as ${p.hours} a year on keys this busy.`,
     guaranteed: (p: { n: number }) => `Guaranteed; no breach in ${plural(p.n, 'run')}`,

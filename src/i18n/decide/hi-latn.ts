@@ -109,7 +109,7 @@ export const hiLatn: DecideMessages = {
     available: '2. Sabse bure shehar mein, saal ke sabse kam ghante bina jawab',
     quick: '3. Fark 20% ya noise tak ho toh write ka kam p99',
     hours: (p) =>
-      `Har saal ke maane hue ghante – ${p.hours}. Yeh shehron ya jodiyon mein barabar bante hain, par toofan sab par aata hai, aur slow replica leader hota hai, warna sabse busy shehar ka koi replica. Bracket mein noise hai: aur runs se number kahan tak ja sakta hai.`,
+      `Har saal ke maane hue ghante – ${p.hours}. Yeh shehron ya jodiyon mein barabar bante hain, par toofan sab par aata hai, aur slow replica leader hota hai, warna sabse busy shehar ka koi replica. Bracket mein noise hai; jo chook kisi run mein nahi dikhi, woh ismein nahi hai.`,
     calm: (p) =>
       `Bina failure ke bhi ${p.level} mein ${p.name} ki ${p.of} mein se ${p.missed} requests ko jawab nahi mila; itni busy keys par yeh saal ke ${p.hours} bante hain.`,
     guaranteed: (p) => `Guarantee hai; ${count(p.n)} baar chalaya, kabhi nahi tooti`,

@@ -90,7 +90,7 @@ const entries: Readonly<Record<Term, Entry>> = {
   ],
   quorum: [
     'enough replicas to go ahead',
-    'The replicas that must respond before an operation succeeds, often a majority. With R + W > N, read and write quorums overlap. That does not protect a balance: two payments can both read ₹600, both pass the check and both write, even without a partition. A quorum is not a lock; that takes a conditional write (only if the value is unchanged), consensus (one agreed order, as in Raft), or one owner per account.',
+    'The replicas that must respond before an operation succeeds, often a majority, such as 3 of 5. With R + W > N, read and write quorums overlap. That does not protect a balance: two payments can both read ₹600, both pass the check and both write, even without a partition. A quorum is not a lock; that takes a conditional write (only if the value is unchanged), consensus (one agreed order, as in Raft), or one owner per account.',
     'R + W > N, no cable is cut, and two payments start at the same instant.',
   ],
   paxos: [

@@ -97,7 +97,7 @@ export const hiLatn: GlossaryMessages = {
     ],
     quorum: [
       'aage badhne ke liye kaafi replicas',
-      'Utne replicas jinka jawab operation poora hone ke liye zaroori hai, aksar majority. Agar R + W > N ho, toh read aur write ke quorums overlap karte hain. Isse balance safe nahi hota: partition ke bina bhi do payments ₹600 padh sakte hain, dono check paas kar sakte hain aur dono likh sakte hain. Quorum lock nahi hai; uske liye conditional write, consensus, ya har account ka ek hi owner chahiye.',
+      'Utne replicas jinka jawab operation poora hone ke liye zaroori hai, aksar majority, jaise 5 mein se 3. Agar R + W > N ho, toh read aur write ke quorums overlap karte hain. Isse balance safe nahi hota: partition ke bina bhi do payments ₹600 padh sakte hain, dono check paas kar sakte hain aur dono likh sakte hain. Quorum lock nahi hai; uske liye conditional write, consensus, ya har account ka ek hi owner chahiye.',
       'R + W > N hai, koi cable nahi kati, aur do payments ek hi pal mein shuru hote hain.',
     ],
     paxos: [

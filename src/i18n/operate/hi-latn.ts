@@ -78,7 +78,7 @@ export const hiLatn: OperateMessages = {
     splitBrain: (p) =>
       `Split brain: ${p.hosts} ek saath primary rahe. Yeh ${p.from} par shuru hua aur ${p.time} chala.`,
     splitBrainTotal: (p) => `Saare split brain milakar ${p.time} chale.`,
-    recoveryPoint: (p) => `${p.time} ke dauraan hue writes kho gaye (RPO).`,
+    recoveryPoint: (p) => `Khoye hue writes ${p.time} ke dauraan ke hain (RPO).`,
     noRequests: 'Abhi koi request poori nahi hui hai.',
     fine: (p) => `${count(p.n)} mein se kisi request mein gadbad nahi hui.`,
     wrong: (p) => `${count(p.of)} mein se ${count(p.n)} requests mein gadbad hui.`,

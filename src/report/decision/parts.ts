@@ -72,7 +72,13 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
     ]),
     notes: [
       ...comparisons,
-      rupees.weighted({ percent: String(plan.decision.prices.busyKeysPercent) }),
+      rupees.weighted({
+        percent: String(
+          Number(
+            (plan.decision.prices.busyKeysPercent * Math.min(1, plan.keyRateRatio)).toPrecision(3),
+          ),
+        ),
+      }),
     ],
   };
 }

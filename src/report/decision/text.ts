@@ -150,7 +150,7 @@ export const gridKey = ({ grid }: DecideMessages, { decision }: GridPlan): strin
 
 export function gridNotes(
   text: DecideMessages,
-  { decision, leaderSite }: GridPlan,
+  { decision, leaderSite, columns }: GridPlan,
   cells: readonly (readonly (CellSummary | null | undefined)[])[],
 ): string {
   const losing = cells.flat().find((cell) => cell && cell.lostWrites > cell.destroyedWrites);
@@ -159,7 +159,7 @@ export function gridNotes(
     decision.levels.includes('RAFT') &&
       text.grid.leader({ name: siteName(text, decision.sites[leaderSite]!.id) }),
     !hasPairs(decision) && text.grid.noPairs,
-    hasPairs(decision) &&
+    columns.some(({ kind }) => kind === 'apart') &&
       decision.sites.some(({ replicas }) => replicas === 0) &&
       text.grid.replicaPairs,
   ]

@@ -1,5 +1,5 @@
 /** The recommendation in words, and the three steps that lead to it. */
-import { SERVED, TROUBLES, columnHoursOf, totalRateOf } from '../../engine/internal.ts';
+import { SERVED, TROUBLES, columnHoursOf, totalRateOf, twoFigures } from '../../engine/internal.ts';
 import type { CellSummary, Standing } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count } from '../../i18n/format.ts';
@@ -29,7 +29,11 @@ function shortfallText(text: DecideMessages, outcome: MeasuredGrid, standing: St
   if (standing.shortfall === 'hot-keys') return text.steps['hot-keys'];
   if (standing.shortfall === 'over-capacity')
     return text.steps['over-capacity']({
-      ceiling: rough(standing.capacity),
+      // Rounding must not lift the ceiling above the rate that exceeds it.
+      ceiling:
+        twoFigures(standing.capacity) < totalRateOf(plan.decision)
+          ? rough(standing.capacity)
+          : count(Math.floor(standing.capacity)),
       writes: rough(standing.capacity / 2),
       rate: count(totalRateOf(plan.decision)),
     });

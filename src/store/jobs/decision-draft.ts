@@ -56,6 +56,9 @@ export function createDraft() {
     ticked: [],
     problem: null,
   }));
+  /** The assumptions that adding a witness replaced. They return with its removal, unless the user has changed them. */
+  let replaced: { witness: string; raised: DecisionFile['hours']; before: DecisionFile } | null =
+    null;
   const take = (read: Noted<DecisionFile>, more: Partial<Draft> = { table: null }): void =>
     store.setState(
       read.ok ? { file: read.value, problem: null, ...more } : { problem: read.problem, ...more },
@@ -110,6 +113,7 @@ export function createDraft() {
       const trips = file.sites.map(
         ({ id }) => known[measured.sites.findIndex((site) => site.id === id)] ?? Math.max(...known),
       );
+      replaced = { witness: witness.id, raised: measured.hours, before: file };
       edit({
         sites: [...file.sites, witness],
         roundTripsMs: [...matrixOf(file).map((row, i) => [...row, trips[i]!]), [...trips, null]],
@@ -121,7 +125,12 @@ export function createDraft() {
     removeSite(index: number): void {
       const { file } = store.getState();
       const roundTripsMs = matrixOf(file).map((row) => row.toSpliced(index, 1));
+      const before =
+        replaced?.witness === file.sites[index]?.id &&
+        replaced?.raised === file.hours &&
+        replaced?.before;
       edit({
+        ...(before && { hours: before.hours ?? {}, allPairs: before.allPairs ?? false }),
         sites: file.sites.toSpliced(index, 1),
         roundTripsMs: roundTripsMs.toSpliced(index, 1),
       });

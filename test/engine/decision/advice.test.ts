@@ -176,6 +176,8 @@ describe('a witness', () => {
     draft.edit(file);
     draft.addWitness(larger.plan.decision);
     expect(resolved(draft.store.getState().file).decision).toEqual(larger.plan.decision);
+    draft.removeSite(file.sites.length);
+    expect(resolved(draft.store.getState().file).decision).toEqual(today.plan.decision);
   });
 
   test('is said to raise losses if it takes the majority from the busy site', () => {
@@ -369,4 +371,9 @@ describe('data residency', () => {
     expect(names.filter((id) => isInIndia({ ...site, id }))).toEqual(indian);
     expect(isInIndia({ ...site, id: 'DC2', inIndia: true })).toBe(true);
   });
+});
+
+test('airport codes and former names place a site in India, and a like word abroad does not', () => {
+  const ids = ['DEL', 'del-2', 'Poona', 'Mar del Plata', 'Del Rio', 'Delaware'];
+  expect(ids.filter((id) => isInIndia({ id, replicas: 1, rate: 1 }))).toEqual(ids.slice(0, 3));
 });
