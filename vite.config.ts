@@ -19,7 +19,8 @@ const APART = [
   'test/worker/back.test.ts',
 ];
 
-const DOM_APART = ['test/ui/{decisions,overload}.test.tsx'];
+/** UI tests that mock modules or globals, or need an untouched browser history. */
+const DOM_APART = ['test/ui/{decisions,inspect,overload,released-views}.test.tsx'];
 
 const config: ViteUserConfig = {
   base: './',

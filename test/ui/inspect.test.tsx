@@ -1,5 +1,5 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { linesOf } from '../../src/features/inspect/requests/lanes.ts';
 import { exactMoment } from '../../src/i18n/format.ts';
 import { findInspect, inspect, listedRequests } from './inspect.ts';
@@ -7,6 +7,15 @@ import { renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, SECOND, partition, pay, runOf } from './runs.ts';
 import { click, get, press } from './user.ts';
+
+// The test's DOM has no workers. The diagram has tests of its own, so here its worker never answers.
+vi.stubGlobal(
+  'Worker',
+  class extends EventTarget {
+    postMessage = vi.fn();
+    terminate = vi.fn();
+  },
+);
 
 const [CUT, HEAL] = partition(ISLAND, 2 * SECOND, 24 * SECOND);
 
@@ -44,6 +53,7 @@ test('each released panel id opens its tab', async () => {
   ] as const) {
     for (const id of ids) {
       await house.openPanel(id, 'Inspect');
+      await act(() => vi.dynamicImportSettled());
       expect(selectedTab(), id).toHaveTextContent(tab);
     }
   }
