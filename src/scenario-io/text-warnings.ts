@@ -85,11 +85,11 @@ function missingParts(record: SystemRecord): ReadonlyMap<string, string> {
   const { views = [], grid, scenario, text = {} } = record;
   const written = new Set(Object.values(text).flatMap((sentences) => Object.keys(sentences)));
   const offered = [record, ...views].flatMap(({ choices = [] }) => choices);
-  const compared = (record.tries ?? [])
+  const demonstrated = (record.tries ?? [])
     .flatMap(({ steps }) => steps)
-    .flatMap(({ action }) => (action?.kind === 'compare' ? action.strategy : []));
+    .flatMap(({ action }) => (action && 'strategy' in action ? (action.strategy ?? []) : []));
   const claimed = (record.claims ?? []).flatMap(({ strategy }) => strategy ?? []);
-  const named = new Set([...offered, ...compared, ...claimed, ...(grid?.rows ?? []), ...MODES]);
+  const named = new Set([...offered, ...demonstrated, ...claimed, ...(grid?.rows ?? []), ...MODES]);
   return new Map([
     ...Object.keys(scenario.strategies ?? {})
       .filter((id) => !named.has(id))
