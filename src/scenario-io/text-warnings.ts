@@ -87,7 +87,10 @@ function missingParts(record: SystemRecord): ReadonlyMap<string, string> {
   const offered = [record, ...views].flatMap(({ choices = [] }) => choices);
   const demonstrated = (record.tries ?? [])
     .flatMap(({ steps }) => steps)
-    .flatMap(({ action }) => (action && 'strategy' in action ? (action.strategy ?? []) : []));
+    .flatMap(({ action }) => {
+      if (action?.kind === 'strategy') return [action.name];
+      return action?.kind === 'compare' ? action.strategy : [];
+    });
   const claimed = (record.claims ?? []).flatMap(({ strategy }) => strategy ?? []);
   const named = new Set([...offered, ...demonstrated, ...claimed, ...(grid?.rows ?? []), ...MODES]);
   return new Map([
