@@ -209,9 +209,9 @@ export const loadTrack = catalogueLoader({
 });
 
 export const loadWork = catalogueLoader({
-  en: () => import('./work/en.ts'),
-  'hi-Latn': () => import('./work/hi-latn.ts'),
-  hi: () => import('./work/hi.ts'),
+  en: () => import('./my-work/en.ts'),
+  'hi-Latn': () => import('./my-work/hi-latn.ts'),
+  hi: () => import('./my-work/hi.ts'),
 });
 
 export const loadTunable = catalogueLoader({

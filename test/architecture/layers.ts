@@ -124,7 +124,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
       'opening',
       'compare',
       'persistence',
-      'work',
+      'my-work',
       'jobs',
       'lesson',
       'editor',

@@ -11,7 +11,7 @@ import { draftIn, openEditorPanel, renderEditor, unfold } from './editor-harness
 import { renderApp } from './render-app.tsx';
 import { change, click, get } from './user.ts';
 import { NO_STORAGE } from '../../src/store/persistence/saved.ts';
-import { createWorkLibrary } from '../../src/store/work/library.ts';
+import { createWorkLibrary } from '../../src/store/my-work/library.ts';
 
 it('reopening the scenario editor shows the settings and faults that the user added while the scenario ran', async () => {
   const { house, panel, field, draft } = await renderEditor();

@@ -9,8 +9,8 @@ import { openText, textOfFile } from '../../store/persistence/documents.ts';
 import type { App } from '../../store/state/app.ts';
 import type { PanelId } from '../../store/state/panels.ts';
 import type { WorkContent, WorkItem, WorkKind } from '../../store/state/work.ts';
-import { scenarioContent } from '../../store/work/scenario-content.ts';
-import { readTargets } from '../../store/work/targets.ts';
+import { scenarioContent } from '../../store/my-work/scenario-content.ts';
+import { readTargets } from '../../store/my-work/targets.ts';
 import { draft as decisionDraft } from '../../ui/panels/decide/jobs.ts';
 
 export type OpenProblem = 'unreadable' | 'noRun';

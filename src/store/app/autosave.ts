@@ -18,8 +18,8 @@ import type { Storage } from '../state/storage.ts';
 import type { State } from '../state/state.ts';
 import type { LazyFeatures } from './lazy-features.ts';
 import type { WorkLibrary } from '../state/work.ts';
-import { createWorkLibrary } from '../work/library.ts';
-import { importReleasedDrafts } from '../work/released-drafts.ts';
+import { createWorkLibrary } from '../my-work/library.ts';
+import { importReleasedDrafts } from '../my-work/released-drafts.ts';
 
 export class Autosave {
   readonly saved: Saved;

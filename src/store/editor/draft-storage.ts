@@ -7,7 +7,7 @@ import type { App } from '../state/app.ts';
 import { isPlayground } from '../state/destinations.ts';
 import type { TextFile } from '../state/state.ts';
 import type { WorkItem, WorkLibrary } from '../state/work.ts';
-import { scenarioContent } from '../work/scenario-content.ts';
+import { scenarioContent } from '../my-work/scenario-content.ts';
 import { draftFromRun, draftText, problemsOf, unfinishedDraft } from './draft.ts';
 
 /** Opens a file, and keeps it if it brings its own topology. */

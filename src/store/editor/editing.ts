@@ -13,8 +13,8 @@ import type { Listed, Unfolded, Unfolding } from './unfolded.ts';
 import { draftFromRun, problemsOf, smallDraft, unfinishedDraft } from './draft.ts';
 import { isPlayground } from '../state/destinations.ts';
 import type { WorkDocument, WorkItem } from '../state/work.ts';
-import { scenarioContent } from '../work/scenario-content.ts';
-import { resumedItem, setResumed } from '../work/resume.ts';
+import { scenarioContent } from '../my-work/scenario-content.ts';
+import { resumedItem, setResumed } from '../my-work/resume.ts';
 
 const UNDO_MAX = 200;
 

@@ -5,7 +5,7 @@ import type { DecisionFile } from '../../engine/internal.ts';
 import { decisionText, readDecisionFile } from '../../scenario-io/decision-file.ts';
 import { perApp } from '../state/per-app.ts';
 import type { WorkContent, WorkItem } from '../state/work.ts';
-import { resumedItem, setResumed } from '../work/resume.ts';
+import { resumedItem, setResumed } from '../my-work/resume.ts';
 import type { Draft, createDraft } from './decision-draft.ts';
 
 export interface RemovedSite {

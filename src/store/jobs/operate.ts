@@ -8,7 +8,7 @@ import type { Rerun, BatteryPlan, BreakProgress, Incident } from '../../engine/i
 import type { TaskPool, Targets, Thresholds } from '../../engine/internal.ts';
 import { openWatcher, startTasks } from '../../worker/batch/client.ts';
 import type { App } from '../state/app.ts';
-import { autosaveTargets } from '../work/targets.ts';
+import { autosaveTargets } from '../my-work/targets.ts';
 
 export { linkTo } from '../../share/link-to.ts';
 

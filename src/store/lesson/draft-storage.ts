@@ -6,8 +6,8 @@ import type { LessonDraft, Micros, Run } from '../../engine/index.ts';
 import { openFragment, openText } from '../persistence/documents.ts';
 import type { App } from '../state/app.ts';
 import type { WorkItem } from '../state/work.ts';
-import { orNull } from '../work/library.ts';
-import { resumedItem, setResumed } from '../work/resume.ts';
+import { orNull } from '../my-work/library.ts';
+import { resumedItem, setResumed } from '../my-work/resume.ts';
 
 interface Recording {
   readonly run: Run;

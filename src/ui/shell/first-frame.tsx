@@ -12,7 +12,7 @@ import { AppShell } from './app-shell.tsx';
 import type { ShellContext } from '../base/context.ts';
 import { createScreen } from '../base/screen.ts';
 import { sharePaths } from './shared-paths.ts';
-import { createWorkLibrary } from '../../store/work/library.ts';
+import { createWorkLibrary } from '../../store/my-work/library.ts';
 
 /**
  * The sizes at which the map is prerendered, for viewports of 1280x720, 1440x900, 390x844 and 360x640. shell.css shows

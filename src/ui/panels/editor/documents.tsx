@@ -5,7 +5,7 @@ import { useEditor } from './context.ts';
 import { refusalText } from '../../text/problem-text.ts';
 import { QuietButton } from '../../base/buttons.tsx';
 import { FileButton } from '../../base/inputs.tsx';
-import { scenarioContent } from '../../../store/work/scenario-content.ts';
+import { scenarioContent } from '../../../store/my-work/scenario-content.ts';
 import { useShell } from '../../base/context.ts';
 
 const fileName = (name: unknown): string =>
