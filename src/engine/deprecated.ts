@@ -87,23 +87,23 @@ export {
   type UpstreamDefaultId as OriginalId,
   UPSTREAM_DEFAULTS as ORIGINALS,
 } from './scenario/as-shipped.ts';
-export type { PaymentMethod as Way } from './scenario/balances.ts';
-export type { SimulationOptions as Watching } from './scenario/simulation-options.ts';
+export type { PaymentMethod as Way } from './money/balances.ts';
+export type { SimulationOptions as Watching } from './simulation/options.ts';
 export { keyActForms as actsOf, readResultOf as readAs } from './scenario/key-operations.ts';
-export { messagesInFlight as onTheWay } from './scenario/message-name.ts';
+export { messagesInFlight as onTheWay } from './simulation/message-name.ts';
 export {
   type DelayRange as Span,
   scenarioModelCard as modelCard,
   delayRangeOf as spanOf,
-} from './scenario/model-card.ts';
+} from './analysis/model-card.ts';
 export { oneWayCutBlock as blockOf } from './scenario/one-way.ts';
 export type {
   BankView as BankSeen,
   TrackedPayment as Followed,
   PaymentsView as PaymentsSeen,
   PaymentTally as Tally,
-} from './scenario/payments-view.ts';
-export { interventionNeedsFullEngine as needsWhole } from './scenario/plain.ts';
+} from './money/payments-view.ts';
+export { interventionNeedsFullEngine as needsWhole } from './simulation/plain.ts';
 export {
   resolveServiceInMode as serviceUnder,
   modePreset as ruleOf,
@@ -117,29 +117,29 @@ export {
   type HostGroupAbility as Part,
   type SideAbility as SidePowers,
   quorumAnalysisOf as agreementOf,
-} from './scenario/quorum-analysis.ts';
-export type { ReplicaReadStatus as Look } from './scenario/read-availability.ts';
-export type { Reconciliation as Bill } from './scenario/reconciliation.ts';
-export type { EngineDifference as Difference } from './scenario/revisions.ts';
+} from './analysis/quorum-analysis.ts';
+export type { ReplicaReadStatus as Look } from './simulation/read-availability.ts';
+export type { Reconciliation as Bill } from './money/reconciliation.ts';
+export type { EngineDifference as Difference } from './run/revisions.ts';
 export {
   convergenceStatusOf as copiesOf,
   modelReportOfRun as ladderOfRun,
-} from './scenario/run-report.ts';
+} from './analysis/run-report.ts';
 export {
   isSameRunPart as isSame,
   isSameExceptInterventions as isSameButHands,
   cachedJson as writtenOut,
 } from './scenario/same.ts';
 export { CONSISTENCY_LEVEL_NAMES as LEVELS } from './scenario/schema.ts';
-export { asShippedExceptions as keptAsShipped } from './scenario/settings.ts';
-export type { InterventionRefusal as Refusal } from './scenario/simulation.ts';
+export { asShippedExceptions as keptAsShipped } from './run/resolve.ts';
+export type { InterventionRefusal as Refusal } from './simulation/simulation.ts';
 export type {
   ScenarioInvariant as Invariant,
   ClientRequest as Act,
   ScenarioFocus as Looked,
   MessageAction as MessageDeed,
 } from './scenario/types.ts';
-export type { TypicalLatency as Typical } from './scenario/typical.ts';
+export type { TypicalLatency as Typical } from './analysis/typical.ts';
 export { DEFAULT_PROFILE as ANYTHING, withoutBug as sound } from './swarm/profile.ts';
 export { SWARM_PROPERTIES as PROMISES } from './swarm/properties.ts';
 export type { SwarmProperty as SwarmPromise } from './swarm/property.ts';
@@ -152,5 +152,5 @@ export {
 } from './swarm/swarm.ts';
 export type { LatencySpec as Latency } from './validation/latency.ts';
 export type { ConsistencyLevelName as Level } from './validation/level.ts';
-export type { BillSeen, Fared, PartMeasures } from './scenario/deprecated-bill.ts';
+export type { BillSeen, Fared, PartMeasures } from './money/deprecated-bill.ts';
 export type { ReleasedAction as Deed } from './systems/deprecated-story.ts';

@@ -16,7 +16,7 @@ export * from './history/recorded.ts';
 export { asOf } from './history/as-of.ts';
 export type * from './checker/verdict.ts';
 export type * from './checker/judgement.ts';
-export type * from './scenario/simulation.ts';
+export type * from './simulation/simulation.ts';
 export type * from './event-log/happenings.ts';
 export { lineOfNote, operationsIn } from './event-log/note-line.ts';
 export type { LossReason, Endpoint, Flight, Leg, Observer, ReplicaView } from './kernel/ports.ts';
@@ -36,7 +36,7 @@ export type { CallNote, RaftMessage, RaftNote, RaftTimer } from './protocol/raft
 export type { ReplyMessage } from './kernel/envelopes.ts';
 
 export * from './scenario/types.ts';
-export { BUILT_IN, builtIn } from './scenario/library/index.ts';
+export { BUILT_IN, builtIn } from './run/built-in.ts';
 export { mumbai } from './scenario/library/mumbai.ts';
 export { LIMITS } from './validation/limits.ts';
 export type { Parsed, Problem, ProblemKind } from './validation/problem.ts';
@@ -50,9 +50,9 @@ export {
   scenarioSchema,
   unfinishedScenario,
 } from './scenario/schema.ts';
-export { builtInName, respelledRun, respelledScenario } from './scenario/respell.ts';
+export { builtInName, respelledRun, respelledScenario } from './run/respell.ts';
 export { matcher } from './validation/spelling.ts';
-export { checkRunReferences } from './scenario/references.ts';
+export { checkRunReferences } from './scenario/references/check.ts';
 export {
   isSameRunPart,
   isSameExceptInterventions,
@@ -60,7 +60,7 @@ export {
   sameUntil,
   cachedJson,
 } from './scenario/same.ts';
-export { kindOfMessage, nameOfMessage, messagesInFlight } from './scenario/message-name.ts';
+export { kindOfMessage, nameOfMessage, messagesInFlight } from './simulation/message-name.ts';
 export { parseSetPath, setPath, SHARES } from './scenario/set-path.ts';
 export type { SetTarget, SetWhat } from './scenario/set-path.ts';
 export {
@@ -75,17 +75,17 @@ export {
 } from './scenario/presets.ts';
 export { STRATEGY, strategyOf } from './scenario/strategies.ts';
 export { MODES } from './protocol/modes.ts';
-export { plainParts } from './scenario/plain-parts.ts';
-export { interventionNeedsFullEngine, plainRaft } from './scenario/plain.ts';
-export { differencesSince } from './scenario/revisions.ts';
-export type { EngineDifference } from './scenario/revisions.ts';
+export { plainParts } from './simulation/plain-parts.ts';
+export { interventionNeedsFullEngine, plainRaft } from './simulation/plain.ts';
+export { differencesSince } from './run/revisions.ts';
+export type { EngineDifference } from './run/revisions.ts';
 export {
   asShippedExceptions,
   resolveScenario,
   unfitSetting,
   withPlainTimes,
   writtenScenario,
-} from './scenario/settings.ts';
+} from './run/resolve.ts';
 export { TIME_TEXT, microsOf } from './validation/time-text.ts';
 export { UPSTREAM_DEFAULTS, ownNumbers } from './scenario/as-shipped.ts';
 export type {
@@ -94,7 +94,7 @@ export type {
   OwnNumber,
 } from './scenario/as-shipped.ts';
 
-export { quorumAnalysisOf } from './scenario/quorum-analysis.ts';
+export { quorumAnalysisOf } from './analysis/quorum-analysis.ts';
 export type {
   QuorumAnalysis,
   LevelRequirement,
@@ -102,38 +102,38 @@ export type {
   CutAbility,
   HostGroupAbility,
   SideAbility,
-} from './scenario/quorum-analysis.ts';
-export { scenarioModelCard, delayRangeOf } from './scenario/model-card.ts';
-export type { ModelCard, ServiceModel, DelayRange } from './scenario/model-card.ts';
-export { typicalOf } from './scenario/typical.ts';
-export type { TypicalLatency } from './scenario/typical.ts';
+} from './analysis/quorum-analysis.ts';
+export { scenarioModelCard, delayRangeOf } from './analysis/model-card.ts';
+export type { ModelCard, ServiceModel, DelayRange } from './analysis/model-card.ts';
+export { typicalOf } from './analysis/typical.ts';
+export type { TypicalLatency } from './analysis/typical.ts';
 export { oneWayCutBlock } from './scenario/one-way.ts';
 export { latestPartition, namedPeriods, sidesOf, strandedSites } from './scenario/sides.ts';
 export type { NamedPeriod, NamedSide, Side } from './scenario/sides.ts';
 export { dynamoConfig } from './protocol/dynamo/config.ts';
 export { STORM_BANDWIDTH, STORM_LOSS, STORM_SLOWER } from './network/conditions.ts';
 
-export { composeSimulation } from './scenario/compose.ts';
-export type { SimulationOptions } from './scenario/simulation-options.ts';
-export { createSimulation } from './scenario/create.ts';
+export { composeSimulation } from './simulation/compose.ts';
+export type { SimulationOptions } from './simulation/options.ts';
+export { createSimulation } from './run/create.ts';
 export { overall, worstPlace } from './measure/availability.ts';
 export type {
   BankView,
   TrackedPayment,
   PaymentsView,
   PaymentTally,
-} from './scenario/payments-view.ts';
+} from './money/payments-view.ts';
 export type { ServiceCallHop } from './measure/call-paths.ts';
 export { MARK } from './measure/measures.ts';
-export { lostIn, missingIn } from './scenario/missing.ts';
+export { lostIn, missingIn } from './money/missing.ts';
 export { breaches } from './measure/invariants.ts';
-export { invariantsOf } from './scenario/invariants-of.ts';
-export type { InvariantResult } from './scenario/invariants-of.ts';
-export { Audit, hasAccounts } from './scenario/audit.ts';
-export type { SpentCredit } from './scenario/money.ts';
+export { invariantsOf } from './run/invariants.ts';
+export type { InvariantResult } from './run/invariants.ts';
+export { Audit, hasAccounts } from './money/audit.ts';
+export type { SpentCredit } from './money/money.ts';
 export { LeadershipMeter } from './measure/leadership.ts';
-export { migratedRun } from './scenario/migrate.ts';
-export { skippedIn } from './scenario/skipped.ts';
+export { migratedRun } from './run/migrate.ts';
+export { skippedIn } from './analysis/skipped.ts';
 export { latencies, nearestRankQuantile } from './measure/latency.ts';
 
 export { EXPERIMENTS } from './laboratory/experiments.ts';
@@ -179,7 +179,7 @@ export { judgeLinearizable, LinearizabilityJudge } from './checker/search/judge.
 export type { JudgeOptions } from './checker/search/judge.ts';
 export { CONSISTENCY_MODELS, UNDER_CUT, WEAKER } from './checker/lattice.ts';
 export type { ConsistencyModel } from './checker/lattice.ts';
-export { convergenceStatusOf, domainOfRun, modelReportOfRun } from './scenario/run-report.ts';
+export { convergenceStatusOf, domainOfRun, modelReportOfRun } from './analysis/run-report.ts';
 export {
   judgeRecorded,
   modelReportOf,
@@ -210,8 +210,8 @@ export type { Try } from './systems/deprecated-story.ts';
 
 export { CLEARING_INTERVAL } from './datatypes/clearing/record.ts';
 export { FLOOR_LIMIT } from './datatypes/flow/tables.ts';
-export type { Reconciliation, Conflict } from './scenario/reconciliation.ts';
-export type { PaymentMethod } from './scenario/balances.ts';
+export type { Reconciliation, Conflict } from './money/reconciliation.ts';
+export type { PaymentMethod } from './money/balances.ts';
 
 export { LESSON_LIMITS } from './lesson/types.ts';
 export type * from './lesson/types.ts';
@@ -234,7 +234,7 @@ export { isSound } from './lesson/cap-proof.ts';
 export type { ProofReplies, ProofWorld } from './lesson/cap-proof.ts';
 
 // Deprecated: kept for programs written against an earlier release.
-export { decide, isUnfinishedScenario, isWhole, storingHosts } from './scenario/deprecated.ts';
+export { decide, isUnfinishedScenario, isWhole, storingHosts } from './run/deprecated.ts';
 export { SYSTEMS } from './systems/deprecated.ts';
 export type { Claim, Claimed, System } from './systems/deprecated.ts';
 export * from './deprecated.ts';

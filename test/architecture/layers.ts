@@ -7,7 +7,8 @@ const engine = (...folders: string[]) => [
   ...folders.map((folder) => `engine/${folder}${/(\.ts|\*)$/.test(folder) ? '' : '/'}`),
 ];
 const ENGINE = ['engine/index.ts', 'engine/internal.ts'];
-const RUNS = ['history', 'measure', 'scenario'];
+const RUNS = ['history', 'measure', 'scenario', 'money', 'simulation', 'analysis', 'run'];
+const PARTS = ['checker', 'datatypes', 'history', 'kernel', 'measure', 'protocol', 'scenario'];
 const SCENARIO_DATA = ['scenario/common.ts', 'scenario/types.ts'];
 
 /** Builds rules under which each folder may import the folders listed before it. */
@@ -65,12 +66,19 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     ...engine('kernel', 'history', 'measure'),
     ...engine('protocol/*/messages.ts', 'protocol/*/notes.ts'),
   ],
+  // The format knows nothing of a running simulation.
   'engine/scenario/': [
-    ...engine('checker', 'datatypes', 'event-log', 'history', 'kernel', 'measure', 'network'),
-    ...engine('protocol', 'validation', 'workload'),
+    ...engine('datatypes', 'kernel', 'measure', 'protocol', 'validation', 'workload'),
     'valibot',
   ],
-  'engine/scenario/library/': engine(...SCENARIO_DATA, 'systems'),
+  'engine/scenario/library/': engine(...SCENARIO_DATA),
+  // Accounting reads a simulation through its interface, and never assembles one.
+  'engine/money/': engine(...PARTS, 'simulation/simulation.ts', 'simulation/flows.ts'),
+  'engine/simulation/': engine(...PARTS, 'event-log', 'network', 'workload', 'money'),
+  'engine/analysis/': engine(...PARTS, 'simulation'),
+  'engine/run/': [...engine(...PARTS, ...RUNS, 'validation'), 'valibot'],
+  // A run may name a system's scenario, so this list reads the systems' data.
+  'engine/run/built-in.ts': engine('scenario', 'systems/index.ts', 'systems/system.ts'),
   'engine/reading/': [...engine(...RUNS, 'datatypes', 'validation'), 'valibot'],
   'engine/decision/': [
     ...engine(...RUNS, 'checker', 'kernel/ports.ts', 'reading', 'validation'),
@@ -94,10 +102,12 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/laboratory/': engine(...RUNS, 'protocol/*/types.ts', 'protocol/*/settings-schema.ts'),
   'engine/swarm/': [
     ...engine('causality', 'datatypes', 'history', 'kernel', 'protocol', 'scenario'),
+    ...engine('money', 'simulation', 'analysis', 'run'),
     ...engine('validation/level.ts'),
   ],
   'engine/swarm/*/': [
     ...engine('causality', 'datatypes', 'history', 'kernel', 'protocol', 'scenario'),
+    ...engine('money', 'simulation', 'analysis', 'run'),
     ...engine('checker/search/judge.ts'),
     'engine/swarm/*.ts',
   ],

@@ -3,7 +3,7 @@ import type { Intervention, Run, Scenario } from '../../src/engine/index.ts';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import type { Reading } from '../../src/engine/reading/types.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
-import { resolveScenario } from '../../src/engine/scenario/settings.ts';
+import { resolveScenario } from '../../src/engine/run/resolve.ts';
 import type { ServiceSettings } from '../../src/engine/scenario/types.ts';
 import { ms, outcomes, runOf, simulated } from './runs.ts';
 import { HOSTS, pays, triangle } from './small.ts';

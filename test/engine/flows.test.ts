@@ -7,7 +7,7 @@ import { KINDS } from '../../src/engine/datatypes/index.ts';
 import { parseScenario, respelledRun } from '../../src/engine/index.ts';
 import type { Change, Intervention, KeySettings, Run, Scenario } from '../../src/engine/index.ts';
 import { assign } from '../../src/engine/scenario/assign.ts';
-import { checkFlow } from '../../src/engine/scenario/flow-references.ts';
+import { checkFlow } from '../../src/engine/scenario/references/flows.ts';
 import type { ServiceSettings } from '../../src/engine/scenario/types.ts';
 import { problemText } from '../../src/i18n/problems.ts';
 import { en } from '../../src/i18n/problems/en.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { pay, runOf, SECOND, simulated } from './runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
-import type { Simulation } from '../../src/engine/scenario/simulation.ts';
-import { builtIn } from '../../src/engine/scenario/library/index.ts';
+import { createSimulation } from '../../src/engine/run/create.ts';
+import type { Simulation } from '../../src/engine/simulation/simulation.ts';
+import { builtIn } from '../../src/engine/run/built-in.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/scenario/types.ts';
 
 const india = builtIn('india')!;

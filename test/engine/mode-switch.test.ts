@@ -12,8 +12,8 @@ import type {
 import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { fullEngineParts } from '../../src/engine/scenario/parts.ts';
-import type { FullEngineParts } from '../../src/engine/scenario/plain-parts.ts';
+import { fullEngineParts } from '../../src/engine/simulation/parts.ts';
+import type { FullEngineParts } from '../../src/engine/simulation/plain-parts.ts';
 import { groupsIn } from '../../src/worker/shared/groups.ts';
 import { check, ISLAND, ms, outcomes, pay, resolved, runOf, simulated, switchTo } from './runs.ts';
 import { forAll } from '../for-all.ts';

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { runOf, SECOND, simulated } from './runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import type { Flight, Observer } from '../../src/engine/kernel/ports.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
-import type { SimulationOptions } from '../../src/engine/scenario/simulation-options.ts';
-import { builtIn } from '../../src/engine/scenario/library/index.ts';
+import { createSimulation } from '../../src/engine/run/create.ts';
+import type { SimulationOptions } from '../../src/engine/simulation/options.ts';
+import { builtIn } from '../../src/engine/run/built-in.ts';
 import type { Mode, Run, Scenario } from '../../src/engine/scenario/types.ts';
 
 const BOUND = 32;

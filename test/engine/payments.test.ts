@@ -3,7 +3,7 @@ import { runOf, SECOND, simulated, update } from './runs.ts';
 import { parseScenario } from '../../src/engine/index.ts';
 import type { Intervention, Scenario, Setting, Simulation } from '../../src/engine/index.ts';
 import { parentOperation } from '../../src/engine/model.ts';
-import { moneyIn, openIn } from '../../src/engine/scenario/money.ts';
+import { moneyIn, openIn } from '../../src/engine/money/money.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { upi } from '../../src/engine/systems/upi/scenario.ts';
 

@@ -9,7 +9,7 @@ import {
   resolveScenario,
 } from '../../src/engine/index.ts';
 import type { Intervention, Run, Scenario, Setting, Simulation } from '../../src/engine/index.ts';
-import { moneyIn, openIn, paymentsIn } from '../../src/engine/scenario/money.ts';
+import { moneyIn, openIn, paymentsIn } from '../../src/engine/money/money.ts';
 import { PAYMENT_PROPERTIES } from '../../src/engine/swarm/raft/payment-properties.ts';
 import type { SwarmConditions, SwarmObservation } from '../../src/engine/swarm/property.ts';
 import { upiEvening } from '../../src/engine/systems/upi-evening/scenario.ts';

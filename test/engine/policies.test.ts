@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ENGINE_REVISION, createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import type { Intervention, Run, Scenario, Simulation } from '../../src/engine/index.ts';
 import { evaluate, ruleOf } from '../../src/engine/internal.ts';
-import { invariantsOf } from '../../src/engine/scenario/invariants-of.ts';
+import { invariantsOf } from '../../src/engine/run/invariants.ts';
 import { cable, ms } from '../../src/engine/scenario/common.ts';
 import type { PolicyRule, PolicySettings } from '../../src/engine/protocol/policy/settings.ts';
 

@@ -1,6 +1,6 @@
 /** Checks the quorum panel's availability predictions against simulated runs, for every setting and partition. */
 import { describe, expect, test } from 'vitest';
-import { quorumAnalysisOf } from '../../src/engine/scenario/quorum-analysis.ts';
+import { quorumAnalysisOf } from '../../src/engine/analysis/quorum-analysis.ts';
 import type { Scenario } from '../../src/engine/scenario/types.ts';
 import {
   QUORUM_TOPOLOGIES,

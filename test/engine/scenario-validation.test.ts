@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { LIMITS } from '../../src/engine/validation/limits.ts';
-import { BUILT_IN, builtIn } from '../../src/engine/scenario/library/index.ts';
-import { plainScenario } from '../../src/engine/scenario/plain.ts';
+import { BUILT_IN, builtIn } from '../../src/engine/run/built-in.ts';
+import { plainScenario } from '../../src/engine/simulation/plain.ts';
 import { resolveServices } from '../../src/engine/scenario/presets.ts';
 import { loadScenario, parseRun, parseScenario } from '../../src/engine/scenario/schema.ts';
-import { resolveScenario } from '../../src/engine/scenario/settings.ts';
+import { resolveScenario } from '../../src/engine/run/resolve.ts';
 import type { Fibre, Mode, Run, Scenario } from '../../src/engine/scenario/types.ts';
 import { resolved, runOf } from './runs.ts';
 

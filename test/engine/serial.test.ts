@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createSimulation, quorumAnalysisOf, resolveScenario } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
-import { checkRunReferences } from '../../src/engine/scenario/references.ts';
+import { checkRunReferences } from '../../src/engine/scenario/references/check.ts';
 import { ISLAND, check, ms, pay, runOf, simulated, switchTo } from './runs.ts';
 
 function serialRun(

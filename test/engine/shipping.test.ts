@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import type { Operand } from '../../src/engine/reading/types.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
-import { invariantsOf } from '../../src/engine/scenario/invariants-of.ts';
-import type { Simulation } from '../../src/engine/scenario/simulation.ts';
+import { createSimulation } from '../../src/engine/run/create.ts';
+import { invariantsOf } from '../../src/engine/run/invariants.ts';
+import type { Simulation } from '../../src/engine/simulation/simulation.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { BALANCE, MS, S, runOf, sites } from './shipping-sites.ts';
 

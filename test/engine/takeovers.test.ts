@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { accountOf } from '../../src/engine/datatypes/account/record.ts';
 import { parentOperation } from '../../src/engine/model.ts';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
-import type { Simulation } from '../../src/engine/scenario/simulation.ts';
+import { createSimulation } from '../../src/engine/run/create.ts';
+import type { Simulation } from '../../src/engine/simulation/simulation.ts';
 import { BALANCE, MS, S, runOf, sites } from './shipping-sites.ts';
 
 const HOSTS = ['a', 'b', 'c'];

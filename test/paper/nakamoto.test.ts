@@ -4,7 +4,7 @@ import { composeSimulation, createSimulation, scenarioProblems } from '../../src
 import type { Intervention, Scenario, Simulation } from '../../src/engine/index.ts';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import { MEMPOOL_MAX } from '../../src/engine/protocol/state-machine/blocks.ts';
-import { fullEngineParts } from '../../src/engine/scenario/parts.ts';
+import { fullEngineParts } from '../../src/engine/simulation/parts.ts';
 import { LEDGERS } from '../../src/engine/systems/ledgers/index.ts';
 import { runOf as ledgersRun } from '../../src/engine/systems/runs.ts';
 import { SECOND, check, ms, pay, runOf, simulated } from '../engine/runs.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
+import { createSimulation } from '../../src/engine/run/create.ts';
 import { parseRun } from '../../src/engine/scenario/schema.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/share/link.ts';
 import { HALF_DONE_WRITE, HALF_DONE_WRITE_AT, HALF_DONE_WRITE_NAME } from '../../src/features/protocol-settings/quorums/pinned.ts';

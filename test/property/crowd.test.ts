@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
+import { createSimulation } from '../../src/engine/run/create.ts';
 import { expandCrowd, walletCount, zipfWeights } from '../../src/engine/scenario/crowd.ts';
-import { builtIn } from '../../src/engine/scenario/library/index.ts';
+import { builtIn } from '../../src/engine/run/built-in.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
-import { resolveScenario } from '../../src/engine/scenario/settings.ts';
+import { resolveScenario } from '../../src/engine/run/resolve.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/scenario/types.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/share/link.ts';
 import { pay, runOf, simulated } from '../engine/runs.ts';

@@ -9,8 +9,8 @@ import { MARK } from '../../src/engine/measure/measures.ts';
 import type { LatencySummary } from '../../src/engine/measure/measures.ts';
 import { Sampler, SAMPLES_MAX } from '../../src/engine/measure/sampler.ts';
 import type { OperationId, Request } from '../../src/engine/model.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
-import type { Simulation } from '../../src/engine/scenario/simulation.ts';
+import { createSimulation } from '../../src/engine/run/create.ts';
+import type { Simulation } from '../../src/engine/simulation/simulation.ts';
 import type { Intervention, Mode } from '../../src/engine/scenario/types.ts';
 import { forAll } from '../for-all.ts';
 

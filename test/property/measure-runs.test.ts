@@ -5,8 +5,8 @@ import { LinearizabilityChecker } from '../../src/engine/checker/linearizability
 import { StalenessMeter } from '../../src/engine/checker/staleness.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { completionEvent, eventsOf } from '../../src/engine/history/recorder.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
-import type { Simulation } from '../../src/engine/scenario/simulation.ts';
+import { createSimulation } from '../../src/engine/run/create.ts';
+import type { Simulation } from '../../src/engine/simulation/simulation.ts';
 import type { Intervention, Run } from '../../src/engine/scenario/types.ts';
 import { forAll } from '../for-all.ts';
 import type { Mode } from '../../src/engine/index.ts';

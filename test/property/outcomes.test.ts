@@ -12,7 +12,7 @@ import {
   runOf,
 } from '../../src/engine/internal.ts';
 import type { Outcomes, RunOutcomes } from '../../src/engine/internal.ts';
-import { OutcomeCounter } from '../../src/engine/scenario/outcomes.ts';
+import { OutcomeCounter } from '../../src/engine/analysis/outcomes.ts';
 import { Dice } from '../../src/engine/swarm/dice.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { drawFaults, repairOf } from '../../src/engine/swarm/faults.ts';

@@ -4,7 +4,7 @@ import { mix32 } from '../../src/engine/causality/hash.ts';
 import type { DynamoScenarioSettings } from '../../src/engine/index.ts';
 import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
 import { mumbaiIslandCut } from '../../src/engine/scenario/library/mumbai-island-cut.ts';
-import type { Simulation } from '../../src/engine/scenario/simulation.ts';
+import type { Simulation } from '../../src/engine/simulation/simulation.ts';
 import type { Intervention, Scenario } from '../../src/engine/scenario/types.ts';
 import type { ReplicaView } from '../../src/engine/kernel/ports.ts';
 

@@ -4,7 +4,7 @@ import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { compareStamps } from '../../src/engine/causality/stamp.ts';
 import type { Stamp } from '../../src/engine/causality/stamp.ts';
 import type { DynamoRecord } from '../../src/engine/protocol/dynamo/types.ts';
-import type { Simulation } from '../../src/engine/scenario/simulation.ts';
+import type { Simulation } from '../../src/engine/simulation/simulation.ts';
 import { unconverged, runRandomDynamo } from './dynamo-random-run.ts';
 import type { Knobs } from './dynamo-random-run.ts';
 

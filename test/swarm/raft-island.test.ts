@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
-import type { Simulation } from '../../src/engine/scenario/simulation.ts';
+import type { Simulation } from '../../src/engine/simulation/simulation.ts';
 import type { ClientRequest } from '../../src/engine/scenario/types.ts';
 import { simulated } from '../engine/runs.ts';
 

@@ -2,7 +2,7 @@
 import { renderHook } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
+import { createSimulation } from '../../src/engine/run/create.ts';
 import { MUMBAI_CABLES, secondSite } from '../../src/engine/systems/bank/scenario.ts';
 import { EDGE_OFF, edge } from '../../src/engine/systems/edge/scenario.ts';
 import { en } from '../../src/i18n/en.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { quorumAnalysisOf } from '../../src/engine/scenario/quorum-analysis.ts';
+import { quorumAnalysisOf } from '../../src/engine/analysis/quorum-analysis.ts';
 import type { Scenario } from '../../src/engine/scenario/types.ts';
 import {
   cutText,

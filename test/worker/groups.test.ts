@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { india } from '../../src/engine/scenario/library/india.ts';
-import { quorumAnalysisOf } from '../../src/engine/scenario/quorum-analysis.ts';
+import { quorumAnalysisOf } from '../../src/engine/analysis/quorum-analysis.ts';
 import { scenarioProblems } from '../../src/engine/scenario/schema.ts';
 import type {
   ConsistencyLevelName,
@@ -10,7 +10,7 @@ import type {
   Scenario,
   ServiceSettings,
 } from '../../src/engine/index.ts';
-import { createSimulation } from '../../src/engine/scenario/create.ts';
+import { createSimulation } from '../../src/engine/run/create.ts';
 import type { Group } from '../../src/worker/shared/slice-types.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ms, pay, runOf, simulated } from '../engine/runs.ts';

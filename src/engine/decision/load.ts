@@ -2,8 +2,8 @@
 import { isServed } from '../measure/availability.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { createSimulation } from '../scenario/create.ts';
-import { resolveScenario } from '../scenario/settings.ts';
+import { createSimulation } from '../run/create.ts';
+import { resolveScenario } from '../run/resolve.ts';
 import { serviceMicrosOf, sumBy } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { percentilesOf } from './grid.ts';

@@ -4,7 +4,7 @@
  */
 import type { VersionId } from '../model.ts';
 import type { DynamoRecord, DynamoVersion } from '../protocol/dynamo/types.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 
 /** Each version's vector clock, read from the journals so that overwritten versions are included. */
 export function vectorClocksOf({

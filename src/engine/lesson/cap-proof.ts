@@ -6,8 +6,8 @@
  */
 import type { Micros } from '../model.ts';
 import { holdsOnlyNumbers } from '../scenario/key-operations.ts';
-import { createSimulation } from '../scenario/create.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import { createSimulation } from '../run/create.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention, Run } from '../scenario/types.ts';
 
 type Invocation = Extract<Intervention, { kind: 'invoke' }>;

@@ -1,8 +1,8 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { Content, Micros, Outcome } from '../model.ts';
-import { createSimulation } from '../scenario/create.ts';
-import { countOutcomes } from '../scenario/outcomes.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import { createSimulation } from '../run/create.ts';
+import { countOutcomes } from '../analysis/outcomes.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import { paidBy } from '../reading/debits.ts';
 import { displayedAt, runningReplicas, sidesNow } from '../reading/replica-view.ts';
 import type { Observed } from './short-forms.ts';

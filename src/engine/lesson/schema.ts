@@ -7,7 +7,7 @@ import type { Parsed, Problem } from '../validation/problem.ts';
 import { parseShape } from '../validation/shape.ts';
 import { shownData } from '../validation/shown.ts';
 import { intervention, mode, parseScenario, setting, interventions } from '../scenario/schema.ts';
-import { resolveScenario } from '../scenario/settings.ts';
+import { resolveScenario } from '../run/resolve.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';
 import { OUTCOMES, readingsIn } from '../reading/conditions.ts';
 import { conditionsOf } from './goals.ts';

@@ -1,6 +1,6 @@
-import { createSimulation } from '../scenario/create.ts';
+import { createSimulation } from '../run/create.ts';
 import { isSameExceptInterventions, sameUntil } from '../scenario/same.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import type { Run, Setting } from '../scenario/types.ts';
 import { allMet, readingsIn } from '../reading/conditions.ts';
 import { conditionsOf } from './goals.ts';

@@ -1,12 +1,12 @@
 /** Plans the runs of the standard failure tests (the "battery") and of the production readiness checklist. */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { createSimulation } from '../scenario/create.ts';
+import { createSimulation } from '../run/create.ts';
 import { apart, cutOff, longLinksOf, placesIn, stormOver } from '../scenario/failures.ts';
 import type { FailureSpan, Place } from '../scenario/failures.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
-import { typicalOf } from '../scenario/typical.ts';
+import { typicalOf } from '../analysis/typical.ts';
 import {
   calmOf,
   phonesOf,

@@ -5,8 +5,8 @@
 import { SECOND } from '../model.ts';
 import type { Change, Micros } from '../model.ts';
 import { keyActForms, payeesOf, refusedBy } from '../scenario/key-operations.ts';
-import { builtIn } from '../scenario/library/index.ts';
-import { resolveScenario, writtenScenario } from '../scenario/settings.ts';
+import { builtIn } from '../run/built-in.ts';
+import { resolveScenario, writtenScenario } from '../run/resolve.ts';
 import type { ClientSettings, Intervention, Run, Scenario, Setting } from '../scenario/types.ts';
 
 export interface Calm {

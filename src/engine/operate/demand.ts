@@ -3,8 +3,8 @@ import { isServed } from '../measure/availability.ts';
 import { isSent, settledAt } from '../measure/outcomes/judge.ts';
 import type { AnyRequest } from '../measure/outcomes/judge.ts';
 import type { ClientId, Micros, OperationId } from '../model.ts';
-import { counterAt } from '../scenario/outcomes.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import { counterAt } from '../analysis/outcomes.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 
 export interface DueRequest {
   readonly request: AnyRequest;

@@ -2,7 +2,7 @@
 import { apart, cutOff } from '../scenario/failures.ts';
 import type { FailureSpan, Place } from '../scenario/failures.ts';
 import { sidesOf } from '../scenario/sides.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention } from '../scenario/types.ts';
 
 export interface Split {

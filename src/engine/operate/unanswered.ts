@@ -4,7 +4,7 @@ import type { UnsentRequest } from '../history/request-log.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { AnyRequest } from '../measure/outcomes/judge.ts';
 import type { Key, Micros, OperationId } from '../model.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import type { UnansweredReason } from './classes.ts';
 import type { Connectivity, Epoch } from './connectivity.ts';
 import type { Evidence, Mishap } from './evidence.ts';

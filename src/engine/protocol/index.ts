@@ -3,9 +3,13 @@ import type * as v from 'valibot';
 import { dynamo } from './dynamo/record.ts';
 import { nakamoto } from './nakamoto/record.ts';
 import { raft } from './raft/record.ts';
+import type { ProtocolRecord } from './record.ts';
 import { tendermint } from './tendermint/record.ts';
 
 export const PROTOCOLS = { raft, dynamo, nakamoto, tendermint };
+
+/** The same protocols, for looking one up by the name in a mode's preset. */
+export const PROTOCOL_RECORDS: Readonly<Record<string, ProtocolRecord>> = PROTOCOLS;
 
 type Protocols = typeof PROTOCOLS;
 export type ProtocolSettings = {

@@ -1,4 +1,4 @@
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 
 /** Counts the blocks known to a service's running replicas, excluding the genesis block. */
 export function countBlocks(run: Simulation, service: string, forked?: boolean): number | null {

@@ -1,5 +1,5 @@
 import type { Micros } from '../model.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention } from '../scenario/types.ts';
 
 /**

@@ -2,7 +2,7 @@
 import type { OperationRecord } from '../history/history.ts';
 import { INITIAL, amountOf } from '../model.ts';
 import type { Value } from '../model.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
 import { runningReplicas } from './replica-view.ts';
 import { selectOperations } from './select.ts';

@@ -1,7 +1,7 @@
 /** Evaluates a metric (`Reading`) at a simulation's current time, giving its value and the operations behind it. */
 import type { Micros } from '../model.ts';
-import { createSimulation } from '../scenario/create.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import { createSimulation } from '../run/create.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import { STRATEGY } from '../scenario/strategies.ts';
 import type { Run } from '../scenario/types.ts';
 import { MEASURES, OBSERVED, sum } from './measures.ts';

@@ -1,7 +1,7 @@
 /** The measures of a failover: recovery point, recovery time, split brain and replication lag. */
 import { longestOutageOf } from '../measure/outages.ts';
 import { lagOf } from '../measure/replication.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import { runningReplicas } from './replica-view.ts';
 import { matches, selectOperations } from './select.ts';
 import type { Filter, Parameters, Result } from './types.ts';

@@ -2,7 +2,7 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { sidesOf } from '../scenario/sides.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 
 interface Span {
   readonly from: Micros;

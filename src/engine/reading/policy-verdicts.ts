@@ -2,8 +2,8 @@
 import { isServed } from '../measure/availability.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { hasPolicy } from '../scenario/policies.ts';
-import type { PolicyChange, Simulation } from '../scenario/simulation.ts';
+import { hasPolicy } from '../scenario/references/policies.ts';
+import type { PolicyChange, Simulation } from '../simulation/simulation.ts';
 import { matches } from './select.ts';
 import type { Parameters, PolicyFilter } from './types.ts';
 

@@ -1,7 +1,7 @@
 /** Metrics over the values that reads returned: their age, and their change between successive reads. */
 import type { OperationRecord } from '../history/history.ts';
 import { nearestRankQuantile } from '../measure/latency.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import { selectOperations } from './select.ts';
 import type { Filter, Parameters, Result } from './types.ts';
 

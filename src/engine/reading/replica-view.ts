@@ -1,6 +1,6 @@
 import type { Value } from '../model.ts';
 import { sidesOf } from '../scenario/sides.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
 
 export function runningReplicas({ scenario: { services }, replicas }: Simulation, service: string) {

@@ -1,8 +1,8 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { paymentAmountOf, wasOffline } from '../scenario/reconciliation.ts';
-import { flowStateOf, payeeOf } from '../scenario/flow-state.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import { paymentAmountOf, wasOffline } from '../money/reconciliation.ts';
+import { flowStateOf, payeeOf } from '../money/flow-state.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import { minorityIn } from './minority.ts';
 import type { Filter, Moment, Names, ReplicaFilter } from './types.ts';
 

@@ -3,7 +3,7 @@ import { unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { refused } from '../validation/problem.ts';
 import type { Change, Content, ChangeFields, Key, Replacement } from '../model.ts';
-import { fitsPolicy } from './policies.ts';
+import { fitsPolicy } from './references/policies.ts';
 import type { Intervention, Scenario, ServiceSettings, Workload } from './types.ts';
 import { kindsOf } from './built-in-kinds.ts';
 

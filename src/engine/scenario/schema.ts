@@ -27,7 +27,7 @@ import { PROTOCOLS } from '../protocol/index.ts';
 import { policySchema } from '../protocol/policy/settings.ts';
 import { MODES, SERVICE_MODES } from '../protocol/modes.ts';
 import { keySettings } from './key-schema.ts';
-import { allReferenceProblems, checkReferences, checkRunReferences } from './references.ts';
+import { allReferenceProblems, checkReferences, checkRunReferences } from './references/check.ts';
 import { checkStrategies } from './strategies.ts';
 import type { ClientRequest, Intervention, Run, Scenario, TimelineEntry } from './types.ts';
 import { retry, workload } from './workload-schema.ts';

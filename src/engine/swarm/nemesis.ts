@@ -4,7 +4,7 @@
  */
 import type { Observer } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
-import { createSimulation } from '../scenario/create.ts';
+import { createSimulation } from '../run/create.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
 import type { Dice } from './dice.ts';
 import { pairsOf } from './faults.ts';

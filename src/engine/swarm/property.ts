@@ -1,6 +1,6 @@
 /** Properties checked on random runs. `given` says whether a property applies, and `kept` whether it holds. */
 import type { ResolvedService } from '../scenario/presets.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';
 import { RECOVERED_AT } from './draw.ts';
 import type { RaftInvariants } from './raft/invariants.ts';

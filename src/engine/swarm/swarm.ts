@@ -1,5 +1,5 @@
 import type { Micros } from '../model.ts';
-import { createSimulation } from '../scenario/create.ts';
+import { createSimulation } from '../run/create.ts';
 import { agreesOnBlocks } from '../scenario/presets.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { RECOVERED_AT, drawRun } from './draw.ts';

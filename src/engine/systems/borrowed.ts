@@ -1,6 +1,6 @@
 /** Gives an old saved scenario (one with no `system` field) the UI controls of the most similar built-in case study. */
 import { MODES } from '../protocol/modes.ts';
-import { resolveScenario } from '../scenario/settings.ts';
+import { resolveScenario } from '../run/resolve.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
 import { systemOf } from './carried.ts';
 import type { Carried } from './carried.ts';

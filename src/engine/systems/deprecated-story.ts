@@ -2,7 +2,7 @@
 import type { Micros } from '../model.ts';
 import { evaluate } from '../reading/evaluate.ts';
 import type { Reading } from '../reading/types.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention, Mode, Scenario } from '../scenario/types.ts';
 import { MERGING } from './merging/index.ts';
 import { CITIES, SEATS } from './merging/scenario.ts';

@@ -2,7 +2,7 @@
 import type { Micros } from '../model.ts';
 import { isObserved } from '../reading/evaluate.ts';
 import type { NamedReading } from '../reading/types.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
 import { SUMMARIZERS, releasedTry } from './deprecated-story.ts';
 import type { Summarizer, Try } from './deprecated-story.ts';

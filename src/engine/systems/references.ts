@@ -10,7 +10,7 @@ import type { Condition } from '../reading/conditions.ts';
 import { isOfOtherRun, measurementsIn } from '../reading/evaluate.ts';
 import { MEASURES_MAX, checkNames, idsIn } from '../reading/schema.ts';
 import { assign } from '../scenario/assign.ts';
-import { checkRunReferences } from '../scenario/references.ts';
+import { checkRunReferences } from '../scenario/references/check.ts';
 import { parseChosen, scenarioProblems } from '../scenario/schema.ts';
 import { STRATEGY } from '../scenario/strategies.ts';
 import type { ScenarioFocus, Run, Scenario, Setting } from '../scenario/types.ts';

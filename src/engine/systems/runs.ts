@@ -2,7 +2,7 @@ import { evaluate, simulationFor } from '../reading/evaluate.ts';
 import { matches } from '../reading/select.ts';
 import { assign } from '../scenario/assign.ts';
 import { expandCrowd } from '../scenario/crowd.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import { STRATEGY } from '../scenario/strategies.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
 import type { Run, Scenario, Setting } from '../scenario/types.ts';

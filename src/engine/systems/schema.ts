@@ -20,7 +20,7 @@ import { isFields, matcher, respelled } from '../validation/spelling.ts';
 import { withUnits } from '../validation/units.ts';
 import type { Condition } from '../reading/conditions.ts';
 import { namedReading, names } from '../reading/schema.ts';
-import { respelledScenario } from '../scenario/respell.ts';
+import { respelledScenario } from '../run/respell.ts';
 import { interventions, mode, scenarioSchema, setting, timelineEntry } from '../scenario/schema.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
 import type { Controls, ScoreboardRow, Slider, View } from './controls.ts';

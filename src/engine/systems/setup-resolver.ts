@@ -3,7 +3,7 @@
  * configurations, so that validating a share link cannot block the main thread.
  */
 import type { Parsed } from '../validation/problem.ts';
-import { resolveScenario } from '../scenario/settings.ts';
+import { resolveScenario } from '../run/resolve.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
 import { runOf } from './runs.ts';
 import type { SystemRecord } from './system.ts';

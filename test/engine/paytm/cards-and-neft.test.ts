@@ -10,8 +10,8 @@ import {
   syncCalls,
 } from '../../../src/engine/protocol/raft/outbound-calls.ts';
 import type { OutboundCalls } from '../../../src/engine/protocol/raft/outbound-calls.ts';
-import { resolveScenario } from '../../../src/engine/scenario/settings.ts';
-import { reconcile } from '../../../src/engine/scenario/reconciliation.ts';
+import { resolveScenario } from '../../../src/engine/run/resolve.ts';
+import { reconcile } from '../../../src/engine/money/reconciliation.ts';
 import {
   A_OFF,
   balancesOf,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Simulation } from '../../../src/engine/index.ts';
-import { reconcile, rupeesOf } from '../../../src/engine/scenario/reconciliation.ts';
+import { reconcile, rupeesOf } from '../../../src/engine/money/reconciliation.ts';
 import { paytm } from '../../../src/engine/systems/paytm/scenario.ts';
 import { ms } from '../runs.ts';
 import {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { composeSimulation } from '../../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/index.ts';
 import { kindsAmong } from '../../../src/engine/scenario/kinds.ts';
-import { fullEngineParts } from '../../../src/engine/scenario/parts.ts';
+import { fullEngineParts } from '../../../src/engine/simulation/parts.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { checkpointAt } from '../../worker/opening-run.ts';
 import { check, ms, pay, resolved, runOf } from '../runs.ts';

@@ -15,9 +15,9 @@ import { resolveDynamoConfig } from '../../protocol/dynamo/resolve-config.ts';
 import type { DynamoScenarioSettings } from '../../protocol/dynamo/settings-schema.ts';
 import { protocolSetup } from '../../scenario/protocol-setup.ts';
 import { mergesAny } from '../../scenario/kinds.ts';
-import type { Simulation } from '../../scenario/simulation.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import type { ConsistencyLevelName } from '../../scenario/types.ts';
-import { missingIn } from '../../scenario/missing.ts';
+import { missingIn } from '../../money/missing.ts';
 import { answeredAfterRecovery, propertiesFor } from '../property.ts';
 import type { SwarmConditions, SwarmObservation, SwarmProperty } from '../property.ts';
 

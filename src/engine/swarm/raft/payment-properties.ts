@@ -1,6 +1,6 @@
 import type { OperationRecord } from '../../history/history.ts';
-import { moneyIn, openIn, paymentsIn } from '../../scenario/money.ts';
-import type { Simulation } from '../../scenario/simulation.ts';
+import { moneyIn, openIn, paymentsIn } from '../../money/money.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import type { Scenario } from '../../scenario/types.ts';
 import type { SwarmProperty } from '../property.ts';
 

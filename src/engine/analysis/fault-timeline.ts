@@ -1,0 +1,163 @@
+/** Which faults are in force when. It follows from the interventions alone, so it is the same under every mode. */
+import type { SideOf } from '../measure/outcomes/routes.ts';
+import type { WindowFault, OutcomeWindow } from '../measure/outcomes/types.ts';
+import { siteComponents } from '../measure/world.ts';
+import type { World } from '../measure/world.ts';
+import type { Micros } from '../model.ts';
+import { parseSetPath } from '../scenario/set-path.ts';
+import { sidesWithIds } from '../scenario/sides.ts';
+import type { Intervention, Scenario } from '../scenario/types.ts';
+
+interface FaultSpan {
+  readonly kind: WindowFault;
+  /** The link, host or pair of hosts. */
+  readonly target: string;
+  readonly since: Micros;
+  until: Micros;
+}
+
+export interface Partition {
+  readonly sides: ReturnType<typeof sidesWithIds>;
+  readonly sideOf: SideOf;
+}
+
+/** A stretch of the run in which the same faults are in force. */
+interface Stretch {
+  readonly since: Micros;
+  readonly until: Micros;
+  readonly faults: readonly WindowFault[];
+  readonly partition: Partition | undefined;
+}
+
+/** Actions on a paused run are 1 µs apart. The states between them, shorter than this, do not name a window. */
+const INSTANT: Micros = 1000;
+
+const REPAIRS = {
+  heal: 'cut',
+  restart: 'crash',
+  resume: 'pause',
+  unblock: 'block',
+  release: 'hold',
+} as const;
+
+type FaultChange = readonly [kind: WindowFault, targets: readonly string[], isOn: boolean];
+
+function targetsOf(one: Intervention): readonly string[] {
+  if ('fibres' in one) return one.fibres;
+  if ('pairs' in one) return one.pairs.map((pair) => pair.join(' '));
+  return 'host' in one ? [one.host] : [];
+}
+
+function changeOf({ hosts, fibres }: Scenario, one: Intervention): FaultChange | null {
+  if (one.kind === 'skew') {
+    const usual = hosts.find(({ id }) => id === one.host)?.clockOffset ?? 0;
+    return ['skew', [one.host], one.offset !== usual];
+  }
+  if (one.kind === 'set') {
+    const { what, id } = parseSetPath(one.path)!;
+    const usual = what === 'loss' ? fibres.find((fibre) => fibre.id === id)?.loss : 0;
+    return what === 'rate' ? null : [what, [id], one.value > (usual ?? 0)];
+  }
+  const [, fault] = Object.entries(REPAIRS).find((pair) => pair.includes(one.kind)) ?? [];
+  return fault ? [fault, targetsOf(one), fault === one.kind] : null;
+}
+
+function spansOf(scenario: Scenario, interventions: readonly Intervention[]): FaultSpan[] {
+  const spans: FaultSpan[] = [];
+  const open = new Map<string, FaultSpan>();
+  const change = (at: Micros, [kind, targets, isOn]: FaultChange): void => {
+    for (const target of targets) {
+      const name = `${kind} ${target}`;
+      const span = open.get(name);
+      if (span && !isOn) {
+        span.until = at;
+        open.delete(name);
+      } else if (!span && isOn) {
+        spans.push({ kind, target, since: at, until: Infinity });
+        open.set(name, spans.at(-1)!);
+      }
+    }
+  };
+  for (const one of interventions.toSorted((a, b) => a.at - b.at)) {
+    if (one.kind === 'storm')
+      spans.push({ kind: 'storm', target: '', since: one.at, until: one.at + one.duration });
+    // A crash ends a pause, and a crashed host cannot be paused.
+    if (one.kind === 'crash') change(one.at, ['pause', [one.host], false]);
+    if (one.kind === 'pause' && open.has(`crash ${one.host}`)) continue;
+    const made = changeOf(scenario, one);
+    if (made) change(one.at, made);
+  }
+  return spans;
+}
+
+function partitionOf(
+  scenario: Scenario,
+  world: World,
+  cut: readonly number[],
+): Partition | undefined {
+  const sides = sidesWithIds(scenario, cut);
+  if (sides.length < 2) return undefined;
+  const component = siteComponents(world, new Set(cut));
+  const hosting = new Set(world.slots.map(({ site }) => component[site]));
+  // A client that is cut off from every replica has a side of its own.
+  return {
+    sides,
+    sideOf: (place, site) => component[hosting.has(component[place]) ? site : place]!,
+  };
+}
+
+export class FaultTimeline {
+  private readonly stretches: readonly Stretch[];
+  private readonly downtimes: readonly (readonly FaultSpan[])[];
+
+  constructor(scenario: Scenario, world: World, interventions: readonly Intervention[]) {
+    const spans = spansOf(scenario, [...scenario.timeline, ...interventions]);
+    const edges = [...new Set(spans.flatMap(({ since, until }) => [since, until]))].sort(
+      (a, b) => a - b,
+    );
+    this.stretches = edges.map((since, at) => {
+      const active = spans.filter((span) => span.since <= since && since < span.until);
+      const cut = active.flatMap(({ kind, target }) =>
+        kind === 'cut' ? scenario.fibres.findIndex(({ id }) => id === target) : [],
+      );
+      const partition = cut.length > 0 ? partitionOf(scenario, world, cut) : undefined;
+      const faults = active.map(({ kind }) => (kind === 'cut' && partition ? 'partition' : kind));
+      return { since, until: edges[at + 1] ?? Infinity, faults, partition };
+    });
+    this.downtimes = scenario.hosts.map(({ id }) =>
+      spans.filter(({ kind, target }) => target === id && (kind === 'crash' || kind === 'pause')),
+    );
+  }
+
+  /** When a fault begins or ends, in order. */
+  get edges(): Micros[] {
+    return this.stretches.map(({ since }) => since);
+  }
+
+  readonly wasDown = (host: number, from: Micros, to: Micros): boolean =>
+    this.downtimes[host]!.some(({ since, until }) => since <= to && from < until);
+
+  /** From the latest fault that hit a healthy system until all faults were repaired. Null before the first fault. */
+  latestWindow(now: Micros): OutcomeWindow | null {
+    const end =
+      1 + this.stretches.findLastIndex(({ since, faults }) => since <= now && faults.length > 0);
+    if (end === 0) return null;
+    const start =
+      1 + this.stretches.findLastIndex(({ faults }, at) => at < end && faults.length === 0);
+    const own = this.stretches.slice(start, end);
+    const { until } = own.at(-1)!;
+    const faults = [...new Set(lasting(own, now).flatMap((stretch) => stretch.faults))];
+    return { kind: 'fault', since: own[0]!.since, until: until <= now ? until : null, faults };
+  }
+
+  latestPartition({ kind, since, until }: OutcomeWindow, now: Micros): Partition | undefined {
+    if (kind === 'run') return undefined;
+    const own = this.stretches.filter((one) => one.until > since && one.since < (until ?? now + 1));
+    return lasting(own, now).findLast(({ partition }) => partition)?.partition;
+  }
+}
+
+function lasting(stretches: readonly Stretch[], now: Micros): readonly Stretch[] {
+  const long = stretches.filter(({ since, until }) => until > now || until - since >= INSTANT);
+  return long.length > 0 ? long : stretches;
+}

@@ -1,0 +1,20 @@
+import type { OperationRecord } from '../history/history.ts';
+import { isDueIn, isLaterLoss } from '../measure/outcomes/membership.ts';
+import type { OutcomeWindow } from '../measure/outcomes/types.ts';
+import type { KeySubset } from '../measure/subset.ts';
+import { counterAt } from './outcomes.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+
+/** The requests that a window counts as `lostWrite`, found without reading the whole history. */
+export function lostWritesIn(
+  simulation: Simulation,
+  window: OutcomeWindow,
+  part?: KeySubset,
+): OperationRecord[] {
+  const { judge, has } = counterAt(simulation, part);
+  const requests = judge.source;
+  return requests.lostWrites
+    .flatMap(({ version }) => requests.history.operation(version) ?? [])
+    .filter((write) => has(write) && judge.outcome(write) === 'lostWrite')
+    .filter((write) => isDueIn(window, judge.dueAt(write)) || isLaterLoss(judge, window, write));
+}

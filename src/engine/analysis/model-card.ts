@@ -1,0 +1,129 @@
+/** Describes the simulated model to the user: each service's full configuration and the network's delays. */
+import { expected } from '../kernel/delay.ts';
+import type { Micros } from '../model.ts';
+import { protocolSetup } from '../scenario/protocol-setup.ts';
+import { india } from '../scenario/library/india.ts';
+import { mumbai } from '../scenario/library/mumbai.ts';
+import { fullEngineParts } from '../simulation/parts.ts';
+import { protocolNamed } from '../simulation/plain-parts.ts';
+import { resolveServices } from '../scenario/presets.ts';
+import type { LatencySpec, Mode, Scenario } from '../scenario/types.ts';
+
+export interface ServiceModel {
+  readonly id: string;
+  readonly mode: Mode;
+  readonly copies: number;
+  readonly protocol: string;
+  /** The first replica's configuration. The others differ only in initial state. */
+  readonly config: object;
+  /** How long an acknowledged write may stay unsynced to disk; 0 if writes are synced before they are acknowledged. */
+  readonly syncInterval: Micros;
+}
+
+/** The minimum and maximum of a delay. `most` is null if it is unbounded. */
+export interface DelayRange {
+  readonly least: Micros;
+  readonly most: Micros | null;
+}
+
+export interface ModelCard {
+  readonly services: readonly ServiceModel[];
+  /** The range of one-way delays over all pairs of sites that have hosts, using the shortest routes. */
+  readonly pairs: DelayRange | null;
+  readonly cables: DelayRange | null;
+  readonly access: DelayRange | null;
+  readonly deadline: DelayRange | null;
+  readonly disk: DelayRange | null;
+  readonly detectionDelay: Micros;
+  /** The highest loss rate of any link, from 0 to 1. */
+  readonly loss: number;
+  /** True if the links are exactly those of the built-in `mumbai` scenario. */
+  readonly fromEpisode: boolean;
+  /** True if the links are those of the built-in `india` scenario, unchanged. */
+  readonly hasIndiaCables: boolean;
+}
+
+export function scenarioModelCard(scenario: Scenario): ModelCard {
+  const services = resolveServices(scenario).map((service): ServiceModel => {
+    const { id, mode, protocol, hosts } = service;
+    const { configs, syncInterval } = protocolNamed(fullEngineParts, protocol).build(
+      protocolSetup(service, scenario),
+    );
+    return { id, mode, copies: hosts.length, protocol, config: configs[0]!, syncInterval };
+  });
+  const deadlines = scenario.clients.map(({ deadline }) => ({ least: deadline, most: deadline }));
+  const disks = scenario.hosts.flatMap(({ disk }) => (disk ? [delayRangeOf(disk)] : []));
+  return {
+    services,
+    pairs: pairSpan(scenario),
+    cables: widest(scenario.fibres.map(({ latency }) => delayRangeOf(latency))),
+    access: widest(scenario.clients.map(({ access }) => delayRangeOf(access))),
+    deadline: widest(deadlines),
+    disk: widest(disks),
+    detectionDelay: scenario.detectionDelay,
+    loss: Math.max(0, ...scenario.fibres.map(({ loss }) => loss ?? 0)),
+    fromEpisode: JSON.stringify(mumbai.fibres) === JSON.stringify(scenario.fibres),
+    hasIndiaCables: JSON.stringify(india.fibres) === JSON.stringify(scenario.fibres),
+  };
+}
+
+export function delayRangeOf(latency: LatencySpec): DelayRange {
+  switch (latency.kind) {
+    case 'constant':
+      return { least: latency.micros, most: latency.micros };
+    case 'uniform':
+      return { least: latency.min, most: latency.max };
+    case 'exponential':
+      return { least: latency.min ?? 0, most: null };
+    case 'pareto':
+      return { least: latency.scale, most: null };
+    case 'mixture':
+    default:
+      return widest(latency.parts.map(({ of }) => delayRangeOf(of))) ?? { least: 0, most: null };
+  }
+}
+
+function widest(spans: readonly DelayRange[]): DelayRange | null {
+  if (spans.length === 0) return null;
+  const most = spans.some((span) => span.most === null)
+    ? null
+    : Math.max(...spans.map((span) => span.most ?? 0));
+  return { least: Math.min(...spans.map(({ least }) => least)), most };
+}
+
+interface RouteDelay extends DelayRange {
+  /** Expected latency, which routing minimizes. */
+  readonly cost: number;
+}
+
+function joined(first: RouteDelay, second: RouteDelay): RouteDelay {
+  const most = first.most === null || second.most === null ? null : first.most + second.most;
+  return { cost: first.cost + second.cost, least: first.least + second.least, most };
+}
+
+function pairSpan({ sites, fibres, hosts }: Scenario): DelayRange | null {
+  const routes = new Map<string, RouteDelay>();
+  const offer = (a: string, b: string, route: RouteDelay): void => {
+    const pair = JSON.stringify([a, b]);
+    if (route.cost < (routes.get(pair)?.cost ?? Infinity)) routes.set(pair, route);
+  };
+  const routeOf = (a: string, b: string): RouteDelay | undefined =>
+    routes.get(JSON.stringify([a, b]));
+  for (const { a, b, latency } of fibres) {
+    const route = { ...delayRangeOf(latency), cost: expected(latency) };
+    offer(a, b, route);
+    offer(b, a, route);
+  }
+  for (const { id: via } of sites) {
+    for (const { id: a } of sites) {
+      for (const { id: b } of sites) {
+        const [first, second] = [routeOf(a, via), routeOf(via, b)];
+        if (first && second && a !== b) offer(a, b, joined(first, second));
+      }
+    }
+  }
+  const places = [...new Set(hosts.map(({ site }) => site))];
+  return widest(
+    places.flatMap((a) => places.flatMap((b) => (a === b ? [] : (routeOf(a, b) ?? [])))),
+  );
+}

@@ -1,0 +1,137 @@
+/** The outcomes of a run's requests. Every screen and report takes its counts from here. */
+import { isInSubset } from '../measure/subset.ts';
+import type { KeySubset } from '../measure/subset.ts';
+import { RequestJudge } from '../measure/outcomes/judge.ts';
+import type { AnyRequest, JudgeSource } from '../measure/outcomes/judge.ts';
+import { SecondsTally } from '../measure/outcomes/seconds.ts';
+import { WindowTally } from '../measure/outcomes/tally.ts';
+import { WHOLE_RUN } from '../measure/outcomes/types.ts';
+import type { OutcomeSecond, OutcomeWindow, Outcomes } from '../measure/outcomes/types.ts';
+import type { World } from '../measure/world.ts';
+import { FaultTimeline } from './fault-timeline.ts';
+import { sameUntil } from '../scenario/same.ts';
+import type { Side } from '../scenario/sides.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import type { NamedWindow, Run } from '../scenario/types.ts';
+
+export interface OutcomeScope {
+  /** Counts only these keys. Pass the same object each time, or counting starts again. */
+  readonly part?: KeySubset | undefined;
+  /** Replaces the latest fault's window, once it has begun. */
+  readonly named?: NamedWindow | undefined;
+}
+
+export interface RunOutcomes<S = Side> {
+  /** Of the named window, else of the latest fault, else of the run so far. */
+  readonly outcomes: Outcomes<S>;
+  readonly wholeRun: Outcomes<S>;
+  readonly series: readonly OutcomeSecond[];
+}
+
+/** Follows a run forwards, through any of its clones. */
+export class OutcomeCounter {
+  readonly judge: RequestJudge;
+  readonly has: (request: AnyRequest) => boolean;
+  faults: FaultTimeline;
+  private readonly part: KeySubset | undefined;
+  private readonly wholeRun: WindowTally;
+  private seconds = { name: '', tally: new SecondsTally() };
+  private windowed: { readonly name: string; readonly tally: WindowTally } | null = null;
+  private run: Run;
+  private events: number;
+
+  constructor({ scenario, run, now, events, requests }: Simulation, part?: KeySubset) {
+    this.run = run;
+    this.events = events;
+    this.part = part;
+    this.has = (request) => !part || isInSubset(part, request);
+    this.faults = new FaultTimeline(scenario, requests.measurer.world, run.interventions);
+    this.judge = new RequestJudge({ ...requests, now, wasDown: this.faults.wasDown });
+    this.wholeRun = new WindowTally(this.judge, this.has);
+  }
+
+  /** Moves on to `simulation`. Returns false if that is not a continuation of what has been counted. */
+  advance(
+    { scenario, run, now, events }: Simulation,
+    requests: Simulation['requests'],
+    part?: KeySubset,
+  ): boolean {
+    const before: JudgeSource = this.judge.source;
+    const same = run === this.run ? Infinity : sameUntil(this.run.interventions, run.interventions);
+    if (part !== this.part || Math.min(now, same) < before.now || events < this.events)
+      return false;
+    // A rolled-back write stops being lost if its branch of the log wins after all.
+    if (before.lostWrites.some(({ version }, at) => version !== requests.lostWrites[at]?.version))
+      return false;
+    if (same < Infinity)
+      this.faults = new FaultTimeline(scenario, requests.measurer.world, run.interventions);
+    this.run = run;
+    this.events = events;
+    this.judge.advance({ ...requests, now, wasDown: this.faults.wasDown });
+    return true;
+  }
+
+  window(named?: NamedWindow): OutcomeWindow {
+    const { now } = this.judge.source;
+    if (!named || now < named.since) return this.faults.latestWindow(now) ?? WHOLE_RUN;
+    const { since, until = Infinity } = named;
+    return { kind: 'named', since, until: until <= now ? until : null, faults: [] };
+  }
+
+  read(named?: NamedWindow): RunOutcomes {
+    const { judge, has } = this;
+    const window = this.window(named);
+    const { sides = [], sideOf } = this.faults.latestPartition(window, judge.source.now) ?? {};
+    const wholeRun = { ...this.wholeRun.read(WHOLE_RUN), sides: [] };
+    const own = named ? [named.since, named.until ?? Infinity] : [];
+    if (this.seconds.name !== own.join())
+      this.seconds = { name: own.join(), tally: new SecondsTally() };
+    const edges = [...this.faults.edges, ...own].sort((a, b) => a - b);
+    const series = this.seconds.tally.read(judge, has, sideOf, edges);
+    if (window.kind === 'run') return { outcomes: wholeRun, wholeRun, series };
+    const name = [window.kind, window.since, named?.until].join();
+    if (this.windowed?.name !== name)
+      this.windowed = { name, tally: new WindowTally(judge, has, window.since) };
+    const counted = this.windowed.tally.read(window, wholeRun.anomalies);
+    const bySide = this.windowed.tally.routes.bySide(sideOf);
+    const asked = sides
+      .filter(({ id }) => id in bySide)
+      .map((side) => ({ ...side, ...bySide[side.id]! }));
+    return { outcomes: { ...counted, sides: asked }, wholeRun, series };
+  }
+}
+
+/** A simulation and its clones share their `World`, and so one counter: restoring a later keyframe recounts nothing. */
+const counters = new WeakMap<World, OutcomeCounter>();
+
+export function counterAt(simulation: Simulation, part?: KeySubset): OutcomeCounter {
+  const { requests } = simulation;
+  const { world } = requests.measurer;
+  if (!counters.get(world)?.advance(simulation, requests, part))
+    counters.set(world, new OutcomeCounter(simulation, part));
+  return counters.get(world)!;
+}
+
+export const countOutcomes = (
+  simulation: Simulation,
+  { part, named }: OutcomeScope = {},
+): RunOutcomes => counterAt(simulation, part).read(named);
+
+export interface ReportedOutcomes {
+  readonly wholeRun: Outcomes<Side>;
+  readonly latestFault: Outcomes<Side> | null;
+  /** Of the window that the scenario names, once it has begun. */
+  readonly named: Outcomes<Side> | null;
+}
+
+/** The outcomes of all services, in each window that a report lists. */
+export function reportedOutcomes(simulation: Simulation): ReportedOutcomes {
+  const { outcomes, wholeRun } = countOutcomes(simulation);
+  const named = simulation.scenario.shown?.window;
+  const own = named && countOutcomes(simulation, { named }).outcomes;
+  return {
+    wholeRun,
+    latestFault: outcomes.window.kind === 'fault' ? outcomes : null,
+    named: own?.window.kind === 'named' ? own : null,
+  };
+}

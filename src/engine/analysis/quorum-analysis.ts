@@ -1,0 +1,191 @@
+/** Statically analyses a Dynamo service: quorum sizes, overlap, and who can read and write in each preset partition. */
+import type { Key } from '../model.ts';
+import { dynamoProtocol } from '../protocol/dynamo/dynamo.ts';
+import { requirement } from '../protocol/dynamo/levels.ts';
+import type { Requirement } from '../protocol/dynamo/levels.ts';
+import { regionOf } from '../protocol/dynamo/placement.ts';
+import {
+  fewestShared,
+  leastOverlap,
+  quorumAbilitiesOf,
+  walkUnder,
+} from '../protocol/dynamo/quorum-math.ts';
+import type { PreferenceList } from '../protocol/dynamo/ring.ts';
+import type { DynamoConfig } from '../protocol/dynamo/types.ts';
+import { resolveDynamoConfig } from '../protocol/dynamo/resolve-config.ts';
+import type { ReadWriteAbility } from '../protocol/record.ts';
+import { protocolSetup } from '../scenario/protocol-setup.ts';
+import { resolveService } from '../scenario/presets.ts';
+import { sidesOf } from '../scenario/sides.ts';
+import type { ConsistencyLevelName, Scenario } from '../scenario/types.ts';
+
+export interface LevelRequirement {
+  readonly need: number;
+  readonly where: 'anywhere' | 'own-region' | 'every-region';
+}
+
+/** A replica's membership in a sample read quorum and write quorum. The two overlap as little as possible. */
+export interface QuorumReplica {
+  readonly host: string;
+  readonly region: string;
+  readonly write: boolean;
+  readonly read: boolean;
+}
+
+/** Hosts that are on the same side of a partition and can serve the same operations. */
+export interface HostGroupAbility {
+  readonly hosts: readonly string[];
+  readonly powers: ReadWriteAbility;
+}
+
+export interface SideAbility {
+  readonly name: string;
+  /**
+   * `copies` counts the key's replicas on this side of the partition. `standIns` counts the side's other hosts, which a
+   * sloppy quorum can use in place of unreachable replicas.
+   */
+  readonly copies: number;
+  readonly standIns: number;
+  readonly parts: readonly HostGroupAbility[];
+}
+
+export interface CutAbility {
+  readonly id: string;
+  /** The partition's sides, smallest first. Just one if the cut leaves all hosts connected. */
+  readonly sides: readonly SideAbility[];
+}
+
+export interface ReplicationFactor {
+  readonly count: number;
+  /** The maximum replication factor: the host count or, if the factor is per region, the smallest region's host count. */
+  readonly most: number;
+  readonly where: 'anywhere' | 'every-region';
+}
+
+export interface QuorumAnalysis {
+  readonly kept: ReplicationFactor;
+  readonly copies: readonly QuorumReplica[];
+  readonly write: LevelRequirement;
+  readonly read: LevelRequirement;
+  /** The fewest replicas that any write quorum and read quorum share. Not guaranteed with a sloppy quorum. */
+  readonly shared: number;
+  /**
+   * The fewest replicas that a write quorum and a read quorum share when both requests start in the same region. At
+   * levels such as LOCAL_QUORUM, this can exceed the minimum over all regions (`shared`).
+   */
+  readonly sharedAtHome: number;
+  /** True if a sloppy quorum may count hosts that do not own the key. */
+  readonly standIns: boolean;
+  readonly cuts: readonly CutAbility[];
+}
+
+export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): QuorumAnalysis {
+  const service = resolveService(id, scenario.services[id]!);
+  const config = resolveDynamoConfig(
+    protocolSetup(service, scenario, { protocol: dynamoProtocol.name }),
+  );
+  const walk = walkUnder(config, key);
+  const { write, read, shared, sharedAtHome } = leastSharing(config, walk);
+  const of = { config, walk, hosts: service.hosts };
+  return {
+    kept: replicationFactorOf(config),
+    copies: quorumReplicasOf(of, write, read),
+    write: levelRequirementOf(config.write, write),
+    read: levelRequirementOf(config.read, read),
+    shared,
+    sharedAtHome,
+    standIns: config.quorum === 'sloppy' && walk.standIns.length > 0,
+    cuts: scenario.cuts.map((cut) => ({
+      id: cut.id,
+      sides: sidesOf(scenario, cut.fibres)
+        .map((side) => sideAbility(of, side.name, side.hosts))
+        .filter(({ parts }) => parts.length > 0)
+        .sort((a, b) => a.copies - b.copies),
+    })),
+  };
+}
+
+interface Configured {
+  readonly config: DynamoConfig;
+  readonly walk: PreferenceList;
+  readonly hosts: readonly string[];
+}
+
+function replicationFactorOf(config: DynamoConfig): ReplicationFactor {
+  const { n, perRegion, outside } = config;
+  const members = config.members.filter((member) => !outside.includes(member));
+  if (perRegion === null) return { count: n, most: members.length, where: 'anywhere' };
+  const machines = new Map<string, number>();
+  for (const region of members.map(regionOf(config))) {
+    machines.set(region, (machines.get(region) ?? 0) + 1);
+  }
+  return { count: perRegion, most: Math.min(...machines.values()), where: 'every-region' };
+}
+
+/** Finds the write quorum and read quorum that overlap least, trying each region for the writer and for the reader. */
+function leastSharing(config: DynamoConfig, { owners }: PreferenceList) {
+  const region = regionOf(config);
+  const regions = [...new Set(config.members.map(region))];
+  const asked = (level: ConsistencyLevelName | number): Requirement[] =>
+    regions.map((local) => requirement(level, owners, region, local));
+  const [writes, reads] = [asked(config.write), asked(config.read)];
+  const sharing = (write: Requirement, read: Requirement) => ({
+    write,
+    read,
+    shared: fewestShared(write, read, owners.length),
+  });
+  const least = writes
+    .flatMap((write) => reads.map((read) => sharing(write, read)))
+    .reduce((fewest, each) => (each.shared < fewest.shared ? each : fewest));
+  const atHome = writes.map((write, local) => sharing(write, reads[local]!).shared);
+  return { ...least, sharedAtHome: Math.min(...atHome) };
+}
+
+function levelRequirementOf(
+  level: ConsistencyLevelName | number,
+  required: Requirement,
+): LevelRequirement {
+  const need = required.reduce((sum, share) => sum + share.need, 0);
+  if (level === 'EACH_QUORUM') return { need, where: 'every-region' };
+  const own = level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
+  return { need, where: own ? 'own-region' : 'anywhere' };
+}
+
+function quorumReplicasOf(
+  { config, walk, hosts }: Configured,
+  write: Requirement,
+  read: Requirement,
+) {
+  const region = regionOf(config);
+  // Sort by host order, which users see, rather than ring order.
+  const owners = [...walk.owners].sort((a, b) => a - b);
+  const covers = leastOverlap(write, read, owners, region);
+  return owners.map((owner) => ({
+    host: hosts[owner]!,
+    region: region(owner),
+    write: covers.write.includes(owner),
+    read: covers.read.includes(owner),
+  }));
+}
+
+function sideAbility(
+  { config, walk, hosts }: Configured,
+  name: string,
+  joined: readonly string[],
+): SideAbility {
+  const here = config.members.filter((member) => joined.includes(hosts[member]!));
+  const parts: { hosts: string[]; powers: ReadWriteAbility }[] = [];
+  for (const coordinator of here) {
+    const powers = quorumAbilitiesOf(config, walk, coordinator, (replica) =>
+      here.includes(replica),
+    );
+    const alike = parts.find(
+      (part) => part.powers.read === powers.read && part.powers.write === powers.write,
+    );
+    if (alike) alike.hosts.push(hosts[coordinator]!);
+    else parts.push({ hosts: [hosts[coordinator]!], powers });
+  }
+  const copies = walk.owners.filter((owner) => here.includes(owner)).length;
+  const idle = config.quorum === 'sloppy' ? here.length - copies : 0;
+  return { name, copies, standIns: Math.min(idle, walk.owners.length - copies), parts };
+}

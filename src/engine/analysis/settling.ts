@@ -1,0 +1,28 @@
+/** How long replicas get to converge on a healthy network before eventual consistency counts as violated. */
+import { SECOND } from '../model.ts';
+import { sampleDelay } from '../kernel/delay.ts';
+import type { Micros } from '../model.ts';
+import { protocolSetup } from '../scenario/protocol-setup.ts';
+import { fullEngineParts } from '../simulation/parts.ts';
+import { protocolNamed } from '../simulation/plain-parts.ts';
+import { resolveServiceInMode } from '../scenario/presets.ts';
+import type { Mode, Scenario } from '../scenario/types.ts';
+
+/** Assume that an election or repair takes this many disk syncs, each as slow as the `SLOW` quantile. */
+const SYNCS = 4;
+const SLOW = 0.999;
+
+/** The longest time that any service may need to converge; Infinity if one relies only on read repair. */
+export function settlingTime(scenario: Scenario, modeOf: (service: string) => Mode): Micros {
+  const rounds = Object.entries(scenario.services).map(([id, settings]) => {
+    const service = resolveServiceInMode(id, settings, modeOf(id));
+    return protocolNamed(fullEngineParts, service.protocol).settles(
+      protocolSetup(service, scenario),
+    );
+  });
+  // Timers take longest on the host with the slowest clock.
+  const slowest = Math.min(0, ...scenario.hosts.map(({ clockDrift = 0 }) => clockDrift));
+  const disks = scenario.hosts.map(({ disk }) => (disk ? sampleDelay(disk, SLOW) : 0));
+  const waits = (Math.max(...rounds) * SECOND) / (SECOND + slowest);
+  return scenario.detectionDelay + SYNCS * Math.max(0, ...disks) + waits;
+}

@@ -1,0 +1,23 @@
+/** Finds the requests that were never sent because their client was still waiting for an earlier reply. */
+import type { Simulation } from '../simulation/simulation.ts';
+import type { Intervention } from '../scenario/types.ts';
+
+export type Skipped = Extract<Intervention, { kind: 'invoke' }>;
+
+/** The scripted and user requests skipped because their client was still awaiting a reply, in time order. */
+export function skippedIn({ scenario, run, hands, now }: Simulation): readonly Skipped[] {
+  const sent = new Map<string, number>();
+  for (const { client, invokedAt } of hands) {
+    const name = `${invokedAt} ${scenario.clients[client]!.id}`;
+    sent.set(name, (sent.get(name) ?? 0) + 1);
+  }
+  const skipped: Skipped[] = [];
+  for (const intervention of [...scenario.timeline, ...run.interventions]) {
+    if (intervention.kind !== 'invoke' || intervention.at > now) continue;
+    const name = `${intervention.at} ${intervention.client}`;
+    const left = sent.get(name) ?? 0;
+    if (left > 0) sent.set(name, left - 1);
+    else skipped.push(intervention);
+  }
+  return skipped.sort((a, b) => a.at - b.at);
+}

@@ -1,0 +1,133 @@
+import { clearingOf } from '../datatypes/clearing/record.ts';
+import { ledgerOf } from '../datatypes/ledger/record.ts';
+import { accountOf } from '../datatypes/account/record.ts';
+import { bankOf } from '../datatypes/record.ts';
+import type { Kind } from '../datatypes/record.ts';
+import type { OperationRecord } from '../history/history.ts';
+import { onSurvivingBranch } from '../measure/branches.ts';
+import { parentOperation } from '../model.ts';
+import type { Content, HeldVersion, Key, Micros, OperationId } from '../model.ts';
+import { isOnDisk } from './on-disk.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import { kindsOf } from '../scenario/built-in-kinds.ts';
+
+export type PaymentMethod = 'wallet' | 'card' | 'neft';
+
+const METHODS: Readonly<Record<string, PaymentMethod>> = {
+  ledger: 'wallet',
+  terminal: 'card',
+  orders: 'neft',
+};
+
+export interface Booked {
+  readonly fate: 'taken' | 'refused' | 'open';
+  /** When the payment's batch was settled, if the payment method uses batches. */
+  readonly batch?: Micros;
+}
+
+const FATES: Readonly<Record<string, Booked['fate']>> = { done: 'taken', queued: 'open' };
+
+export interface AccountBook {
+  readonly way: PaymentMethod;
+  /** The service that holds the account. */
+  readonly home: string;
+  readonly key: Key;
+  /** The account's initial balance, in rupees. */
+  readonly first: number;
+  readonly balance: number;
+  /** Each payment's status in this account's ledger, keyed by the client's operation id. */
+  readonly booked: ReadonlyMap<OperationId, Booked>;
+  /** True if the payment `id`, which is not in the ledger yet, may still be recorded there. */
+  readonly mayCome: (id: OperationId) => boolean;
+  /** The interval between settlement batches, if payments are settled in batches. */
+  readonly every?: Micros;
+  /** The clients' updates to this account, in history order. */
+  readonly asked: readonly OperationRecord[];
+}
+
+export type LedgerSource = Pick<Simulation, 'scenario' | 'history' | 'replicas'>;
+
+function withoutAbandoned(replicas: LedgerSource['replicas']): LedgerSource['replicas'] {
+  const running = onSurvivingBranch(replicas.filter(({ state }) => state));
+  const surviving = onSurvivingBranch(replicas);
+  return replicas.filter((one) => (one.state ? running : surviving).includes(one));
+}
+
+/** For each service, its replicas and the versions they hold. Omits the losing side of a split brain. */
+function replicasByService({ scenario, replicas }: LedgerSource) {
+  return new Map(
+    Object.keys(scenario.services).map((id, index) => [
+      id,
+      withoutAbandoned(replicas.filter(({ service }) => service === index)).map((replica) => {
+        const versions = replica.state ? replica.protocol.versions(replica.state) : [];
+        return { replica, held: new Map(versions.map((one) => [one.key, one])) };
+      }),
+    ]),
+  );
+}
+
+/** The content that replicas will converge on: the join for a CRDT, else the newest version. */
+export function convergedContent(
+  versions: readonly HeldVersion[],
+  { join }: Kind,
+  first: Content,
+): Content {
+  if (join) return versions.reduce((all, { value }) => join(all, value), first);
+  const inOrder = versions.toSorted(({ stamp: a }, { stamp: b }) => a[0] - b[0] || a[1] - b[1]);
+  return inOrder.at(-1)?.value ?? first;
+}
+
+function bookedIn(method: PaymentMethod, content: Content): AccountBook['booked'] {
+  if (method === 'wallet')
+    return new Map(ledgerOf(content).entries.map(({ id }) => [id, { fate: 'taken' }]));
+  const { postings } = method === 'card' ? accountOf(content) : clearingOf(content);
+  return new Map(
+    postings.map(({ id, fate, ...more }): [OperationId, Booked] => [
+      parentOperation(id),
+      { ...more, fate: FATES[fate] ?? 'refused' },
+    ]),
+  );
+}
+
+export function booksIn(run: LedgerSource): readonly AccountBook[] {
+  const { scenario, history } = run;
+  const kinds = new Map(Object.entries(scenario.services).map(([id, one]) => [id, kindsOf(one)]));
+  const accounts = new Map<
+    string,
+    { way: PaymentMethod; home: string; asked: OperationRecord[] }
+  >();
+  for (const one of history) {
+    const { service, op } = one;
+    const method = METHODS[kinds.get(service)!(op.key).name];
+    if (!method || op.f !== 'update') continue;
+    const home = method === 'wallet' ? service : bankOf(op.key);
+    const name = `${home}/${op.key}`;
+    if (!accounts.has(name)) accounts.set(name, { way: method, home, asked: [] });
+    accounts.get(name)!.asked.push(one);
+  }
+  const copies = replicasByService(run);
+  return [...accounts.values()].map(({ way: method, home, asked }): AccountBook => {
+    const { key } = asked[0]!.op;
+    const kind = kinds.get(home)!(key);
+    const first = scenario.services[home]!.initial[key]!;
+    const all = copies.get(home)!;
+    const versions = all.flatMap(({ held }) => held.get(key) ?? []);
+    const content = convergedContent(versions, kind, kind.initial(first));
+    return {
+      way: method,
+      home,
+      key,
+      first,
+      balance: content.data ?? 0,
+      booked: bookedIn(method, content),
+      // True if the payment may still reach the ledger. Card payments and bank transfers are always retried, but a
+      // wallet payment survives only if some replica has it.
+      mayCome: (id) =>
+        method !== 'wallet' ||
+        versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||
+        all.some(({ replica }) => isOnDisk(replica, key, id)),
+      ...(kind.batches && { every: kind.batches.every }),
+      asked,
+    };
+  });
+}

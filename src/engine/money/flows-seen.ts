@@ -1,0 +1,225 @@
+/** A snapshot of a run's multi-step payments (flows) for the UI: latest operations, open calls and load. */
+import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
+import { hasEnded } from '../datatypes/flow/table.ts';
+import type { FlowCall, FlowTable } from '../datatypes/flow/table.ts';
+import { stepId } from '../datatypes/record.ts';
+import type { OperationRecord } from '../history/history.ts';
+import type { ServiceCallHop } from '../measure/call-paths.ts';
+import { parentOperation, SECOND } from '../model.ts';
+import type { ClientId, Key, Micros } from '../model.ts';
+import type { AwaitedCalls } from '../protocol/record.ts';
+import { flowStateOf, stageIn } from './flow-state.ts';
+import type { CallEffect, FlowState } from './flow-state.ts';
+import type { Flows } from '../simulation/flows.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+
+export interface TrailCall
+  extends Omit<ServiceCallHop, 'act'>, Pick<FlowCall, 'act' | 'of'>, CallEffect {
+  /** The call's name in the payment's state machine (`FlowTable`). */
+  readonly name: string;
+  readonly amount: number;
+  /** True if the call's target key stores an amount of money. */
+  readonly isMoney: boolean;
+  /** True if the payment gave up on this call: it stopped waiting, and neither undid nor committed the call. */
+  readonly isAbandoned: boolean;
+  /** Time of the next retry; null if the payment is not waiting for this call's reply. */
+  readonly retryAt: Micros | null;
+}
+
+/** One multi-step payment: what its client knows, and what really happened. */
+export interface Trail {
+  readonly operation: OperationRecord;
+  readonly table: FlowTable;
+  readonly to: Key | undefined;
+  readonly amount: number;
+  /** The reply to the client's last status check. `stage` is null if the payment was unknown to the service. */
+  readonly heard: { readonly stage: string | null; readonly at: Micros } | null;
+  /** The payment's outcome as the client learned it from a status check, after the original request had timed out. */
+  readonly lateReply: string | null;
+  readonly nextCheckAt: Micros | null;
+  /** Number of the same client's earlier operations that are still pending. */
+  readonly earlier: number;
+  /** The payment's actual stage, whatever the client knows; null if no running replica has the payment. */
+  readonly stage: string | null;
+  readonly calls: readonly TrailCall[];
+}
+
+/** The status of the calls that one service makes to another during multi-step payments. */
+export interface Link {
+  readonly caller: string;
+  readonly callee: string;
+  /** Number of calls unanswered for a second or more. */
+  readonly overdue: number;
+  /** The state of the calling service's circuit breaker. Null if that service has no breaker or no leader. */
+  readonly breaker: AwaitedCalls['breaker'] | null;
+}
+
+export interface FlowsSeen {
+  /** The progress of each user-controlled client's latest operation, by client id. Absent if it has sent none. */
+  readonly trails: Readonly<Record<string, Trail>>;
+  readonly links: readonly Link[];
+  /**
+   * For each replica, the number of unfinished multi-step payments. Null if the replica is down or does not run such
+   * payments.
+   */
+  readonly unfinished: readonly (number | null)[];
+  /**
+   * Three lists of client ids. `requests` has one entry per request in the last second, `checks` one per status poll in
+   * the last second, and `pending` one per operation that is still pending.
+   */
+  readonly requests: readonly ClientId[];
+  readonly checks: readonly ClientId[];
+  readonly pending: readonly ClientId[];
+  /** Counts the payments that finished after their client timed out: `ok` if they succeeded, `other` if not. */
+  readonly endedLate: { readonly ok: number; readonly other: number };
+  /** Money debited but not yet credited. Null if the payments are not bank transfers, or a bank is down. */
+  readonly inFlight: number | null;
+}
+
+function trailOf(
+  flows: Flows,
+  read: FlowState,
+  operation: OperationRecord,
+): Omit<Trail, 'earlier'> {
+  const { id, op, service, reply, finishedAt } = operation;
+  const table = read.tableOf(service, op.key)!;
+  const change = op.f === 'update' ? op.change : null;
+  const fields = change?.kind === 'act' ? change.fields : { amount: change?.amount };
+  const to = 'to' in fields ? String(fields['to']) : undefined;
+  const amount = Number(fields['amount']);
+  const names = Object.keys(table.calls);
+  const stage = read.stageOf(operation);
+  const made = flows.way(id).map((hop) => ({
+    hop,
+    name: names.find((_, step) => stepId(id, step) === hop.call)!,
+  }));
+  const calls = made.map(({ hop, name }): TrailCall => {
+    const call = table.calls[name]!;
+    const isOver = stage !== null && !table.stages[stage]!.call?.includes(name);
+    const isFollowedUp = made.some((other) => table.calls[other.name]!.of === name);
+    // Detect a declined call from its reply, because the callee's ledger does not record declines.
+    const isRefused = hop.answer?.yes === false && call.of === undefined;
+    const open = flows.awaited(service, hop.service)?.calls.find((one) => one.call === hop.call);
+    return {
+      ...hop,
+      name,
+      act: call.act,
+      ...(call.of !== undefined && { of: call.of }),
+      amount: table.calls[call.of ?? name]!.amount ?? amount,
+      ...read.effectOf(operation, call.of ?? name)!,
+      ...(isRefused && { effect: 'refused' }),
+      isMoney: read.isMoney(calleeOf(call, op.key, to)),
+      isAbandoned: !hop.answer && isOver && !isFollowedUp,
+      retryAt: open?.nextAt ?? null,
+    };
+  });
+  const inquiry = flows.inquiry(id);
+  const is = reply?.is ?? operation.seen?.is;
+  const answer = inquiry?.seen ?? (is && { content: { data: null, is }, at: finishedAt });
+  return {
+    operation,
+    table,
+    to,
+    amount,
+    heard: answer ? { stage: stageIn(answer.content, id), at: answer.at } : null,
+    lateReply: inquiry?.told ?? null,
+    nextCheckAt: inquiry?.nextAt ?? null,
+    stage,
+    calls,
+  };
+}
+
+function linksOf(
+  simulation: Simulation,
+  flows: Flows,
+  read: FlowState,
+  callers: readonly string[],
+) {
+  const { scenario, now } = simulation;
+  return callers.flatMap((caller) => {
+    const { initial, raft } = scenario.services[caller]!;
+    const callees = Object.keys(initial).flatMap((key) =>
+      Object.values(read.tableOf(caller, key)?.calls ?? {}).map(
+        (call) => calleeOf(call, key).service,
+      ),
+    );
+    const isOverdue = ({ call }: AwaitedCalls['calls'][number]): boolean =>
+      flows
+        .way(parentOperation(call))
+        .some((hop) => hop.call === call && now - hop.askedAt >= SECOND);
+    return read.ids.flatMap((callee): Link[] => {
+      const awaited = flows.awaited(caller, callee);
+      if (!callees.includes(callee) && !awaited?.calls.length) return [];
+      const breaker = (raft?.breaker && awaited?.breaker) ?? null;
+      return [{ caller, callee, overdue: awaited?.calls.filter(isOverdue).length ?? 0, breaker }];
+    });
+  });
+}
+
+function inFlightOf(
+  { scenario }: Simulation,
+  read: FlowState,
+  links: readonly Link[],
+): number | null {
+  let sum = 0;
+  for (const callee of new Set(links.map((link) => link.callee))) {
+    for (const [key, first] of Object.entries(scenario.services[callee]!.initial)) {
+      const content = read.newest(callee, key);
+      if (!content) return null;
+      sum += first - (content.data ?? 0);
+    }
+  }
+  return sum;
+}
+
+/** Builds a snapshot of the multi-step payments that involve `service`, as coordinator or as participant. */
+export function flowsSeen(simulation: Simulation, flows: Flows, service: string): FlowsSeen {
+  const { scenario, history, replicas, now } = simulation;
+  const read = flowStateOf(simulation);
+  const tablesAt = (id: string): FlowTable[] =>
+    Object.keys(scenario.services[id]!.initial).flatMap((key) => read.tableOf(id, key) ?? []);
+  const all = linksOf(
+    simulation,
+    flows,
+    read,
+    read.ids.filter((id) => tablesAt(id)[0]),
+  );
+  const links = all.filter(({ caller, callee }) => caller === service || callee === service);
+  const callers = new Set(links.map(({ caller }) => caller));
+  const asked = history.filter(
+    (one) =>
+      callers.has(one.service) && one.op.f === 'update' && read.tableOf(one.service, one.op.key),
+  );
+  const late = asked.filter(({ outcome }) => outcome === 'unknown');
+  const pending = late.filter(({ id }) => flows.inquiry(id)?.told === null);
+  const latest = new Map(asked.filter(({ byHand }) => byHand).map((one) => [one.client, one]));
+  const ends = late.flatMap(({ id, service: caller, op }) => {
+    const table = read.tableOf(caller, op.key)!;
+    const stage = stageIn(read.newest(caller, op.key), id);
+    return stage !== null && hasEnded(table, stage) ? [table.stages[stage]!.reply] : [];
+  });
+  const ok = ends.filter((reply) => reply === 'ok').length;
+  const isTransfer = tablesAt(service).some(({ request }) => request === 'pay-to');
+  return {
+    trails: Object.fromEntries(
+      [...latest].map(([client, one]) => {
+        const earlier = pending.filter((other) => other.client === client && other !== one).length;
+        return [scenario.clients[client]!.id, { ...trailOf(flows, read, one), earlier }];
+      }),
+    ),
+    links,
+    unfinished: replicas.map(({ slot, state, service: index }) => {
+      const id = read.ids[index]!;
+      if (!state || !all.some(({ caller }) => caller === id)) return null;
+      return [...read.heldAt(slot).values()].flatMap(({ key, value }) => {
+        const table = read.tableOf(id, key);
+        return table ? paymentsOf(value).filter(({ stage }) => !hasEnded(table, stage)) : [];
+      }).length;
+    }),
+    requests: asked.filter(({ invokedAt }) => now - invokedAt < SECOND).map(({ client }) => client),
+    checks: flows.checking(),
+    pending: pending.map(({ client }) => client),
+    endedLate: { ok, other: ends.length - ok },
+    inFlight: isTransfer ? inFlightOf(simulation, read, links) : null,
+  };
+}

@@ -1,0 +1,92 @@
+import type { RequestedChange, Kind } from '../datatypes/record.ts';
+import { onSurvivingBranch } from '../measure/branches.ts';
+import type { Measurer } from '../measure/measurer.ts';
+import { measureKeySubset } from '../measure/key-subset.ts';
+import type { KeySubset } from '../measure/subset.ts';
+import type { Content } from '../model.ts';
+import { releasedBill } from './deprecated-bill.ts';
+import type { PartMeasures } from './deprecated-bill.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import { kindsOf } from '../scenario/built-in-kinds.ts';
+
+type Join = NonNullable<Kind['join']>;
+
+type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
+
+/**
+ * For each CRDT key, counts the acknowledged updates that replicas lack. `combine` turns the replicas' contents into a
+ * single count, e.g. that of the replica that lacks the most.
+ */
+function lacking(
+  simulation: RunSource,
+  combine: (
+    contents: readonly Content[],
+    join: Join,
+    missing: (content: Content) => number,
+  ) => number,
+  part?: KeySubset,
+): readonly number[] {
+  const { scenario, history, replicas } = simulation;
+  const services = Object.entries(scenario.services);
+  return services.flatMap(([service, { initial, ...settings }], at) => {
+    const kindOf = kindsOf(settings);
+    const slots = onSurvivingBranch(replicas.filter((one) => one.service === at && one.up));
+    return Object.keys(initial).map((key) => {
+      const { join, missing } = kindOf(key);
+      if (!join || !missing || (part && !(part.service === service && part.has(key)))) return 0;
+      const asked = history
+        .filter((one) => one.op.key === key && one.service === service)
+        .flatMap(({ id, op, outcome, invokedAt: from, finishedAt: to }): RequestedChange[] =>
+          op.f === 'update' ? [{ id, change: op.change, outcome, from, to }] : [],
+        );
+      const first = simulation.begins(service, key);
+      const held = slots
+        .filter(({ protocol, state }) => protocol.responsible(state!, key))
+        .map(({ slot }) => simulation.held(slot, key)!);
+      return combine(held, join, (content) => missing(content, asked, first));
+    });
+  });
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
+
+/**
+ * Counts the acknowledged CRDT updates missing from replicas. For each key, only the replica that misses the most is
+ * counted.
+ */
+export const missingIn = (simulation: RunSource): number =>
+  sum(lacking(simulation, (held, _, missing) => Math.max(0, ...held.map(missing))));
+
+/** Counts the acknowledged CRDT updates that are lost because no replica has them. `part` selects the keys. */
+export const lostIn = (simulation: RunSource, part?: KeySubset): number =>
+  sum(
+    lacking(
+      simulation,
+      (held, join, missing) => (held.length === 0 ? 0 : missing(held.reduce(join))),
+      part,
+    ),
+  );
+
+export const measuresIn = (
+  simulation: RunSource & Pick<Simulation, 'now'>,
+  measurer: Measurer,
+  part: KeySubset,
+): PartMeasures => {
+  const measures = measureKeySubset(measurer, simulation.now, part);
+  const { services } = simulation.scenario;
+  const kindOf = kindsOf(services[part.service]!);
+  // Linearizability is not checked for CRDTs (`join`) or for data types that deduplicate operations (`told`).
+  const isUnchecked =
+    (part.hasFrontServices ?? part.isBilled ?? false) &&
+    Object.keys(services[part.service]!.initial).some(
+      (key) => kindOf(key).join ?? kindOf(key).told,
+    );
+  // `measures.unlike` is defined only if the scenario has CRDT keys.
+  const merges = measures.unlike !== undefined;
+  return {
+    ...measures,
+    ...(merges && { lost: lostIn(simulation, part) }),
+    ...(isUnchecked && { verdict: 'unknown' as const }),
+    ...(part.isBilled && { bill: releasedBill(simulation, part.service) }),
+  };
+};

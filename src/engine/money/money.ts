@@ -1,0 +1,223 @@
+/** Tracks where all the money is, by reconciling the banks' account entries with the payment coordinator's records. */
+import { KINDS } from '../datatypes/index.ts';
+import { accountOf, spentOfCancelled } from '../datatypes/account/record.ts';
+import type { Posting } from '../datatypes/account/record.ts';
+import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
+import type { Payment } from '../datatypes/flow/record.ts';
+import { hasEnded } from '../datatypes/flow/table.ts';
+import { isOver } from '../datatypes/flow/tables.ts';
+import type { SwitchStage } from '../datatypes/flow/tables.ts';
+import { stepId } from '../datatypes/record.ts';
+import type { Kind } from '../datatypes/record.ts';
+import type { ReplicaView } from '../kernel/ports.ts';
+import { onSurvivingBranch } from '../measure/branches.ts';
+import { parentOperation } from '../model.ts';
+import type { Key, OperationId } from '../model.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import type { Scenario, ServiceSettings } from '../scenario/types.ts';
+import { kindsOf } from '../scenario/built-in-kinds.ts';
+
+type Running = Pick<Simulation, 'scenario' | 'replicas'>;
+
+const SWITCHES: readonly string[] = [KINDS.payments, KINDS.saga, KINDS['two-phase']].map(
+  ({ name }) => name,
+);
+
+function keysWhere(service: ServiceSettings, is: (kind: Kind) => boolean): readonly Key[] {
+  const kindOf = kindsOf(service);
+  return Object.keys(service.initial).filter((key) => is(kindOf(key)));
+}
+
+/** The keys of a service that are bank accounts. */
+export const accountsAt = (service: ServiceSettings): readonly Key[] =>
+  keysWhere(service, ({ name, unit }) => name === KINDS.account.name && !unit);
+export const payersAt = (service: ServiceSettings): readonly Key[] =>
+  keysWhere(service, ({ name }) => SWITCHES.includes(name));
+
+export interface Posted {
+  /** True if the payer's account was debited, or the amount is on hold. */
+  readonly taken: boolean;
+  readonly given: boolean;
+  /** `returned`: the payer was refunded. `cancelled`: the payee's bank undid or refused the credit. */
+  readonly returned: boolean;
+  readonly cancelled: boolean;
+  /** In two-phase commit, the banks that have prepared and are waiting for the decision. */
+  readonly ready: readonly string[];
+}
+
+export interface SpentCredit {
+  readonly account: Key;
+  readonly rupees: number;
+  readonly balance: number;
+}
+
+export interface Money {
+  /** The total rupees in all accounts: now (`onAccounts`) and at the start of the run (`atFirst`). */
+  readonly onAccounts: number;
+  readonly atFirst: number;
+  /** Rupees that unfinished payments have debited but not yet credited. */
+  readonly onTheWay: number;
+  /** Rupees debited by payments that credit no account in the scenario, such as card sales to shops. */
+  readonly paidOut: number;
+  /** Net change in the total amount of money since the start, in rupees. Negative if money was lost. */
+  readonly made: number;
+  readonly spentCredits: readonly SpentCredit[];
+  readonly posted: (payment: OperationId) => Posted;
+  readonly change: (account: Key) => number | undefined;
+}
+
+export type LedgerReplica = Pick<ReplicaView, 'protocol' | 'state'>;
+
+export const lastAppliedOf = ({ protocol, state }: LedgerReplica): number =>
+  protocol.facts(state!).lastApplied;
+
+const running = (replicas: readonly ReplicaView[], service: number): readonly ReplicaView[] =>
+  onSurvivingBranch(replicas.filter((replica) => replica.service === service && replica.state));
+
+/** The service's replica with the highest applied log index; undefined if all its replicas are down. */
+function furthestReplica(
+  replicas: readonly ReplicaView[],
+  service: number,
+): ReplicaView | undefined {
+  return running(replicas, service).reduce<ReplicaView | undefined>(
+    (best, one) => (best && lastAppliedOf(best) >= lastAppliedOf(one) ? best : one),
+    undefined,
+  );
+}
+
+/**
+ * Returns the service's leader, or undefined if there is none or a running replica has applied more of the log. It
+ * never falls back to a follower, which may lack entries that a crashed replica applied.
+ */
+function upToDateLeader(
+  replicas: readonly ReplicaView[],
+  service: number,
+): ReplicaView | undefined {
+  const source = furthestReplica(replicas, service);
+  const most = source ? Math.max(1, lastAppliedOf(source)) : Infinity;
+  return running(replicas, service).find(
+    (one) => one.protocol.facts(one.state!).role === 'leader' && lastAppliedOf(one) >= most,
+  );
+}
+
+const counts = (take: Posting | undefined): boolean =>
+  take?.fate === 'done' || take?.fate === 'held';
+
+/** True if a debit was applied and then refunded. A debit cancelled before it arrived has `amount` 0. */
+const isReturned = (take: Posting | undefined): boolean =>
+  take?.fate === 'undone' && take.amount !== 0;
+
+type LedgerReplicaOf = (service: number) => LedgerReplica | undefined;
+
+/**
+ * Returns a function that tells where a payment's debited but uncredited money is: in transit, paid to an outside
+ * party, or lost.
+ */
+function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
+  const known = new Map<OperationId, 'paidOut' | 'gone'>();
+  for (const [index, service] of Object.values(services).entries()) {
+    const source = replicaOf(index);
+    if (!source) continue;
+    const kindOf = kindsOf(service);
+    for (const key of Object.keys(service.initial)) {
+      const { flow } = kindOf(key);
+      if (!flow) continue;
+      // True if this kind of payment goes to an outside party, i.e. it credits no simulated account.
+      const paysOut = Object.values(flow.calls).every((call) => {
+        if (!call.act.endsWith('give')) return true;
+        const callee = calleeOf(call, key);
+        return kindsOf(services[callee.service] ?? {})(callee.key).unit !== undefined;
+      });
+      for (const { id, stage } of paymentsOf(source.protocol.held(source.state!, key))) {
+        const { reply, atRisk } = flow.stages[stage]!;
+        const isPaidOut = paysOut && reply === 'ok' && !atRisk;
+        if (hasEnded(flow, stage)) known.set(id, isPaidOut ? 'paidOut' : 'gone');
+      }
+    }
+  }
+  return (payment: OperationId) => known.get(payment) ?? 'onTheWay';
+}
+
+/** Totals the money from the bank leaders' ledgers. Returns null if a bank has no leader. */
+export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
+  moneyBy(
+    scenario,
+    (service) => upToDateLeader(replicas, service),
+    (service) => furthestReplica(replicas, service),
+  );
+
+/**
+ * Totals the money in all banks. `bankerOf` picks the replica to read for each bank, and `callerOf` does so for each
+ * payment service.
+ */
+export function moneyBy(
+  scenario: Scenario,
+  bankerOf: LedgerReplicaOf,
+  callerOf = bankerOf,
+): Money | null {
+  const spentCredits: SpentCredit[] = [];
+  const postings = new Map<OperationId, Posting>();
+  /** Maps the id of each posting (a debit or credit) that is on hold to the bank that holds the amount. */
+  const holders = new Map<OperationId, string>();
+  const changes = new Map<Key, number>();
+  let [onAccounts, atFirst] = [0, 0];
+  for (const [index, [bank, service]] of Object.entries(scenario.services).entries()) {
+    const accounts = accountsAt(service);
+    if (accounts.length === 0) continue;
+    const source = bankerOf(index);
+    if (!source) return null;
+    for (const key of accounts) {
+      const account = accountOf(source.protocol.held(source.state!, key));
+      atFirst += service.initial[key]!;
+      onAccounts += account.balance;
+      changes.set(key, account.balance - service.initial[key]!);
+      const rupees = spentOfCancelled(account, service.initial[key]!);
+      if (rupees > 0) spentCredits.push({ account: key, rupees, balance: account.balance });
+      for (const posting of account.postings) {
+        postings.set(posting.id, posting);
+        if (posting.fate === 'held') holders.set(posting.id, bank);
+      }
+    }
+  }
+  const posted = (payment: OperationId): Posted => ({
+    taken: counts(postings.get(stepId(payment, 0))),
+    given: postings.get(stepId(payment, 1))?.fate === 'done',
+    returned: isReturned(postings.get(stepId(payment, 0))),
+    cancelled: postings.get(stepId(payment, 1))?.fate === 'undone',
+    ready: [0, 1].flatMap((step) => holders.get(stepId(payment, step)) ?? []),
+  });
+  const destinationOf = destinations(scenario, callerOf);
+  const away = { onTheWay: 0, paidOut: 0, gone: 0 };
+  /** For each payment, the money that has been debited but not yet credited. */
+  const owed = new Map<OperationId, number>();
+  for (const posting of postings.values()) {
+    const { id, amount, fate } = posting;
+    if (amount < 0 ? counts(posting) : fate === 'done')
+      owed.set(parentOperation(id), (owed.get(parentOperation(id)) ?? 0) - amount);
+  }
+  for (const [payment, rupees] of owed) away[destinationOf(payment)] += Math.max(0, rupees);
+  const { onTheWay, paidOut } = away;
+  const made = onAccounts + onTheWay + paidOut - atFirst;
+  const change: Money['change'] = (key) => changes.get(key);
+  return { onAccounts, atFirst, onTheWay, paidOut, made, spentCredits, posted, change };
+}
+
+export function paymentsAt(
+  { protocol, state }: LedgerReplica,
+  payers: readonly Key[],
+): readonly Payment<SwitchStage>[] {
+  // A plain loop, since `flatMap` is several times slower and the UI calls this often.
+  const all: Payment<SwitchStage>[] = [];
+  for (const key of payers) all.push(...paymentsOf<SwitchStage>(protocol.held(state!, key)));
+  return all;
+}
+
+export function paymentsIn({ scenario, replicas }: Running): readonly Payment<SwitchStage>[] {
+  return Object.values(scenario.services).flatMap((service, index) => {
+    const source = furthestReplica(replicas, index);
+    return source ? paymentsAt(source, payersAt(service)) : [];
+  });
+}
+
+export const openIn = (run: Running): readonly Payment<SwitchStage>[] =>
+  paymentsIn(run).filter(({ stage }) => !isOver(stage));

@@ -1,0 +1,140 @@
+/** Decides whether a run still guarantees an invariant under its consistency modes and settings. */
+import { undoesCredit } from '../datatypes/flow/table.ts';
+import { KINDS } from '../datatypes/index.ts';
+import type { ReplicaView } from '../kernel/ports.ts';
+import { branchOf } from '../measure/branches.ts';
+import type { InvariantName } from '../measure/invariants.ts';
+import type { Micros } from '../model.ts';
+import { activeRules } from '../protocol/policy/config.ts';
+import { valueAt } from '../scenario/assign.ts';
+import { protocolSetup } from '../scenario/protocol-setup.ts';
+import { builtIn } from './built-in.ts';
+import { fullEngineParts } from '../simulation/parts.ts';
+import { protocolNamed } from '../simulation/plain-parts.ts';
+import { modeAt, modeOf, resolveService, modePreset } from '../scenario/presets.ts';
+import { isSameRunPart } from '../scenario/same.ts';
+import { writtenScenario } from './resolve.ts';
+import { STRATEGY, strategyOf } from '../scenario/strategies.ts';
+import type {
+  ScenarioInvariant,
+  KeySettings,
+  Mode,
+  Run,
+  Scenario,
+  ServiceSettings,
+} from '../scenario/types.ts';
+
+/** A run up to time `now`, with its resolved scenario. */
+interface Played {
+  readonly run: Run;
+  readonly scenario: Scenario;
+  readonly now: Micros;
+  readonly replicas?: readonly ReplicaView[];
+}
+
+/** Every consistency mode that the service has run in up to `now`. */
+function modesOfService({ run, scenario, now }: Played, service: string): readonly Mode[] {
+  const switches = [...scenario.timeline, ...run.interventions].filter(
+    (act) => act.kind === 'switch' && act.service === service && act.at <= now,
+  );
+  return [0, ...switches.map(({ at }) => at)].map((at) =>
+    modeAt(scenario, run.interventions, service, at),
+  );
+}
+
+/** True if the run still has all the settings of the preset `strategy`, i.e. none was overridden later. */
+function isInForce(played: Played, written: Scenario, strategy: string): boolean {
+  const { run, scenario } = played;
+  const { mode: _, ...modeless } = run;
+  const alone = writtenScenario({ ...modeless, settings: [{ path: STRATEGY, value: strategy }] });
+  const meant = alone.ok ? alone.value : written;
+  const paths = written.strategies![strategy]!.map(({ path }) => path);
+  const set = writtenScenario(run);
+  const isUnchanged = (path: string): boolean =>
+    set.ok && isSameRunPart(valueAt(set.value, path), valueAt(meant, path));
+  const keepsMode = (id: string): boolean =>
+    !paths.includes(`services.${id}.mode`) ||
+    modesOfService(played, id).every((mode) => mode === meant.services[id]!.mode);
+  return paths.every(isUnchanged) && Object.keys(scenario.services).every(keepsMode);
+}
+
+const merges = ({ join = 'last-writer' }: KeySettings): boolean => join !== 'last-writer';
+const isBounded = (keys: KeySettings): boolean =>
+  merges(keys) && (keys.kind === 'shares' || keys.limit === 'share');
+const isIsolated = ({ kind, flow = KINDS[kind].flow }: KeySettings): boolean =>
+  !flow || !undoesCredit(flow);
+
+const loses = (
+  was: ServiceSettings,
+  is: ServiceSettings,
+  property: (keys: KeySettings) => boolean,
+): boolean =>
+  Object.entries(was.keys ?? {}).some(
+    ([group, keys]) => property(keys) && !property(is.keys?.[group] ?? { kind: 'wallet' }),
+  );
+
+function readsAlone(scenario: Scenario, id: string, mode: Mode): boolean {
+  const service = resolveService(id, { ...scenario.services[id]!, mode });
+  const record = protocolNamed(fullEngineParts, service.protocol);
+  return record.readsAlone?.(protocolSetup(service, scenario)) === true;
+}
+
+/** The invariants that depend on which replicas an operation waits for (its quorum). */
+const OF_QUORUMS: readonly InvariantName[] = ['linearizable', 'no-double-spend', 'nothing-lost'];
+
+/** True if the run adds or edits an adaptive consistency rule that sets quorums or forces a failover. */
+const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
+  activeRules(is.policy).some(
+    (rule) =>
+      (rule.read ?? rule.write ?? rule.takeover) !== undefined &&
+      !activeRules(was.policy).some((before) => isSameRunPart(before, rule)),
+  );
+
+/** True if the run changed the settings or mode of service `id` so that invariant `name` is no longer guaranteed. */
+function isUndermined(name: InvariantName, before: Scenario, played: Played, id: string): boolean {
+  const [was, is] = [before.services[id]!, played.scenario.services[id]!];
+  const modes = modesOfService(played, id);
+  if (OF_QUORUMS.includes(name) && addsRiskyRule(was, is)) return true;
+  // With a replicated log, writes never conflict, so the conflict resolution settings do not matter.
+  const isLogged = modes.every((mode) => modePreset(mode).agreesBy === 'log');
+  if (name === 'nothing-lost') return !isLogged && loses(was, is, merges);
+  if (name === 'not-below-zero')
+    return loses(was, is, isIsolated) || (!isLogged && loses(was, is, isBounded));
+  return name === 'linearizable' && modes.some((mode) => readsAlone(played.scenario, id, mode));
+}
+
+/** The invariants that hold even if acknowledged writes are rolled back. */
+const SURVIVE_ROLLBACK: ReadonlySet<InvariantName> = new Set([
+  'converged',
+  'same-knowledge-same-answer',
+  'not-below-zero',
+]);
+
+/** True if a forced failover (by the user, the scenario's timeline or a policy) has forked any Raft replica's log. */
+export const wasTakenOver = ({ replicas = [] }: Pick<Played, 'replicas'>): boolean =>
+  replicas.some((replica) => replica.protocol.wanted && branchOf(replica) > 0);
+
+export function isPromised({ name, promisedIn }: ScenarioInvariant, played: Played): boolean {
+  const { run, scenario } = played;
+  const written = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;
+  const ids = Object.keys(scenario.services);
+  const strategy = String(strategyOf(run));
+  const isVoid = !SURVIVE_ROLLBACK.has(name) && wasTakenOver(played);
+  // A forced failover voids the guarantee if the user triggered it, but not if the scenario scripted it.
+  if (isVoid && run.interventions.some(({ kind, at }) => kind === 'takeover' && at <= played.now))
+    return false;
+  const byStrategy = strategyOf(run) !== null && promisedIn.includes(strategy);
+  if (byStrategy && isInForce(played, written, strategy)) {
+    const chosen = writtenScenario({ ...run, settings: [{ path: STRATEGY, value: strategy }] });
+    if (chosen.ok && !ids.some((id) => isUndermined(name, chosen.value, played, id))) return true;
+  }
+  const changed = ids.flatMap((id) => {
+    const modes = modesOfService(played, id);
+    return modes.every((mode) => mode === written.services[id]!.mode) ? [] : modes;
+  });
+  return (
+    !isVoid &&
+    [modeOf(scenario), ...changed].every((mode) => promisedIn.includes(mode)) &&
+    !ids.some((id) => isUndermined(name, written, played, id))
+  );
+}

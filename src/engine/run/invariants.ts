@@ -1,0 +1,70 @@
+import { undoesCredit } from '../datatypes/flow/table.ts';
+import { KINDS } from '../datatypes/index.ts';
+import { breaches } from '../measure/invariants.ts';
+import type { InvariantName } from '../measure/invariants.ts';
+import type { Measures } from '../measure/measures.ts';
+import { countOlderThanStated } from '../measure/read-back.ts';
+import type { Audit } from '../money/audit.ts';
+import { convergenceStatusOf } from '../analysis/run-report.ts';
+import { missingIn } from '../money/missing.ts';
+import { isPromised, wasTakenOver } from './guarantees.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import { kindsOf } from '../scenario/built-in-kinds.ts';
+
+export interface InvariantResult {
+  readonly name: InvariantName;
+  readonly promised: boolean;
+  readonly breaches: number;
+}
+
+/** Returns the total overdraft of all registers, using the lowest balance that any client saw in each. */
+function registersBelowZero({ history, scenario }: Simulation): number {
+  const lowest = new Map<string, number>();
+  for (const { service, op, data, seen } of history) {
+    const [name, value] = [`${service}/${op.key}`, Math.min(data ?? 0, seen?.data ?? 0)];
+    if (value >= (lowest.get(name) ?? 0)) continue;
+    const { name: kind, join, told } = kindsOf(scenario.services[service]!)(op.key);
+    if (!join && !told && kind !== KINDS.board.name) lowest.set(name, value);
+  }
+  return [...lowest.values()].reduce((sum, value) => sum - value, 0);
+}
+
+/** Evaluates the scenario's invariants. With an `audit`, also checks for lost money and negative bank balances. */
+export function invariantsOf(
+  simulation: Simulation,
+  measures: Measures,
+  audit: Audit | null,
+): readonly InvariantResult[] {
+  const { invariants: listed = [], services } = simulation.scenario;
+  const { due } = convergenceStatusOf(simulation, measures, simulation.now);
+  // Prefer `measures.belowZero` to `audit.belowZero`. It includes the audit's overdrafts, so a sum would count them
+  // twice.
+  const belowZero = (measures.belowZero ?? audit?.belowZero ?? 0) + registersBelowZero(simulation);
+  const count = (name: InvariantName): number =>
+    breaches(
+      name,
+      { ...measures, belowZero },
+      due,
+      () => missingIn(simulation),
+      () => countOlderThanStated(simulation.history),
+      () => audit?.money()?.made ?? 0,
+    );
+  const own = listed.map((invariant) => ({
+    name: invariant.name,
+    promised: isPromised(invariant, simulation),
+    breaches: count(invariant.name),
+  }));
+  if (!audit) return own;
+  const hasSaga = Object.values(services).some(({ keys = {} }) =>
+    Object.values(keys).some(({ kind, flow = KINDS[kind].flow }) => flow && undoesCredit(flow)),
+  );
+  const ofBanks: readonly InvariantResult[] = [
+    {
+      name: 'money-conserved',
+      promised: !wasTakenOver(simulation),
+      breaches: count('money-conserved'),
+    },
+    { name: 'not-below-zero', promised: !hasSaga, breaches: audit.belowZero },
+  ];
+  return [...own, ...ofBanks.filter(({ name }) => !own.some((one) => one.name === name))];
+}

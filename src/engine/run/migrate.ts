@@ -1,0 +1,88 @@
+/**
+ * Upgrades runs saved before engine revision 5. Since that revision, a `shares` key (a total split among the replicas)
+ * may not use last-write-wins.
+ */
+import { builtIn } from './built-in.ts';
+import { STRATEGY } from '../scenario/strategies.ts';
+import { isFields, fieldsIn } from '../validation/spelling.ts';
+import type { UnknownFields } from '../validation/spelling.ts';
+
+const SHARES_MERGE_SINCE = 5;
+
+type Fields = UnknownFields;
+/** The `kind` (data type) and `join` (conflict resolution) of each group of keys, by its settings path. */
+type Groups = ReadonlyMap<string, Fields>;
+
+/** Upgrades an unvalidated run from an older engine revision. Returns the same object if nothing changes. */
+export function migratedRun<Written>(written: Written): Written {
+  const { engineRevision, scenario: given, settings } = fieldsIn(written);
+  if (typeof engineRevision !== 'number' || engineRevision >= SHARES_MERGE_SINCE) return written;
+  if (!Array.isArray(settings)) return written;
+  const old = fieldsIn(typeof given === 'string' ? builtIn(given) : given);
+  const scenario = migratedScenario(old);
+  const chosen = settings.map(fieldsIn).findLast(({ path }) => path === STRATEGY)?.['value'];
+  const before = (of: Fields): Groups =>
+    applied(groupsOf(of), fieldsIn(of['strategies'])[String(chosen)]);
+  const all = withJoins(settings, before(old), before(scenario));
+  if (scenario === old && all === settings) return written;
+  return { ...written, scenario: scenario === old ? given : scenario, settings: all };
+}
+
+function migratedScenario(old: Fields): Fields {
+  const services = mapped(old['services'], (service) => {
+    const { keys } = fieldsIn(service);
+    const merged = mapped(keys, (group) =>
+      isUnmerged(fieldsIn(group)) ? { ...fieldsIn(group), join: 'merge' } : group,
+    );
+    return merged === keys ? service : { ...fieldsIn(service), keys: merged };
+  });
+  const [was, is] = [groupsOf(old), groupsOf({ services })];
+  const strategies = mapped(old['strategies'], (settings) => withJoins(settings, was, is));
+  if (services === old['services'] && strategies === old['strategies']) return old;
+  return { ...old, services, ...(strategies !== undefined && { strategies }) };
+}
+
+/** Maps an object's values. Returns the same object if none changes. */
+function mapped(fields: unknown, change: (value: unknown) => unknown): unknown {
+  if (!isFields(fields)) return fields;
+  const entries = Object.entries(fields).map(([name, value]) => [name, change(value)] as const);
+  const isSame = entries.every(([name, value]) => value === fields[name]);
+  return isSame ? fields : Object.fromEntries(entries);
+}
+
+const joinOf = ({ join = 'last-writer' }: Fields): unknown => join;
+const isUnmerged = (group: Fields): boolean =>
+  group['kind'] === 'shares' && joinOf(group) === 'last-writer';
+
+/**
+ * Appends settings so that each key still resolves conflicts (`join`) as it did before the migration. `was` and `is`
+ * describe the scenario's keys before and after the migration.
+ */
+function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
+  if (!Array.isArray(settings)) return settings;
+  const now = applied(is, settings);
+  const joins = [...applied(was, settings)].flatMap(([path, group]) => {
+    const value = isUnmerged(group) ? 'merge' : joinOf(group);
+    return value === joinOf(now.get(path) ?? {}) ? [] : [{ path: `${path}.join`, value }];
+  });
+  return joins.length === 0 ? settings : [...(settings as unknown[]), ...joins];
+}
+
+const groupsOf = ({ services }: Fields): Groups =>
+  new Map(
+    Object.entries(fieldsIn(services)).flatMap(([id, service]) =>
+      Object.entries(fieldsIn(fieldsIn(service)['keys'])).map(
+        ([name, group]) => [`services.${id}.keys.${name}`, fieldsIn(group)] as const,
+      ),
+    ),
+  );
+
+function applied(groups: Groups, settings: unknown): Groups {
+  const result = new Map(groups);
+  for (const { path, value } of Array.isArray(settings) ? settings.map(fieldsIn) : []) {
+    if (typeof path !== 'string') continue;
+    const [, group, field] = /^(services\.[^.]+\.keys\.[^.]+)\.(kind|join)$/.exec(path) ?? [];
+    if (group && field) result.set(group, { ...result.get(group), [field]: value });
+  }
+  return result;
+}

@@ -1,0 +1,59 @@
+/** Narrows the engine changes that may affect an old run to those that do, where settings can undo a change. */
+import { SECOND } from '../model.ts';
+import type { Micros } from '../model.ts';
+import { composeSimulation } from '../simulation/compose.ts';
+import { fullEngineParts } from '../simulation/parts.ts';
+import { differencesSince } from './revisions.ts';
+import type { EngineDifference } from './revisions.ts';
+import type { Run, Scenario, ServiceSettings } from '../scenario/types.ts';
+
+type Undo = (service: ServiceSettings) => ServiceSettings;
+
+const UNDO: Partial<Record<EngineDifference, Undo>> = {
+  'transaction-relay': (service) => ({
+    ...service,
+    nakamoto: { ...service.nakamoto, relay: false },
+  }),
+  'paxos-contention': (service) => {
+    const {
+      contentionBackoff: _,
+      contentionTimeout: __,
+      partialAccept: ___,
+      ...dynamo
+    } = service.dynamo ?? {};
+    return { ...service, dynamo };
+  },
+};
+
+/** The page compares while it opens a link. A run with more events is taken to differ. */
+const MAX_EVENTS = 50_000;
+const STEP: Micros = SECOND / 4;
+
+function differs(run: Run, scenario: Scenario, until: Micros, undo: Undo): boolean {
+  const services = Object.fromEntries(
+    Object.entries(scenario.services).map(([id, service]) => [id, undo(service)]),
+  );
+  const start = (one: Scenario) =>
+    composeSimulation(run, one, fullEngineParts, { measured: false });
+  const [current, former] = [start(scenario), start({ ...scenario, services })];
+  while (current.now < until) {
+    const next = Math.min(until, Math.max(current.now + STEP, current.nextAt()));
+    current.runUntil(next);
+    former.runUntil(next);
+    if (current.events > MAX_EVENTS || current.prefixHash() !== former.prefixHash()) return true;
+  }
+  return false;
+}
+
+/** The changes since the run's revision that affect it, up to its end or `playhead`, whichever is later. */
+export function replayedDifferences(
+  run: Run,
+  scenario: Scenario,
+  playhead: Micros,
+): readonly EngineDifference[] {
+  const until = Math.max(scenario.duration, playhead, ...run.interventions.map(({ at }) => at));
+  return differencesSince(run.engineRevision, scenario, run.interventions).filter((name) => {
+    const undo = UNDO[name];
+    return !undo || differs(run, scenario, until, undo);
+  });
+}

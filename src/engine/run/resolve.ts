@@ -1,0 +1,132 @@
+/** Builds and validates a run's scenario: applies the run's preset, then its mode, then its settings. */
+import { passed, refused } from '../validation/problem.ts';
+import type { Parsed } from '../validation/problem.ts';
+import { microsOf } from '../validation/time-text.ts';
+import { PROTOCOLS } from '../protocol/index.ts';
+import type { ProtocolSettings } from '../protocol/index.ts';
+import { withUpstreamDefaults, ownNumbers } from '../scenario/as-shipped.ts';
+import type { OwnNumber } from '../scenario/as-shipped.ts';
+import { assign, valueAt } from '../scenario/assign.ts';
+import { crowdService, expandCrowd } from '../scenario/crowd.ts';
+import { expandPayees } from '../scenario/payees.ts';
+import { builtIn } from './built-in.ts';
+import { applyMode, deepCopy, withMode } from '../simulation/plain.ts';
+import { AS_SHIPPED, isAsShipped } from '../scenario/presets.ts';
+import { checkRunReferences } from '../scenario/references/check.ts';
+import { parseChosen } from '../scenario/schema.ts';
+import { STRATEGY, dropStrandedMoves, settingsOfStrategy } from '../scenario/strategies.ts';
+import { TRAFFIC, TRAFFIC_CROWDS, trafficOf } from '../scenario/traffic.ts';
+import type { Crowd, Run, Scenario, Setting } from '../scenario/types.ts';
+
+/**
+ * Returns the validated scenario, ready to run. Applies the settings, generates the background clients and removes
+ * disabled timeline entries.
+ */
+export function resolveScenario(run: Run): Parsed<Scenario> {
+  const scenario = writtenScenario(run);
+  if (!scenario.ok) return scenario;
+  const timeline = scenario.value.timeline.filter(({ off }) => !off);
+  const expanded = expandPayees(expandCrowd({ ...scenario.value, timeline }));
+  return checkRunReferences(run, expanded) ?? passed(expanded);
+}
+
+/**
+ * The run's scenario as it would be saved to a file: with its disabled timeline entries, and without generated
+ * background clients.
+ */
+export function writtenScenario(run: Run): Parsed<Scenario> {
+  const explicit = scenarioWithSettings(run, isAsShipped(run));
+  return explicit.ok && isAsShipped(run)
+    ? parseChosen(withUpstreamDefaults(explicit.value))
+    : explicit;
+}
+
+/** Lists the run's explicit settings that take precedence over real databases' defaults (the `asShipped` option). */
+export function asShippedExceptions(run: Run): readonly OwnNumber[] {
+  const explicit = scenarioWithSettings(run, true);
+  return explicit.ok ? ownNumbers(explicit.value) : [];
+}
+
+/**
+ * Builds the run's scenario by applying its strategy (a named preset), its mode and its settings. If `bare` is true, a
+ * built-in scenario's protocol options are removed first.
+ */
+function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
+  const base = baseOf(run);
+  if (!base.ok) return base;
+  const strategy = settingsOfStrategy(base.value, run);
+  if (!strategy.ok) return strategy;
+  const draft = withMode(base.value, undefined);
+  if (bare && typeof run.scenario === 'string') {
+    for (const service of Object.values(draft.services)) {
+      for (const name of Object.keys(PROTOCOLS)) delete service[name as keyof ProtocolSettings];
+    }
+  }
+  const unfit = applyTraffic(draft, run);
+  if (unfit) return unfit;
+  for (const { path, value } of strategy.value) {
+    const problem = assign(draft, path, value);
+    if (problem) return problem;
+  }
+  applyMode(draft, run.mode);
+  for (const { path, value } of run.settings) {
+    if (path === STRATEGY || path === TRAFFIC) continue;
+    const problem = path === AS_SHIPPED ? notYesOrNo(value) : assign(draft, path, value);
+    if (problem) return problem;
+  }
+  dropStrandedMoves(base.value, draft);
+  return parseChosen(draft);
+}
+
+/** Gives `draft` the run's level of traffic, if it has one. The scenario needs a `crowd` to take the defaults from. */
+function applyTraffic(draft: Scenario, run: Run): ReturnType<typeof refused> | null {
+  const level = trafficOf(run);
+  if (level === undefined) return null;
+  if (level !== 'light' && level !== 'heavy') {
+    const received = JSON.stringify(level);
+    return refused('wrong-type', TRAFFIC, { expected: '("light" | "heavy")', received });
+  }
+  if (!draft.crowd) return refused('missing', 'crowd');
+  const crowd: Crowd = { ...draft.crowd, ...(deepCopy(TRAFFIC_CROWDS[level]) as Partial<Crowd>) };
+  const service = crowdService(draft, crowd);
+  const key = draft.clients.find((one) => one.service === service && one.key !== undefined)?.key;
+  draft.crowd = key === undefined ? crowd : { ...crowd, key };
+  if (key !== undefined) draft.services[service]!.initial[key] = crowd.balance;
+  return null;
+}
+
+const notYesOrNo = (value: unknown): ReturnType<typeof refused> | null =>
+  typeof value === 'boolean'
+    ? null
+    : refused('wrong-type', AS_SHIPPED, { expected: 'boolean', received: JSON.stringify(value) });
+/** Converts time settings such as "250 ms" to microseconds. */
+export function withPlainTimes(run: Run): Run {
+  const asMicros = ({ value }: Setting) => (typeof value === 'string' ? microsOf(value) : null);
+  if (run.settings.every((setting) => asMicros(setting) === null)) return run;
+  const written = writtenScenario(run);
+  if (!written.ok) return run;
+  const settings = run.settings.map((setting) => {
+    const micros = asMicros(setting);
+    const isTime = micros !== null && typeof valueAt(written.value, setting.path) === 'number';
+    return isTime ? { ...setting, value: micros } : setting;
+  });
+  return { ...run, settings };
+}
+
+/** The index of the entry in `run.settings` that makes the scenario invalid. Null if the scenario is valid. */
+export function unfitSetting(run: Run): number | null {
+  const fits = (count: number): boolean =>
+    writtenScenario({ ...run, settings: run.settings.slice(0, count) }).ok;
+  if (fits(run.settings.length)) return null;
+  return run.settings.map((_, position) => position).findLast(fits) ?? null;
+}
+
+function baseOf(run: Run): Parsed<Scenario> {
+  if (typeof run.scenario !== 'string') {
+    const { system: _, ...scenario } = run.scenario;
+    return passed(scenario);
+  }
+  const scenario = builtIn(run.scenario);
+  if (scenario !== undefined) return passed(scenario);
+  return refused('unknown-reference', 'scenario', { what: 'scenario', id: run.scenario });
+}

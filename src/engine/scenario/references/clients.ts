@@ -1,0 +1,176 @@
+import { fieldConflict, ordered, unknown } from '../../validation/checks.ts';
+import { payeesIn } from '../payees.ts';
+import type { PayeesNamed } from '../payees.ts';
+import type { ValidationFailure } from '../../validation/checks.ts';
+import { checkLatency } from '../../validation/latency.ts';
+import { LIMITS } from '../../validation/limits.ts';
+import { refused } from '../../validation/problem.ts';
+import { checkWorkload } from '../key-operations.ts';
+import { crowdService, crowdWallets } from '../crowd.ts';
+import type { ScenarioIds } from './ids.ts';
+import type { ClientSettings, Crowd, Scenario, ServiceSettings, Workload } from '../types.ts';
+
+export function checkClients(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
+  let operations = 0;
+  const named = payeesIn(scenario);
+  for (const [index, client] of scenario.clients.entries()) {
+    const path = `clients.${index}`;
+    const problem = checkClient(scenario, names, client, path, named);
+    if (problem) return problem;
+    const schedule = scheduleOf(scenario, client);
+    if (schedule === undefined) continue;
+    operations += arrivals(scenario, schedule) * triesAt(scenario.services[client.service]!);
+    if (operations > LIMITS.operations) {
+      const field = client.workload ? 'workload' : 'follows';
+      const parameters = { limit: LIMITS.operations, of: 'operations' };
+      return refused('too-large', `${path}.${field}`, parameters);
+    }
+  }
+  return null;
+}
+
+const triesAt = ({ retry }: ServiceSettings): number => 1 + (retry?.backoff.length ?? 0);
+
+/** The workload that drives a client: its own, or that of the client it follows. */
+export function scheduleOf(
+  { clients }: Scenario,
+  { workload, follows }: ClientSettings,
+): Workload | undefined {
+  return workload ?? (follows && clients.find(({ id }) => id === follows.client)?.workload);
+}
+
+function checkClient(
+  scenario: Scenario,
+  names: ScenarioIds,
+  client: ClientSettings,
+  path: string,
+  named: PayeesNamed,
+): ValidationFailure | null {
+  if (!names.sites.has(client.site)) return unknown('site', client.site, `${path}.site`);
+  if ((client.lon === undefined) !== (client.lat === undefined)) {
+    return fieldConflict(`${path}.lon`, 'together', `${path}.lat`);
+  }
+  if (!Object.hasOwn(scenario.services, client.service)) {
+    return unknown('service', client.service, `${path}.service`);
+  }
+  const service = scenario.services[client.service]!;
+  if (!service.hosts.includes(client.host))
+    return unknown('service-host', client.host, `${path}.host`);
+  if (client.key !== undefined && !Object.hasOwn(service.initial, client.key)) {
+    return unknown('key', client.key, `${path}.key`);
+  }
+  const problem =
+    checkLatency(client.access, `${path}.access`) ?? checkFollows(scenario, client, path);
+  if (problem || client.workload === undefined) return problem;
+  const { workload } = client;
+  const unknownKey = workload.keys.findIndex((key) => !Object.hasOwn(service.initial, key));
+  if (unknownKey >= 0) {
+    return unknown('key', workload.keys[unknownKey]!, `${path}.workload.keys.${unknownKey}`);
+  }
+  const payee = workload.payees?.findIndex((key) => named(client.service, key).length === 0) ?? -1;
+  if (payee >= 0) {
+    return unknown('key', workload.payees![payee]!, `${path}.workload.payees.${payee}`);
+  }
+  if (workload.weights !== undefined && workload.weights.length !== workload.keys.length) {
+    return fieldConflict(`${path}.workload.weights`, 'lengths', `${path}.workload.keys`);
+  }
+  return (
+    checkWorkload(service, workload, `${path}.workload`) ??
+    checkSchedule(workload, `${path}.workload`) ??
+    ordered(workload.rush?.start, workload.rush?.end, `${path}.workload.rush`, ['start', 'end'])
+  );
+}
+
+function checkFollows(
+  { clients }: Scenario,
+  { follows, workload, service }: ClientSettings,
+  path: string,
+): ValidationFailure | null {
+  if (follows === undefined) return null;
+  if (workload !== undefined) return fieldConflict(`${path}.follows`, 'either', `${path}.workload`);
+  const writer = clients.findIndex(({ id }) => id === follows.client);
+  if (writer < 0) return unknown('client', follows.client, `${path}.follows.client`);
+  return clients[writer]!.service === service
+    ? null
+    : fieldConflict(`${path}.service`, 'differ', `clients.${writer}.service`);
+}
+
+function arrivals(
+  { duration }: Scenario,
+  schedule: Pick<Workload, 'start' | 'end' | 'gapMin' | 'rush'>,
+): number {
+  const { start: from, end: to, times } = schedule.rush ?? { start: 0, end: 0, times: 1 };
+  // Count requests up to the longest playable time, since a user may play past the scenario's duration.
+  const end = Math.min(schedule.end ?? Infinity, Math.max(duration, LIMITS.played));
+  const more = Math.max(0, to - from) * (times - 1);
+  return (Math.max(0, end - schedule.start) + more) / schedule.gapMin;
+}
+
+export function checkCrowd(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
+  const { crowd, clients, services } = scenario;
+  if (crowd === undefined) return null;
+  const used = crowdService(scenario, crowd);
+  if (!Object.hasOwn(services, used)) return unknown('service', used, 'crowd.service');
+  const service = services[used]!;
+  for (const [index, { site, host }] of (crowd.at ?? []).entries()) {
+    if (!names.sites.has(site)) return unknown('site', site, `crowd.at.${index}.site`);
+    if (!service.hosts.includes(host))
+      return unknown('service-host', host, `crowd.at.${index}.host`);
+  }
+  return (
+    checkLatency(crowd.access, 'crowd.access') ??
+    checkSchedule(crowd, 'crowd') ??
+    // The limits on operations and messages assume that no client is faster than `gapMin`.
+    ordered(crowd.gapMin, crowd.turns?.gap, 'crowd', ['gapMin', 'turns.gap']) ??
+    checkCrowdKey(crowd, service) ??
+    checkCrowdSize(scenario, crowd, service, clients)
+  );
+}
+
+/** Checks that the key that the background clients are given accepts their payments. */
+function checkCrowdKey(crowd: Crowd, service: ServiceSettings): ValidationFailure | null {
+  const { key, turns } = crowd;
+  if (key === undefined) return null;
+  const readShare = turns ? 0 : crowd.readShare;
+  const workload: Workload = { ...crowd, kind: 'open-loop', keys: [key], readShare };
+  return (
+    checkWorkload(service, workload, 'crowd') &&
+    refused('out-of-range', 'crowd.key', { expected: 'wallet', received: key })
+  );
+}
+
+/** Checks that the background clients fit within the scenario limits. If not, the error says how many would fit. */
+function checkCrowdSize(
+  scenario: Scenario,
+  crowd: Crowd,
+  { initial }: ServiceSettings,
+  clients: readonly ClientSettings[],
+): ValidationFailure | null {
+  const room = LIMITS.clients - clients.length;
+  if (crowd.size > room) return refused('too-large', 'crowd.size', { limit: room, of: 'here' });
+  const wallets = crowdWallets(crowd);
+  const others = Object.keys(initial).filter((key) => !wallets.includes(key)).length;
+  if (others + wallets.length > LIMITS.keys) {
+    return refused('too-large', 'crowd.keys', { limit: LIMITS.keys - others, of: 'here' });
+  }
+  const operations = clients.reduce((sum, client) => {
+    const schedule = scheduleOf(scenario, client);
+    return sum + (schedule ? arrivals(scenario, schedule) : 0);
+  }, 0);
+  const each =
+    arrivals(scenario, crowd) * triesAt(scenario.services[crowdService(scenario, crowd)]!);
+  if (operations + crowd.size * each <= LIMITS.operations) return null;
+  const served = Math.max(0, Math.floor((LIMITS.operations - operations) / each));
+  return refused('too-large', 'crowd.size', { limit: served, of: 'here' });
+}
+
+function checkSchedule(
+  schedule: Pick<Workload, 'gapMin' | 'gapMax' | 'payMin' | 'payMax' | 'start' | 'end'>,
+  path: string,
+): ValidationFailure | null {
+  return (
+    ordered(schedule.gapMin, schedule.gapMax, path, ['gapMin', 'gapMax']) ??
+    ordered(schedule.payMin, schedule.payMax, path, ['payMin', 'payMax']) ??
+    ordered(schedule.start, schedule.end, path, ['start', 'end'])
+  );
+}

@@ -1,0 +1,98 @@
+import type { FlowCall, FlowStage, FlowTable } from '../../datatypes/flow/table.ts';
+import { checkIds, fieldConflict } from '../../validation/checks.ts';
+import type { ValidationFailure } from '../../validation/checks.ts';
+import { refused } from '../../validation/problem.ts';
+
+const TRANSITIONS = ['onOk', 'onDeclined', 'onOverload', 'onTimeout'] as const;
+
+function checkName(among: object, what: string, id: string | undefined, path: string) {
+  if (id === undefined || Object.hasOwn(among, id)) return null;
+  return refused('unknown-reference', path, { what, id, choices: Object.keys(among).join(', ') });
+}
+
+/** True for calls that complete or undo an earlier call. They are never declined. */
+const followsUp = ({ act }: FlowCall): boolean => act === 'undo' || act === 'settle';
+
+function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, path: string) {
+  if (followsUp(call) && call.of === undefined) return refused('missing', `${at}.of`);
+  const idle = followsUp(call) ? 'amount' : 'of';
+  if (idle in call) return refused('contradicts', `${at}.${idle}`, { with: `${at}.act` });
+  if (call.party && call.key) return fieldConflict(`${at}.party`, 'either', `${at}.key`);
+  if (call.party === 'payee' && request === 'pay')
+    return refused('contradicts', `${at}.party`, { with: `${path}.request` });
+  const originals = Object.fromEntries(Object.entries(calls).filter(([, one]) => !followsUp(one)));
+  const unknownName = checkName(originals, 'call', call.of, `${at}.of`);
+  if (unknownName || call.of === undefined) return unknownName;
+  // A call that settles or undoes an earlier call (`call.of`) must have the same party, key and service as that call.
+  const [own, original] = [call, calls[call.of]!].map((one) => ({ party: 'payer', ...one }));
+  const field = (['party', 'key', 'service'] as const).find((one) => own![one] !== original![one]);
+  return field && fieldConflict(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`);
+}
+
+function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): ValidationFailure | null {
+  const { call, reply, onOk, onDeclined } = stage;
+  if (!call) {
+    if (Object.keys(stage).some((field) => field !== 'reply' && field !== 'atRisk'))
+      return refused('missing', `${at}.call`);
+    return reply ? null : refused('missing', `${at}.reply`);
+  }
+  const unknownName = checkIds(call, new Set(Object.keys(calls)), 'call', `${at}.call`);
+  if (unknownName) return unknownName;
+  if (!onOk) return refused('missing', `${at}.onOk`);
+  if (!onDeclined && !call.every((name) => followsUp(calls[name]!)))
+    return refused('missing', `${at}.onDeclined`);
+  return 'timeout' in stage === 'onTimeout' in stage
+    ? null
+    : fieldConflict(`${at}.timeout`, 'together', `${at}.onTimeout`);
+}
+
+/** Rejects a cycle among a payment's stages. A payment that returned to a stage would repeat its steps, maybe forever. */
+function checkLoops({ stages, limit }: FlowTable, path: string): ValidationFailure | null {
+  const cleared = new Set<string>();
+  const visit = (name: string, before: readonly string[]): ValidationFailure | null => {
+    if (cleared.has(name)) return null;
+    const trail = [...before, name];
+    for (const field of TRANSITIONS) {
+      const next = stages[name]![field];
+      if (next === undefined) continue;
+      for (const id of limit && stages[next]!.atRisk ? [next, limit.onExceeded] : [next]) {
+        const loop = trail.includes(id)
+          ? refused('endless', `${path}.stages.${name}.${field}`, { id })
+          : visit(id, trail);
+        if (loop) return loop;
+      }
+    }
+    cleared.add(name);
+    return null;
+  };
+  return Object.keys(stages).reduce<ValidationFailure | null>(
+    (loop, name) => loop ?? visit(name, []),
+    null,
+  );
+}
+
+export function checkFlow(table: FlowTable, path: string): ValidationFailure | null {
+  const { calls, stages, start, limit, onCancel } = table;
+  const checkTarget = (id: string | undefined, at: string) => checkName(stages, 'stage', id, at);
+  const problem = [
+    ...Object.entries(calls).map(([id, one]) => checkCall(table, one, `${path}.calls.${id}`, path)),
+    checkTarget(start, `${path}.start`),
+    checkTarget(onCancel, `${path}.onCancel`),
+    checkTarget(limit?.onExceeded, `${path}.limit.onExceeded`),
+    ...Object.entries(stages).flatMap(([id, stage]) => [
+      checkStage(table, stage, `${path}.stages.${id}`),
+      ...TRANSITIONS.map((field) => checkTarget(stage[field], `${path}.stages.${id}.${field}`)),
+    ]),
+  ].find(Boolean);
+  if (problem) return problem;
+  const clash = (field: string, other: string): ValidationFailure =>
+    refused('contradicts', `${path}.${field}`, { with: `${path}.stages.${other}` });
+  // The stage that handles a cancellation must not call other services. A cancellation can arrive before its payment,
+  // when the amount is still unknown.
+  if (onCancel && stages[onCancel]!.call) return clash('onCancel', `${onCancel}.call`);
+  if (limit && stages[limit.onExceeded]!.atRisk)
+    return clash('limit.onExceeded', `${limit.onExceeded}.atRisk`);
+  if (limit && !Object.values(stages).some(({ atRisk }) => atRisk))
+    return fieldConflict(`${path}.limit`, 'together', `${path}.stages.*.atRisk`);
+  return checkLoops(table, path);
+}

@@ -1,0 +1,181 @@
+import { checkIds, fieldConflict, unknown } from '../../validation/checks.ts';
+import type { ValidationFailure } from '../../validation/checks.ts';
+import { LIMITS } from '../../validation/limits.ts';
+import { refused } from '../../validation/problem.ts';
+import { checkChange, needsLog, holdsOnlyNumbers } from '../key-operations.ts';
+import type { ScenarioIds } from './ids.ts';
+import { checkPolicyMode } from './policies.ts';
+import { serialLevelIn } from '../serial.ts';
+import { parseSetPath, SHARES } from '../set-path.ts';
+import type { SetWhat } from '../set-path.ts';
+import type { Intervention, MessageName, Scenario } from '../types.ts';
+
+export function checkInterventions(
+  interventions: readonly Intervention[],
+  list: string,
+  scenario: Scenario,
+  names: ScenarioIds,
+): ValidationFailure | null {
+  for (const [index, intervention] of interventions.entries()) {
+    const problem = checkIntervention(intervention, `${list}.${index}`, scenario, names);
+    if (problem) return problem;
+  }
+  return null;
+}
+
+function checkIntervention(
+  act: Intervention,
+  path: string,
+  scenario: Scenario,
+  names: ScenarioIds,
+): ValidationFailure | null {
+  switch (act.kind) {
+    case 'cut':
+      if (act.where && act.where.length !== act.fibres.length) {
+        return fieldConflict(`${path}.where`, 'lengths', `${path}.fibres`);
+      }
+      return checkIds(act.fibres, names.fibres, 'fibre', `${path}.fibres`);
+    case 'heal':
+    case 'storm':
+      return checkIds(act.fibres, names.fibres, 'fibre', `${path}.fibres`);
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+    case 'skew':
+      return names.hosts.has(act.host) ? null : unknown('host', act.host, `${path}.host`);
+    case 'block':
+    case 'unblock':
+    case 'hold':
+    case 'release':
+      return checkPairs(act.pairs, names, `${path}.pairs`);
+    case 'set':
+      return checkSet(act, names, path);
+    case 'members':
+    case 'takeover':
+    case 'transfer': {
+      const all = scenario.services[act.service]?.hosts;
+      if (!all) return unknown('service', act.service, `${path}.service`);
+      if (act.kind !== 'members' && !all.includes(act.host))
+        return unknown('service-host', act.host, `${path}.host`);
+      return checkIds(act.hosts ?? [], new Set(all), 'service-host', `${path}.hosts`);
+    }
+    case 'switch':
+      return checkSwitch(scenario, act, path);
+    case 'message':
+      return checkMessage(act.message, `${path}.message`, names);
+    case 'move':
+    case 'invoke':
+    case 'answer':
+      return checkClientAct(act, path, scenario, names);
+  }
+}
+
+function checkPairs(
+  pairs: readonly (readonly [string, string])[],
+  names: ScenarioIds,
+  path: string,
+): ValidationFailure | null {
+  const seen = new Set<string>();
+  for (const [index, pair] of pairs.entries()) {
+    const unknownHost = pair.findIndex((host) => !names.hosts.has(host));
+    if (unknownHost >= 0)
+      return unknown('host', pair[unknownHost]!, `${path}.${index}.${unknownHost}`);
+    const [from, to] = pair;
+    if (from === to) return fieldConflict(`${path}.${index}.1`, 'same', `${path}.${index}.0`);
+    const name = `${from}+${to}`;
+    if (seen.has(name)) return refused('duplicate', `${path}.${index}`, { id: `${from} ${to}` });
+    seen.add(name);
+  }
+  return null;
+}
+
+function checkMessage(
+  { between, serves }: MessageName,
+  path: string,
+  names: ScenarioIds,
+): ValidationFailure | null {
+  if (serves && !names.clients.has(serves.client)) {
+    return unknown('client', serves.client, `${path}.serves.client`);
+  }
+  return between ? checkIds(between, names.hosts, 'host', `${path}.between`) : null;
+}
+
+function checkSet(
+  { path: field, value }: Extract<Intervention, { kind: 'set' }>,
+  names: ScenarioIds,
+  path: string,
+): ValidationFailure | null {
+  const target = parseSetPath(field);
+  if (target === null) {
+    const parameters = { expected: 'set-path', received: JSON.stringify(field) };
+    return refused('out-of-range', `${path}.path`, parameters);
+  }
+  const [known, what] =
+    target.what === 'disk' ? ([names.hosts, 'host'] as const) : ([names.fibres, 'fibre'] as const);
+  if (target.what !== 'rate' && !known.has(target.id))
+    return unknown(what, target.id, `${path}.path`);
+  const expected = misfit(target.what, value);
+  if (expected === null) return null;
+  return refused('out-of-range', `${path}.value`, { expected, received: value });
+}
+
+function checkClientAct(
+  act: Extract<Intervention, { kind: 'invoke' | 'move' | 'answer' }>,
+  path: string,
+  scenario: Scenario,
+  names: ScenarioIds,
+): ValidationFailure | null {
+  const client = names.clients.get(act.client);
+  if (client === undefined) return unknown('client', act.client, `${path}.client`);
+  const service = scenario.services[client.service];
+  if (act.kind === 'move') {
+    return service?.hosts.includes(act.host)
+      ? null
+      : unknown('service-host', act.host, `${path}.host`);
+  }
+  if (act.kind === 'answer') {
+    return act.tells === undefined || (service && holdsOnlyNumbers(service))
+      ? null
+      : fieldConflict(`${path}.tells`, 'either', `services.${client.service}.keys`);
+  }
+  const asked = act.act;
+  if (!service || !Object.hasOwn(service.initial, asked.key))
+    return unknown('key', asked.key, `${path}.act.key`);
+  if (asked.kind === 'check') return null;
+  return checkChange(service, asked.key, asked.change, `${path}.act.change`);
+}
+
+/** If `value` is invalid, returns an error code naming what was expected; otherwise null. */
+function misfit(what: SetWhat, value: number): string | null {
+  if (what === 'loss') {
+    const isShare = value >= 0 && value <= 1 && Math.round(value * SHARES) / SHARES === value;
+    return isShare ? null : 'share';
+  }
+  if (what === 'rate') {
+    if (!Number.isInteger(value)) return 'integer';
+    return value < 0 ? '>=0' : value > LIMITS.rate ? `<=${LIMITS.rate}` : null;
+  }
+  const isDelay = Number.isInteger(value) && value >= 0 && value <= LIMITS.latency;
+  return isDelay
+    ? null
+    : value > LIMITS.latency
+      ? `<=${LIMITS.latency} µs`
+      : value < 0
+        ? '>=0 µs'
+        : 'µs';
+}
+
+/** Checks that the service exists and can switch mode. A service whose data needs a replicated log cannot switch. */
+function checkSwitch(
+  { services }: Scenario,
+  { service: id, mode }: Extract<Intervention, { kind: 'switch' }>,
+  path: string,
+): ValidationFailure | null {
+  const service = services[id];
+  if (!service) return unknown('service', id, `${path}.service`);
+  if (needsLog(service)) return fieldConflict(`${path}.service`, 'either', `services.${id}.keys`);
+  if (!serialLevelIn(service, mode))
+    return checkPolicyMode(service, `services.${id}`, mode, `${path}.mode`);
+  return fieldConflict(`${path}.mode`, 'serial-switch', `services.${id}.write`);
+}

@@ -1,0 +1,81 @@
+import { fieldConflict, unknown } from '../../validation/checks.ts';
+import type { ValidationFailure } from '../../validation/checks.ts';
+import { refused } from '../../validation/problem.ts';
+import { calleeOf } from '../../datatypes/flow/record.ts';
+import { KINDS } from '../../datatypes/index.ts';
+import { bankOf } from '../../datatypes/record.ts';
+import type { Kind } from '../../datatypes/record.ts';
+import { modePreset } from '../presets.ts';
+import type { Scenario, ServiceSettings } from '../types.ts';
+import { kindsOf } from '../built-in-kinds.ts';
+
+type KindAt = (service: string, key: string) => Kind | undefined;
+
+function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
+  const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
+  // Find a payer whose account cannot take part in payments. The account's data type must record the outcome of each
+  // operation (`told`) and support every action that a payment calls.
+  const invalid = payers.find((payer) => {
+    const { name, flow } = kindAt(id, payer)!;
+    const home = kindAt(bankOf(payer), payer);
+    const acts = Object.values(flow!.calls).map(({ act }) => act);
+    return name !== 'flow' && !(home?.told && acts.every((act) => home.serves?.includes(act)));
+  });
+  if (invalid !== undefined) return unknown('key', invalid, `services.${id}.initial.${invalid}`);
+  for (const [group, { flow }] of Object.entries(keys)) {
+    const own = payers.filter((key) => kindAt(id, key)!.flow === flow);
+    for (const [name, call] of Object.entries(flow?.calls ?? {})) {
+      const path = `services.${id}.keys.${group}.flow.calls.${name}`;
+      for (const party of call.party === 'payee' ? payers : own) {
+        const { service, key } = calleeOf(call, party);
+        if (!call.service && !key.includes(':')) return refused('missing', `${path}.service`);
+        const callee = kindAt(service, key);
+        if (!callee?.serves?.includes(call.act))
+          return refused('not-served', path, { service, key, act: call.act });
+      }
+    }
+  }
+  return null;
+}
+
+export function checkPayments({ services }: Pick<Scenario, 'services'>): ValidationFailure | null {
+  const kinds = new Map(Object.entries(services).map(([id, one]) => [id, kindsOf(one)]));
+  const kindAt: KindAt = (id, key) =>
+    kinds.has(id) && Object.hasOwn(services[id]!.initial, key) ? kinds.get(id)!(key) : undefined;
+  for (const [id, service] of Object.entries(services)) {
+    const remembers = Object.keys(service.initial).filter((key) => kindAt(id, key)?.told);
+    if (remembers.length === 0) continue;
+    const path = `services.${id}`;
+    // Applying each change exactly once requires a replicated log, so the service's mode must use one and must not be
+    // switchable.
+    if (modePreset(service.mode).agreesBy !== 'log' || service.switchable) {
+      return fieldConflict(
+        `${path}.${service.switchable ? 'switchable' : 'mode'}`,
+        'either',
+        `${path}.keys`,
+      );
+    }
+    const intervals = remembers.flatMap((key) => kindAt(id, key)?.batches?.every ?? []);
+    const other = intervals.find((every) => every !== intervals[0]);
+    if (other !== undefined)
+      return refused('out-of-range', `${path}.keys`, {
+        expected: `${intervals[0]} µs`,
+        received: other,
+      });
+    const invalid = checkCallees(id, service, kindAt);
+    if (invalid) return invalid;
+    const unknownCallee = Object.keys(service.raft?.limits ?? {}).find(
+      (callee) => !Object.hasOwn(services, callee),
+    );
+    if (unknownCallee !== undefined)
+      return unknown('service', unknownCallee, `${path}.raft.limits.${unknownCallee}`);
+    // A card issuer must have no rate limit (`capacity`), or terminals would mistake throttling for a decline.
+    const limitedIssuer = remembers
+      .filter((key) => kindAt(id, key)!.name === KINDS.terminal.name)
+      .map(bankOf)
+      .find((issuer) => services[issuer]!.raft?.capacity !== undefined);
+    if (limitedIssuer !== undefined)
+      return fieldConflict(`services.${limitedIssuer}.raft.capacity`, 'either', `${path}.keys`);
+  }
+  return null;
+}

@@ -1,0 +1,400 @@
+/** The composition root: builds a simulation from the kernel, network, protocols, clients and metrics. */
+import type { Kind, DisplayValue } from '../datatypes/record.ts';
+import type { SessionStatus } from '../checker/verdict.ts';
+import { EventLog } from '../event-log/event-log.ts';
+import type { LogEvent } from '../event-log/happenings.ts';
+import { Moments } from '../event-log/moments.ts';
+import type { OperationRecord } from '../history/history.ts';
+import type { History } from '../history/recorder.ts';
+import { Kernel } from '../kernel/kernel.ts';
+import type { Flight, Observer, ReplicaView } from '../kernel/ports.ts';
+import type { ResolvedIntervention } from '../kernel/spec.ts';
+import { votersAmong } from '../measure/voters.ts';
+import { Measurer } from '../measure/measurer.ts';
+import type { Measures } from '../measure/measures.ts';
+import type { KeySubset } from '../measure/subset.ts';
+import type {
+  Content,
+  ClientId,
+  Key,
+  Micros,
+  OperationId,
+  ReplicaFacts,
+  ReplicaId,
+  Value,
+} from '../model.ts';
+import { FibreNetwork } from '../network/fibre-network.ts';
+import { replicasOn } from '../protocol/record.ts';
+import type {
+  ProtocolSetup,
+  ReplicaInspection,
+  ReadWriteAbility,
+  RunningRecord,
+} from '../protocol/record.ts';
+import { SimulatedClients } from '../workload/clients.ts';
+import { blocksByHost } from './blocks-by-host.ts';
+import { activeFaultsOf } from './faults.ts';
+import type { Flows } from './flows.ts';
+import { protocolSetup } from '../scenario/protocol-setup.ts';
+import { changesSomething } from './changes-something.ts';
+import type { ReplicaReadStatus } from './read-availability.ts';
+import { Notes } from './notes.ts';
+import { hasFullEngine, protocolNamed } from './plain-parts.ts';
+import type { EngineParts } from './plain-parts.ts';
+import { modeAt, resolveServiceInMode } from '../scenario/presets.ts';
+import { resolveIntervention } from './resolve-intervention.ts';
+import type { Switching } from './resolve-intervention.ts';
+import type { Faults, NoteRecord, InterventionRefusal, Simulation } from './simulation.ts';
+import type { SimulationOptions } from './options.ts';
+import { drawsOf, buildTopology } from './topology.ts';
+import type { Intervention, Mode, Run, Scenario } from '../scenario/types.ts';
+
+class Composed implements Simulation {
+  readonly scenario: Scenario;
+  private readonly kernel: Kernel;
+  private readonly parts: EngineParts;
+  private current: Run;
+
+  constructor(run: Run, scenario: Scenario, kernel: Kernel, parts: EngineParts) {
+    this.parts = parts;
+    this.current = run;
+    this.scenario = scenario;
+    this.kernel = kernel;
+    const { history } = this.clients;
+    this.measurer?.attach({ replicas: this.replicas, history, calls: parts.flows?.calls(kernel) });
+    this.observer(EventLog)?.attach(history, this.measurer);
+    if (parts.Monitor) this.observer(parts.Monitor)?.attach(kernel);
+  }
+
+  get run(): Run {
+    return this.current;
+  }
+  get now(): Micros {
+    return this.kernel.now;
+  }
+  get events(): number {
+    return this.kernel.events;
+  }
+  get messages(): Kernel['messages'] {
+    return this.kernel.messages;
+  }
+  get history(): readonly OperationRecord[] {
+    return this.clients.history.records;
+  }
+  get operations(): Pick<History, 'length' | 'at' | 'ofClient'> {
+    return this.clients.history;
+  }
+  get hands(): readonly OperationRecord[] {
+    return this.clients.history.hands;
+  }
+  get notes(): readonly NoteRecord[] {
+    return this.observer(Notes)?.records.toArray() ?? [];
+  }
+  get moments(): Moments {
+    return this.observer(Moments) ?? new Moments();
+  }
+  get policyChanges(): Simulation['policyChanges'] {
+    const { policies } = this.parts;
+    return (policies && this.observer(policies.Log)?.changes) ?? [];
+  }
+  get interventionWarnings(): Simulation['interventionWarnings'] {
+    const { Monitor } = this.parts;
+    return (Monitor && this.observer(Monitor)?.warnings) ?? [];
+  }
+  get chronicle(): readonly LogEvent[] {
+    return this.observer(EventLog)?.lines ?? [];
+  }
+  get replicas(): readonly ReplicaView[] {
+    return this.kernel.replicas;
+  }
+  get queues(): readonly number[] {
+    return this.kernel.queues;
+  }
+  get congestion(): Simulation['congestion'] {
+    const { room, retrying, skipped } = this.clients;
+    const { rate, waiting, clients: waitingClients } = room;
+    return { rejections: this.kernel.rejections, rate, waiting, waitingClients, retrying, skipped };
+  }
+  get requests(): Simulation['requests'] {
+    const [{ history, log, room }, measurer] = [this.clients, this.measured()];
+    const queued = room.tickets.filter((ticket) => typeof ticket !== 'number');
+    return { history, log, queued, measurer, lostWrites: measurer.lostWrites };
+  }
+  firstTry(id: OperationId): OperationId | undefined {
+    return this.clients.firstTries.get(id);
+  }
+  get cuts(): readonly number[] {
+    return this.kernel.cuts;
+  }
+
+  get faults(): Faults {
+    const { scenario, kernel, parts } = this;
+    const faults = activeFaultsOf(scenario, kernel, this.clients);
+    return { ...faults, ...parts.messageFaults?.(scenario, kernel) };
+  }
+
+  get flows(): Flows | null {
+    return this.parts.flows?.of(this, this.kernel) ?? null;
+  }
+
+  runUntil(t: Micros): void {
+    const { kernel, measurer } = this;
+    if (measurer) this.sampleUntil(t, measurer);
+    kernel.runUntil(t);
+  }
+
+  /** Advances to `t`, pausing at each sample time to take measurements. Pausing does not affect the run. */
+  private sampleUntil(t: Micros, measurer: Measurer): void {
+    const { kernel } = this;
+    while (measurer.sampleAt <= t && kernel.nextAt() < Infinity) {
+      kernel.runUntil(measurer.sampleAt);
+      measurer.sample(kernel.messages);
+    }
+  }
+  nextAt(): Micros {
+    return this.kernel.nextAt();
+  }
+  traceHash(): string {
+    return this.kernel.traceHash();
+  }
+  prefixHash(): number {
+    return this.kernel.prefixHash();
+  }
+  flights(recentDeaths: Micros): readonly Flight[] {
+    return this.kernel.flights(recentDeaths);
+  }
+  operation(id: OperationId): OperationRecord | undefined {
+    return this.clients.history.operation(id);
+  }
+
+  measures(part?: KeySubset): Measures {
+    const [measurer, { partly }] = [this.measured(), this.parts];
+    return part && partly ? partly.measuresIn(this, measurer, part) : measurer.measures(this.now);
+  }
+
+  session(client: ClientId): SessionStatus {
+    return this.measured().session(client);
+  }
+
+  facts(slot: number): ReplicaFacts | undefined {
+    const replica = this.replicas[slot];
+    return replica?.state && replica.protocol.facts(replica.state);
+  }
+
+  held(slot: number, key: Key): Value | undefined {
+    const replica = this.replicas[slot];
+    return replica?.state && replica.protocol.held(replica.state, key);
+  }
+
+  looks(id: string, key: Key): readonly (ReplicaReadStatus | null)[] {
+    const { scenario, kernel, replicas } = this;
+    const service = Object.keys(scenario.services).indexOf(id);
+    const measured = this.measured();
+    const lookAt = this.parts.partly?.looksAt(this.activeProtocol(id), key, {
+      reachedFrom: (slot) => measured.reachedFrom(slot),
+      steady: (slot) => kernel.steady(slot),
+    });
+    return replicas.map((replica) =>
+      replica.service === service && lookAt ? lookAt(replica) : null,
+    );
+  }
+
+  hinted(slot: number, key: Key): Value | undefined {
+    const replica = this.replicas[slot];
+    const hints = replica?.state ? replica.protocol.hintsFor(replica.state) : [];
+    return hints.findLast(({ version }) => version.key === key)?.version.value;
+  }
+
+  keepers(id: string, key: Key): readonly string[] {
+    const { record, ground: setup } = this.activeProtocol(id);
+    return hostIdsOf(setup, record.keepers(setup, key));
+  }
+
+  powers(id: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null {
+    const { record, ground: setup } = this.activeProtocol(id);
+    return record.powers?.(setup, key, replicasOn(setup.hosts, joined)) ?? null;
+  }
+
+  deciders(id: string, key: Key, among: readonly string[]): readonly (readonly string[])[] {
+    const { services, hosts: machines } = this.scenario;
+    const service = Object.keys(services).indexOf(id);
+    const asked = this.replicas.filter(
+      (replica) => replica.service === service && among.includes(machines[replica.host]!.id),
+    );
+    const { record, ground: setup } = this.activeProtocol(id);
+    const resolveOrThrow = votersAmong(asked, key);
+    return resolveOrThrow
+      ? resolveOrThrow.groups.map((group) => hostIdsOf(setup, group))
+      : [hostIdsOf(setup, record.deciders(setup, key))];
+  }
+
+  begins(id: string, key: Key): Content {
+    const written = this.scenario.services[id]?.initial[key];
+    return written === undefined ? { data: null } : this.kindOf(id, key).initial(written);
+  }
+
+  show(id: string, key: Key, content: Content): DisplayValue | null {
+    const { show } = this.kindOf(id, key);
+    return show && content.data !== null ? show(content) : null;
+  }
+
+  lacks(id: string, key: Key, content: Content, other: Content): boolean {
+    const { join, show } = this.kindOf(id, key);
+    const seen = (one: Content): string => JSON.stringify(show ? show(one) : one.data);
+    return join !== undefined && seen(join(content, other)) !== seen(content);
+  }
+
+  private kindOf(id: string, key: Key): Kind {
+    return this.parts.kindsOf(this.scenario.services[id]!)(key);
+  }
+
+  inside(slot: number): ReplicaInspection | undefined {
+    const replica = this.replicas[slot];
+    if (!replica?.state) return undefined;
+    return protocolNamed(this.parts, replica.protocol.name).inside(replica.state);
+  }
+
+  blocks(id: string): ReturnType<Simulation['blocks']> {
+    return blocksByHost(this, this.parts, id);
+  }
+
+  private activeProtocol(id: string): {
+    readonly record: RunningRecord;
+    readonly ground: ProtocolSetup;
+  } {
+    const { scenario, parts } = this;
+    const service = resolveServiceInMode(id, scenario.services[id]!, this.mode(id), parts.rules);
+    const record = protocolNamed(parts, service.protocol);
+    const own = this.replicas.filter((one) => Object.keys(scenario.services)[one.service] === id);
+    const inForce = parts.policies?.inForce(record, own) ?? record;
+    return { record: inForce, ground: protocolSetup(service, scenario) };
+  }
+
+  intervene(intervention: Intervention): InterventionRefusal | null {
+    if (intervention.at <= this.now) return { kind: 'in-the-past' };
+    const { scenario, kernel, clients } = this;
+    const resolved = resolveIntervention(scenario, intervention, this.switching);
+    if ('unknown' in resolved) return { kind: 'unknown-entity', what: resolved.unknown };
+    // Apply the same validation to a live intervention as to one in a loaded run.
+    const refusedBy = this.parts.refusedBy?.(scenario, intervention) ?? null;
+    if (refusedBy !== null) return { kind: 'unknown-entity', what: refusedBy };
+    const modeOf = (service: number): Mode => this.mode(Object.keys(scenario.services)[service]!);
+    if (!changesSomething(resolved, kernel, clients, modeOf)) return { kind: 'changes-nothing' };
+    this.record(intervention, resolved);
+    return null;
+  }
+
+  replay(intervention: Intervention): void {
+    this.record(intervention, resolveOrThrow(this.scenario, intervention, this.switching));
+  }
+
+  private record(intervention: Intervention, resolved: ResolvedIntervention): void {
+    this.kernel.intervene(resolved);
+    const interventions = [...this.current.interventions, intervention];
+    this.current = { ...this.current, interventions };
+  }
+
+  clone(): Simulation {
+    return new Composed(this.current, this.scenario, this.kernel.clone(), this.parts);
+  }
+
+  get whole(): boolean {
+    return hasFullEngine(this.parts);
+  }
+
+  mode(service: string): Mode {
+    return modeAt(this.scenario, this.current.interventions, service, this.now);
+  }
+
+  private get switching(): Switching {
+    return switchingOf(this.scenario, this.current.seed, this.parts);
+  }
+
+  private measured(): Measurer {
+    const { measurer } = this;
+    if (!measurer) throw new Error('this simulation was composed without measures');
+    return measurer;
+  }
+
+  private get clients(): SimulatedClients {
+    return this.kernel.clients as SimulatedClients;
+  }
+  private get measurer(): Measurer | undefined {
+    return this.observer(Measurer);
+  }
+  private observer<T extends Observer>(kind: abstract new (...given: never[]) => T): T | undefined {
+    return this.kernel.observers.find((each): each is T => each instanceof kind);
+  }
+}
+
+const hostIdsOf = ({ hosts }: ProtocolSetup, replicas: readonly ReplicaId[]): readonly string[] =>
+  replicas.map((replica) => hosts[replica]!);
+
+function switchingOf(scenario: Scenario, seed: number, parts: EngineParts): Switching {
+  return (id, mode, at) => {
+    if (!hasFullEngine(parts)) throw new Error('modes are switched with the whole engine only');
+    const service = resolveServiceInMode(id, scenario.services[id]!, mode, parts.rules);
+    const draw = drawsOf(seed, Object.keys(scenario.services).indexOf(id));
+    return {
+      protocol: protocolNamed(parts, service.protocol),
+      succeed: parts.succession(parts, service, scenario, draw, at),
+    };
+  };
+}
+
+function resolveOrThrow(
+  scenario: Scenario,
+  intervention: Intervention,
+  switching: Switching,
+): ResolvedIntervention {
+  const resolved = resolveIntervention(scenario, intervention, switching);
+  if ('unknown' in resolved) throw new Error(`nothing is called ${resolved.unknown}`);
+  return resolved;
+}
+
+/** Creates a simulation at time 0 from a run and its resolved scenario. Throws if `parts` lacks a protocol. */
+export function composeSimulation(
+  run: Run,
+  scenario: Scenario,
+  parts: EngineParts,
+  options: SimulationOptions = {},
+): Simulation {
+  const topology = buildTopology(scenario, run.seed, parts);
+  const switching = switchingOf(scenario, run.seed, parts);
+  const interventions = [...scenario.timeline, ...run.interventions].map((each) =>
+    resolveOrThrow(scenario, each, switching),
+  );
+  const world = { ...topology.world, duration: options.end ?? scenario.duration };
+  const timeline = interventions.slice(0, scenario.timeline.length);
+  const measured = options.measured !== false;
+  const flowing = parts.flows?.flowing(scenario, topology.clients, options.history);
+  const kernel: Kernel = new Kernel({
+    seed: run.seed,
+    services: topology.services,
+    hosts: topology.hosts,
+    network: new FibreNetwork(topology.network),
+    ...(parts.streams && scenario.transport !== 'datagram' && { streams: parts.streams }),
+    ...(parts.interception && { interception: parts.interception }),
+    ...(parts.calls && { calls: parts.calls(topology) }),
+    clients: flowing?.clients ?? new SimulatedClients(topology.clients, options.history),
+    access: topology.access,
+    observers: [
+      ...(measured
+        ? [new Measurer(world, parts.missed?.(world) ?? null, parts.knowledge?.(world) ?? null)]
+        : []),
+      ...(measured && options.chronicle !== false ? [new EventLog(world), new Moments()] : []),
+      ...(flowing?.observers ?? []),
+      ...(parts.policies?.observers(scenario) ?? []),
+      ...(parts.Monitor ? [new parts.Monitor({ scenario, world, timeline })] : []),
+      ...(options.notes === true ? [new Notes()] : []),
+      ...(options.observers?.(() => kernel.replicas, { scenario, world }) ?? []),
+    ],
+    interventions,
+    ...(options.recorder && { recorder: options.recorder }),
+    ...(options.trace && { trace: options.trace }),
+  });
+  const simulation = new Composed(run, scenario, kernel, parts);
+  kernel.clients.setAdmissionRate(0, scenario.waitingRoom?.rate ?? 0, kernel);
+  kernel.start();
+  return simulation;
+}

@@ -1,0 +1,88 @@
+import type { History } from '../history/recorder.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Observer } from '../kernel/ports.ts';
+import { CallPaths } from '../measure/call-paths.ts';
+import type { ServiceCallHop } from '../measure/call-paths.ts';
+import type { ClientId, OperationId } from '../model.ts';
+import { PROTOCOLS } from '../protocol/index.ts';
+import type { AwaitedCalls, RunningRecord } from '../protocol/record.ts';
+import { CheckingClients } from '../workload/checks.ts';
+import type { PollingPolicy, Inquiry } from '../workload/checks.ts';
+import type { ClientConfig, SimulatedClients } from '../workload/clients.ts';
+import { payeesOf } from '../scenario/key-operations.ts';
+import { flowsSeen } from '../money/flows-seen.ts';
+import type { FlowsSeen } from '../money/flows-seen.ts';
+import { paymentsViewOf } from '../money/payments-view.ts';
+import type { PaymentsView } from '../money/payments-view.ts';
+import type { Simulation } from './simulation.ts';
+import type { Scenario, ServiceSettings } from '../scenario/types.ts';
+import { kindsOf } from '../scenario/built-in-kinds.ts';
+
+export interface Flows {
+  readonly way: (operation: OperationId) => readonly ServiceCallHop[];
+  /** What the client has learned about a pending operation; undefined if it was never pending. */
+  readonly inquiry: (operation: OperationId) => Inquiry | undefined;
+  /**
+   * The calls that service `caller` has pending with `callee`, as its newest leader sees them. Null if it has no
+   * leader.
+   */
+  readonly awaited: (caller: string, callee: string) => AwaitedCalls | null;
+  /** The clients that sent a status check in the last second, listed once per check. */
+  readonly checking: () => readonly ClientId[];
+  readonly seen: (service: string) => FlowsSeen;
+  /** Returns the state of interbank payments and the total money. Null without an interbank service. */
+  readonly payments: () => PaymentsView | null;
+}
+
+const RECORDS: Readonly<Record<string, RunningRecord>> = PROTOCOLS;
+
+function conductOf(service: ServiceSettings): PollingPolicy {
+  const kindOf = kindsOf(service);
+  return {
+    checks: service.checks,
+    keeps: (key) => kindOf(key).calls !== undefined,
+    told: (key, content, id, change) => kindOf(key).told?.(content, id, change) ?? null,
+    callOff: (key, content, id) => kindOf(key).callOff?.(content, id) ?? null,
+  };
+}
+
+/** Creates the clients and observers for a run with service-to-service calls; null if it has none. */
+export function flowing(
+  { services }: Scenario,
+  configs: readonly ClientConfig[],
+  history?: History,
+): { readonly clients: SimulatedClients; readonly observers: readonly Observer[] } | null {
+  if (Object.values(services).every((service) => payeesOf(service).length === 0)) return null;
+  const conducts = new Map(Object.entries(services).map(([id, one]) => [id, conductOf(one)]));
+  const own = configs.map(({ service }) => conducts.get(service)!);
+  return { clients: new CheckingClients(configs, own, history), observers: [new CallPaths()] };
+}
+
+export const callPathsOf = ({ observers }: Kernel): CallPaths | undefined =>
+  observers.find((observer) => observer instanceof CallPaths);
+
+export function flowsOf(simulation: Simulation, kernel: Kernel): Flows | null {
+  const { clients, replicas } = kernel;
+  const callPaths = callPathsOf(kernel);
+  if (!callPaths || !(clients instanceof CheckingClients)) return null;
+  const flows: Flows = {
+    way: (operation) => callPaths.of(operation),
+    inquiry: (operation) => clients.inquiry(operation),
+    awaited: (caller, callee) => {
+      const index = Object.keys(simulation.scenario.services).indexOf(caller);
+      const termOf = (slot: number): number => simulation.facts(slot)!.term;
+      const [newest] = replicas
+        .filter(({ service, state }) => service === index && state)
+        .toSorted((a, b) => termOf(b.slot) - termOf(a.slot))
+        .flatMap(
+          ({ protocol, state, slot }) =>
+            RECORDS[protocol.name]?.awaited?.(state!, callee, kernel.steady(slot)) ?? [],
+        );
+      return newest ?? null;
+    },
+    checking: () => clients.checking(simulation.now),
+    seen: (service) => flowsSeen(simulation, flows, service),
+    payments: () => paymentsViewOf(simulation, flows),
+  };
+  return flows;
+}

@@ -1,0 +1,70 @@
+import type { Kernel } from '../kernel/kernel.ts';
+import { isRelayed } from '../kernel/envelopes.ts';
+import type { Flight, ReplicaView } from '../kernel/ports.ts';
+import { clientOf, ordinalOf } from '../model.ts';
+import type { Faults } from './simulation.ts';
+import type { MessageName, Scenario } from '../scenario/types.ts';
+
+export interface InFlightMessage extends Pick<
+  Flight,
+  'id' | 'from' | 'to' | 'messageClass' | 'serves'
+> {
+  readonly relayed: boolean;
+}
+
+interface Running {
+  readonly now: number;
+  readonly replicas: readonly ReplicaView[];
+  flights(recentDeaths: number): readonly Flight[];
+}
+
+export const messagesInFlight = (running: Running): readonly InFlightMessage[] =>
+  running
+    .flights(0)
+    .filter(({ fate, sentAt }) => fate !== 'died' && sentAt <= running.now)
+    .map((flight) => {
+      const { id, from, to, messageClass, serves } = flight;
+      return { id, from, to, messageClass, serves, relayed: isRelayed(flight, running.replicas) };
+    });
+
+/** Describes a message so that an intervention can target it. Several messages may fit one description. */
+export function kindOfMessage(
+  { services, clients }: Pick<Scenario, 'services' | 'clients'>,
+  { from, to, messageClass, relayed, serves }: Omit<InFlightMessage, 'id'>,
+): MessageName {
+  const hosts = Object.values(services).flatMap((service) => service.hosts);
+  const client = serves === 0 ? undefined : clients[clientOf(serves)]?.id;
+  return {
+    class: messageClass,
+    ...(from >= 0 && to >= 0 && { between: [hosts[from]!, hosts[to]!] }),
+    ...(relayed && { relayed }),
+    ...(client !== undefined && { serves: { client, operation: ordinalOf(serves) } }),
+  };
+}
+
+/** Builds an identifier for a message. Adds an index (`nth`) if earlier messages in `all` look the same. */
+export function nameOfMessage(
+  scenario: Pick<Scenario, 'services' | 'clients'>,
+  message: InFlightMessage,
+  all: readonly InFlightMessage[],
+): MessageName {
+  const name = kindOfMessage(scenario, message);
+  const written = JSON.stringify(name);
+  const isAlike = (one: InFlightMessage): boolean =>
+    one.serves === message.serves &&
+    one.messageClass === message.messageClass &&
+    JSON.stringify(kindOfMessage(scenario, one)) === written;
+  const nth = all.filter((one) => one.id < message.id && isAlike(one)).length;
+  return nth > 0 ? { ...name, nth } : name;
+}
+
+export function messageFaults(scenario: Scenario, kernel: Kernel): Pick<Faults, 'messages'> {
+  const { touched } = kernel;
+  if (!touched?.any) return {};
+  const { inVain } = touched;
+  const flights = messagesInFlight(kernel);
+  const held = flights.filter((flight) => touched.holds(flight));
+  const named = held.map((flight) => [flight.id, nameOfMessage(scenario, flight, flights)]);
+  if (held.length + inVain.length === 0) return {};
+  return { messages: { held: Object.fromEntries(named), inVain } };
+}

@@ -1,0 +1,29 @@
+import type { History } from '../history/recorder.ts';
+import type { Observer, ReplicaView } from '../kernel/ports.ts';
+import type { RecordedDraw } from '../kernel/random.ts';
+import type { Trace } from '../kernel/trace.ts';
+import type { World } from '../measure/world.ts';
+import type { Micros } from '../model.ts';
+import type { Scenario } from '../scenario/types.ts';
+
+/** Instrumentation for reports, benchmarks and tests. The web app uses none of it. */
+export interface SimulationOptions {
+  /** Receives every random draw, so tests can compare delays and losses across modes. Clones do not call it. */
+  readonly recorder?: (drawn: RecordedDraw) => void;
+  /** Creates extra observers, such as invariant checkers, with access to the replicas. */
+  readonly observers?: (
+    replicas: () => readonly ReplicaView[],
+    topology: { readonly scenario: Scenario; readonly world: World },
+  ) => readonly Observer[];
+  /** Overrides the scenario's duration. If no fault heals, convergence timing starts 10 s before `end`. */
+  readonly end?: Micros;
+  /** False disables the measures and the event log, to benchmark their cost. */
+  readonly measured?: boolean;
+  /** Replacements for the run's trace and history, used to benchmark what recording them costs. */
+  readonly trace?: Trace;
+  readonly history?: History;
+  /** False disables the event log, which batch runs do not need. */
+  readonly chronicle?: boolean;
+  /** If true, keeps every event that the protocols report, without limit. */
+  readonly notes?: boolean;
+}

@@ -1,0 +1,59 @@
+/** Resolves the intro's scenario without validation, so that it can run before the validator has loaded. */
+import { mumbai } from '../scenario/library/mumbai.ts';
+import { plainParts } from './plain-parts.ts';
+import type { Intervention, Mode, Run, Scenario } from '../scenario/types.ts';
+
+/** Resolves a run of the unmodified `mumbai` scenario. Null for any other run, which needs `resolveScenario`. */
+export function plainScenario(run: Run): Scenario | null {
+  if (run.scenario !== mumbai.name || run.settings.length > 0) return null;
+  return withMode(mumbai, run.mode);
+}
+
+const BEYOND_PLAIN: ReadonlySet<Intervention['kind']> = new Set([
+  'members',
+  'takeover',
+  'transfer',
+  'switch',
+  'storm',
+  'set',
+  'message',
+  'answer',
+]);
+
+/** True if the intervention needs code that the small Raft-only engine lacks, such as for a mode switch. */
+export const interventionNeedsFullEngine = ({ kind }: Pick<Intervention, 'kind'>): boolean =>
+  BEYOND_PLAIN.has(kind);
+
+/** Returns the run's resolved scenario if the small, Raft-only engine can simulate it. Otherwise returns null. */
+export function plainRaft(run: Run): Scenario | null {
+  if (run.interventions.some(interventionNeedsFullEngine)) return null;
+  const scenario = plainScenario(run);
+  const { rules, protocols } = plainParts;
+  const isPlain = Object.values(scenario?.services ?? {}).every(
+    ({ mode }) => rules[mode]!.protocol in protocols,
+  );
+  return isPlain ? scenario : null;
+}
+
+/** Returns a deep copy of the scenario with its switchable services set to `mode`. */
+export function withMode(scenario: Scenario, mode: Mode | undefined): Scenario {
+  const draft = deepCopy(scenario) as Scenario;
+  applyMode(draft, mode);
+  return draft;
+}
+
+export function applyMode(draft: Scenario, mode: Mode | undefined): void {
+  if (mode === undefined) return;
+  for (const service of Object.values(draft.services)) {
+    if (service.switchable) service.mode = mode;
+  }
+}
+
+export function deepCopy(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(deepCopy);
+  if (typeof value !== 'object' || value === null) return value;
+  const copy: Record<string, unknown> = { ...value };
+  for (const name of Object.keys(copy))
+    if (typeof copy[name] === 'object') copy[name] = deepCopy(copy[name]);
+  return copy;
+}

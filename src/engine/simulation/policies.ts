@@ -1,0 +1,42 @@
+/** Connects services' adaptive consistency policies (protocol/policy/) to a run. */
+import { PolicyLog } from '../event-log/policy-log.ts';
+import type { ReplicaView } from '../kernel/ports.ts';
+import type { Protocol, ProtocolTypes } from '../model.ts';
+import { PROTOCOL_RECORDS } from '../protocol/index.ts';
+import { ruleOf, createPolicyWrapper } from '../protocol/policy/policy.ts';
+import type { RunningRecord } from '../protocol/record.ts';
+import { hasPolicy } from '../scenario/references/policies.ts';
+import type { Scenario, ServiceSettings } from '../scenario/types.ts';
+
+export const policies = {
+  wrap: (protocol: Protocol<ProtocolTypes>, service: ServiceSettings): Protocol<ProtocolTypes> =>
+    hasPolicy(service)
+      ? createPolicyWrapper(
+          protocol,
+          service.policy!,
+          service.hosts,
+          PROTOCOL_RECORDS[protocol.name]?.withLevels,
+        )
+      : protocol,
+
+  observers: ({ services }: Scenario): PolicyLog[] =>
+    Object.values(services).some(hasPolicy) ? [new PolicyLog()] : [],
+
+  Log: PolicyLog,
+
+  /** Wraps the protocol's `powers` function (which replicas can read and write) to apply the active policy rules. */
+  inForce(record: RunningRecord, replicas: readonly ReplicaView[]): RunningRecord {
+    const { powers } = record;
+    const rules = replicas.map(({ state }) => ruleOf(state));
+    if (!powers || rules.every((rule) => rule === null)) return record;
+    return {
+      ...record,
+      powers: (setup, key, joined) =>
+        joined.map((replica, index) => {
+          const { read = setup.read, write = setup.write, refuse } = rules[replica] ?? {};
+          if (refuse) return { read: false, write: false };
+          return powers({ ...setup, read, write }, key, joined)[index]!;
+        }),
+    };
+  },
+};

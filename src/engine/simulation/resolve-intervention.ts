@@ -1,0 +1,169 @@
+import type { HostPair } from '../kernel/pairs.ts';
+import type { ResolvedIntervention, ModeTransition } from '../kernel/spec.ts';
+import { operationId } from '../model.ts';
+import type { ProtocolInfo, Micros } from '../model.ts';
+import { replicasOn } from '../protocol/record.ts';
+import { parseSetPath } from '../scenario/set-path.ts';
+import type { Intervention, Mode, Scenario } from '../scenario/types.ts';
+
+interface Unknown {
+  readonly unknown: string;
+}
+
+class UnknownName extends Error {
+  readonly id: string;
+
+  constructor(id: string) {
+    super(`nothing is called ${id}`);
+    this.id = id;
+  }
+}
+
+function position(items: readonly { readonly id: string }[], id: string): number {
+  const found = items.findIndex((item) => item.id === id);
+  if (found < 0) throw new UnknownName(id);
+  return found;
+}
+
+/** Returns a service's protocol after a mode switch, and the function that converts its replicas. */
+export type Switching = (
+  service: string,
+  mode: Mode,
+  at: Micros,
+) => { readonly protocol: ProtocolInfo; readonly succeed: ModeTransition };
+
+export function resolveIntervention(
+  scenario: Scenario,
+  intervention: Intervention,
+  switching: Switching,
+): ResolvedIntervention | Unknown {
+  try {
+    return resolve(scenario, intervention, switching);
+  } catch (problem) {
+    if (problem instanceof UnknownName) return { unknown: problem.id };
+    throw problem;
+  }
+}
+
+function serviceWith({ services }: Scenario, id: string, named: readonly string[] = []) {
+  const all = services[id]?.hosts;
+  if (!all) throw new UnknownName(id);
+  const unknownHost = named.find((host) => !all.includes(host));
+  if (unknownHost !== undefined) throw new UnknownName(unknownHost);
+  return { service: Object.keys(services).indexOf(id), all };
+}
+
+function resolve(
+  scenario: Scenario,
+  act: Intervention,
+  switching: Switching,
+): ResolvedIntervention {
+  const { at } = act;
+  const fibre = (id: string): number => position(scenario.fibres, id);
+  const host = (id: string): number => position(scenario.hosts, id);
+  switch (act.kind) {
+    case 'cut': {
+      const fibres = act.fibres.map(fibre);
+      return { kind: 'cut', at, fibres, ...(act.where && { where: act.where }) };
+    }
+    case 'heal':
+      return { kind: 'heal', at, fibres: act.fibres.map(fibre) };
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return { kind: act.kind, at, host: host(act.host) };
+    case 'invoke':
+      return { kind: 'invoke', at, client: position(scenario.clients, act.client), act: act.act };
+    case 'block':
+    case 'unblock':
+    case 'hold':
+    case 'release': {
+      const pairs = act.pairs.map(([from, to]): HostPair => [host(from), host(to)]);
+      return { kind: act.kind, at, pairs };
+    }
+    case 'skew':
+      return { kind: 'skew', at, host: host(act.host), offset: act.offset };
+    case 'set':
+      return resolveSet(scenario, act);
+    case 'storm':
+      return { kind: 'storm', at, fibres: act.fibres.map(fibre), duration: act.duration };
+    case 'move':
+      return resolveMove(scenario, act);
+    case 'message':
+      return resolveMessage(scenario, act);
+    case 'answer': {
+      const client = position(scenario.clients, act.client);
+      return { kind: 'answer', at, client, tells: act.tells ?? null };
+    }
+    case 'takeover':
+    case 'transfer': {
+      const voters = [act.host, ...(act.hosts ?? [])];
+      const { service, all } = serviceWith(scenario, act.service, voters);
+      const members = act.hosts ? replicasOn(all, voters) : null;
+      const delay = (act.kind === 'takeover' && act.delay) || 0;
+      return { kind: act.kind, at, service, to: all.indexOf(act.host), members, delay };
+    }
+    case 'members': {
+      const { service, all } = serviceWith(scenario, act.service, act.hosts);
+      return { kind: 'members', at, service, members: replicasOn(all, act.hosts) };
+    }
+    case 'switch': {
+      const { service } = serviceWith(scenario, act.service);
+      const next = switching(act.service, act.mode, at);
+      return { kind: 'switch', at, service, mode: act.mode, ...next };
+    }
+  }
+}
+
+function resolveSet(
+  scenario: Scenario,
+  { at, path, value }: Extract<Intervention, { kind: 'set' }>,
+): ResolvedIntervention {
+  const target = parseSetPath(path);
+  if (!target) throw new UnknownName(path);
+  const { what, id } = target;
+  if (what === 'rate') return { kind: 'set', at, what, index: 0, value };
+  const index = position(what === 'disk' ? scenario.hosts : scenario.fibres, id);
+  return { kind: 'set', at, what, index, value };
+}
+
+function resolveMessage(
+  { hosts, clients }: Scenario,
+  { at, deed, message, duration = Infinity }: Extract<Intervention, { kind: 'message' }>,
+): ResolvedIntervention {
+  const { class: messageClass, between, relayed = false, serves, nth = 0 } = message;
+  return {
+    kind: 'message',
+    at,
+    deed,
+    messageClass,
+    hosts: between ? [position(hosts, between[0]), position(hosts, between[1])] : null,
+    relayed,
+    serves: serves ? operationId(position(clients, serves.client), serves.operation) : 0,
+    nth,
+    duration,
+  };
+}
+
+/** Resolves the names in a `move` intervention to indexes: the client, and its new replica and site. */
+function resolveMove(
+  scenario: Scenario,
+  { at, client: id, host }: Extract<Intervention, { kind: 'move' }>,
+): ResolvedIntervention {
+  const client = position(scenario.clients, id);
+  let first = 0;
+  for (const [name, { hosts }] of Object.entries(scenario.services)) {
+    if (name === scenario.clients[client]!.service) {
+      const replica = hosts.indexOf(host);
+      if (replica < 0) throw new UnknownName(host);
+      const there = scenario.hosts[position(scenario.hosts, host)]!;
+      const { host: homeHost, site: home } = scenario.clients[client]!;
+      // The client relocates to its new host's site, or to its own original site if this is its original host.
+      const place = position(scenario.sites, host === homeHost ? home : there.site);
+      return { kind: 'move', at, client, slot: first + replica, replica, place };
+    }
+    first += hosts.length;
+  }
+  throw new UnknownName(host);
+}
