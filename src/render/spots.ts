@@ -5,6 +5,7 @@ import {
   gapBetween,
   grown,
   holds,
+  lerpPoint,
   overlaps,
   squareAround,
 } from './geometry.ts';
@@ -36,6 +37,12 @@ export const pointRect = (at: Point): Rect => squareAround(at, 0);
 const reach = (things: readonly Rect[], rect: Rect): number =>
   things.reduce((least, thing) => Math.min(least, gapBetween(thing, rect)), Infinity);
 
+/** Points on a line, close enough together that no label fits between two. */
+function along([from, to]: readonly [Point, Point]): Point[] {
+  const count = Math.ceil(distance(from, to) / 8);
+  return Array.from({ length: count }, (_, i) => lerpPoint(from, to, i / count));
+}
+
 export interface SpotRequest {
   readonly size: ViewportSize;
   readonly near: Point;
@@ -62,12 +69,13 @@ export function freeSpot(layout: MapLayout, request: SpotRequest): Rect | null {
   const { width, height } = request.size;
   const { gap } = layout;
   const obstacles = request.avoid.map((rect) => grown(rect, gap));
+  const lines = [...(request.clearOf ?? []), ...layout.signs.flatMap(({ stem }) => along(stem))];
   const isFree = (rect: Rect): boolean => {
     if (obstacles.some((obstacle) => overlaps(obstacle, rect))) return false;
     const far = reach(own, rect);
     if (far > within || reach(foreign, rect) < far) return false;
     if (request.admits?.(rect) === false) return false;
-    if (request.clearOf?.some((p) => holds(rect, p))) return false;
+    if (lines.some((p) => holds(rect, p))) return false;
     return request.mayCrossCables === true || !onCable(layout, rect, request.side);
   };
   if (request.among) {

@@ -4,7 +4,9 @@ import { HALF_DONE_WRITE } from '../../src/features/protocol-settings/quorums/pi
 import { decodeLink } from '../../src/share/link.ts';
 import { en as panelWords } from '../../src/i18n/tunable/en.ts';
 import { consistency, finding, overlap } from './steps/dashboard.ts';
-import { CATALOGUES } from './steps/languages.ts';
+import { axeViolations } from './steps/axe.ts';
+import { openPanel } from './steps/open-panel.ts';
+import { CATALOGUES, presetLanguage } from './steps/languages.ts';
 import { openFreePlay, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
@@ -153,4 +155,17 @@ test('the election timeout, the leader’s crash and the timeline are each two p
   await on.button({ page }, 'Crash the leader').click();
   await page.getByRole('button', { name: /Timeline$/ }).click();
   await expect(page.getByRole('dialog', { name: 'Timeline' })).toContainText(/crash/i);
+});
+
+test('every tab of the protocol’s settings passes axe on a small phone, in Hindi @touch-only @prove', async ({
+  page,
+}) => {
+  test.slow();
+  await page.setViewportSize({ width: 360, height: 640 });
+  await presetLanguage(page, 'hi', true);
+  await openRun(page, runOf('cp'), 4_000_000);
+  for (const tab of ['tunable', 'elections', 'crowd', 'switch', 'mistakes', 'model'] as const) {
+    await openPanel(page, tab);
+    expect(await axeViolations(page), tab).toEqual([]);
+  }
 });

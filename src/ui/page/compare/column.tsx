@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { isAsShipped } from '../../../engine/index.ts';
-import { isTuned, overridden, currentMode } from '../../../store/run/main-service.ts';
+import { overridden, currentMode } from '../../../store/run/main-service.ts';
 import type { Phone } from '../../../store/state/state.ts';
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { personInitial, personName } from '../../../i18n/names.ts';
@@ -84,8 +84,7 @@ function Head({ says: text, index, of, future: branchName }: ColumnProps) {
 
       <button
         type="button"
-        // On a phone the link takes a row from the map.
-        className={isTuned(mode) || overrides ? 'link' : 'link only-wide'}
+        className="link only-wide"
         aria-label={text.numbersOf({ n, numbers })}
         onClick={() => actions.openPanel(settingsTabFor(mode))}
       >

@@ -2,6 +2,7 @@ import type { App } from '../../../store/state/app.ts';
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { Shell, useShell } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
+import { SettingsButton } from '../mode/mode.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName } from './mode-name.tsx';
 
@@ -40,6 +41,7 @@ function SystemTab(props: TabProps & { readonly index: number; readonly of: numb
           <ComparisonModeSelect says={text} n={n} />
         </span>
       )}
+      {isVisible && <SettingsButton iconOnly />}
     </div>
   );
 }
