@@ -6,6 +6,7 @@ import {
   textIn,
   releasedUnit,
   runName,
+  startingScenario,
 } from '../engine/internal.ts';
 import type { Borne, Claim } from '../engine/index.ts';
 import type { SystemRecord, SystemText } from '../engine/internal.ts';
@@ -14,17 +15,21 @@ import { LINK_LANGUAGES } from '../share/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { choice, parsed, COMMON_OPTIONS, seedOptions } from './options.ts';
 import { fileRun } from './source.ts';
+import { demoTranscript } from './system-demos.ts';
+import { STARTER } from './system-starter.ts';
 import { claimsOf } from './systems-runs.ts';
 import { NPM_RUN, UsageError } from './usage.ts';
 import type { CommandResult, CommandPrefix } from './usage.ts';
 
 export const systemsUsage = (invocation: CommandPrefix): string =>
-  `${invocation('systems')} [NAME | file.json] [--runs N] [--from SEED] [--print [--all-languages]] [--json] [--lang en|hi-Latn|hi] [--help]`;
+  `${invocation('systems')} [NAME | file.json] [--runs N] [--from SEED] [--demos] [--starter] [--print [--all-languages]] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
 const OPTIONS = {
   ...COMMON_OPTIONS,
   runs: { type: 'string' },
   from: { type: 'string' },
+  demos: { type: 'boolean' },
+  starter: { type: 'boolean' },
   print: { type: 'boolean' },
   'all-languages': { type: 'boolean' },
   json: { type: 'boolean' },
@@ -50,7 +55,13 @@ export async function systems(
   if (values.help) return `${systemsUsage(invocation)}\n`;
   if (positionals.length > 1)
     throw new UsageError(words.usage.oneScenario({ given: positionals.join(', ') }));
-  const { runs, from } = seedOptions(words, values, RUNS);
+  if (
+    [values.starter, values.demos, values.print ?? values.json].filter(Boolean).length > 1 ||
+    (values.starter && positionals.length > 0)
+  )
+    throw new UsageError(words.systems.oneJob);
+  if (values.starter) return STARTER;
+  const { runs, from } = seedOptions(words, values, values.demos ? 1 : RUNS);
   const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
   const [what] = positionals;
   const isFile =
@@ -83,6 +94,17 @@ export async function systems(
       code: 0,
       complaint,
     };
+  }
+  if (values.demos) {
+    const texts = await Promise.all(chosen.map((system) => textOf(system, language)));
+    const transcripts = chosen.flatMap((system, i) => {
+      const input = { system, text: texts[i]!, scenario: startingScenario(system) };
+      return Array.from({ length: runs }, (_, run) =>
+        demoTranscript({ ...input, seed: from + run }, words),
+      );
+    });
+    const code = transcripts.every(({ isComplete }) => isComplete) ? 0 : 1;
+    return { text: transcripts.map(({ text }) => text).join('\n'), code, complaint };
   }
   if (own?.record.claims.length === 0) throw new UsageError(words.usage.noClaims({ path: what! }));
   const rows: Row[] = [];

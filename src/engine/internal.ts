@@ -35,6 +35,21 @@ export {
   systemSchema,
   writtenSystem,
 } from './systems/schema.ts';
+export {
+  allColumns,
+  chapterOf,
+  chaptersOf,
+  defaultColumns,
+  invariantsOf,
+  readingsOfColumns,
+  unmetCondition,
+  viewOf,
+} from './systems/chapters.ts';
+export type { ChapterWithDemos } from './systems/chapters.ts';
+export { planDemo } from './systems/demo-plan.ts';
+export type { DemoInput, DemoMoment, DemoPlan } from './systems/demo-plan.ts';
+export { playableRun } from './systems/playable-run.ts';
+export { hostsDown, repairInterventions } from './simulation/repair-all.ts';
 export { endingOf, readingsForEndings } from './systems/story.ts';
 export type { Action, Ending, Try } from './systems/story.ts';
 export { TOPICS, startingScenario } from './systems/system.ts';
@@ -45,6 +60,7 @@ export {
   isOfOtherRun,
   measurementsIn,
   otherRun,
+  pickReadings,
 } from './reading/evaluate.ts';
 export type { OtherRuns } from './reading/evaluate.ts';
 export type { NamedReading, Reading, Result } from './reading/types.ts';

@@ -60,7 +60,8 @@ function keysOfRecord(record: SystemRecord): string[] {
   ];
   return [
     ...sayings.flatMap(({ say }) => say ?? []),
-    ...keysOf('try', idsOf(tries), 'see'),
+    ...keysOf('try', idsOf(tries), 'see', 'gloss', 'next', 'rule'),
+    ...keysOf('chapter', idsOf(record.chapters), 'question'),
     ...keysOf('slider', idsOf(sliders)),
     ...sliders.flatMap(({ id, steps }) => keysOf(`slider.${id}`, idsOf(steps), 'gloss')),
     ...keysOf('variant', Object.keys(variants)),
@@ -91,7 +92,9 @@ function missingParts(record: SystemRecord): ReadonlyMap<string, string> {
       if (action?.kind === 'strategy') return [action.name];
       return action?.kind === 'compare' ? action.strategy : [];
     });
-  const claimed = (record.claims ?? []).flatMap(({ strategy }) => strategy ?? []);
+  const claimed = [...record.claims, ...(record.tries ?? [])].flatMap(
+    ({ strategy }) => strategy ?? [],
+  );
   const named = new Set([...offered, ...demonstrated, ...claimed, ...(grid?.rows ?? []), ...MODES]);
   return new Map([
     ...Object.keys(scenario.strategies ?? {})
@@ -105,7 +108,8 @@ function missingParts(record: SystemRecord): ReadonlyMap<string, string> {
   ]);
 }
 
-const ALWAYS_USED = /^(name|about|why|summary|choices|(said|measured)\.\d+)$/;
+const ALWAYS_USED =
+  /^(name|about|question|setting|answer|why|summary|choices|(said|measured)\.\d+)$/;
 
 /** Returns the placeholders, such as `$payer`, that may appear in the case study text with this key. */
 function namesFor(key: string): readonly string[] {

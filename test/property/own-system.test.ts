@@ -11,7 +11,7 @@ import {
 } from '../../src/engine/internal.ts';
 import { firstRun } from '../../src/scenario-io/run-file.ts';
 import { systemText } from '../../src/scenario-io/system-file.ts';
-import { gridRun } from '../../src/store/run/grid-runs.ts';
+import { playableRun } from '../../src/engine/systems/playable-run.ts';
 import { encodeLink } from '../../src/share/link.ts';
 import { draftLink, draftFromRun, draftText, reducedIn } from '../../src/store/editor/draft.ts';
 import { removeEntity } from '../../src/store/editor/edits.ts';
@@ -143,7 +143,7 @@ for (const [tag, cases] of byTier(BUILT_IN_SYSTEMS, oneIn(8)))
 
 test('a share link to a modified version of a case study still contains the original scenario', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
-  const cell = gridRun(record, RUN, 'wait', 'whole');
+  const cell = playableRun(record, RUN, 'wait', 'whole');
   const opened = openText(runFileText(cell));
   const link = opened.ok ? encodeLink(opened.link) : opened;
   const { scenario } = runIn(openFragment('value' in link ? link.value : ''));

@@ -4,7 +4,7 @@ import { createSimulation } from '../../src/engine/index.ts';
 import type { Run, Simulation } from '../../src/engine/index.ts';
 import { builtInSystem, evaluate, runOf } from '../../src/engine/internal.ts';
 import type { Reading } from '../../src/engine/internal.ts';
-import { gridRun } from '../../src/store/run/grid-runs.ts';
+import { playableRun } from '../../src/engine/systems/playable-run.ts';
 import { OtherRunCache } from '../../src/worker/run/other-runs.ts';
 
 const monsoon = builtInSystem('monsoon-2023')!;
@@ -64,7 +64,7 @@ it('a metric can be limited to recent operations (`last`) and multiplied by a co
 it.each(whatif.grid!.columns)(
   'a cell in a case study’s results grid opens the run for its row and column (column %s)',
   (variant) => {
-    const run = gridRun(whatif, { scenario: 'whatif', seed: 1 }, 'low-satellites', variant);
+    const run = playableRun(whatif, { scenario: 'whatif', seed: 1 }, 'low-satellites', variant);
     expect(run.scenario).toBe('whatif');
     const [opened, claimed] = [run, runOf(whatif, { strategy: 'low-satellites', variant }, 1)].map(
       (one) => simulated(one, 0).scenario,

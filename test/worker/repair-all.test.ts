@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { openFragment } from '../../src/store/persistence/documents.ts';
 import { setIntervention } from '../../src/store/run/fault-settings.ts';
 import type { UntimedIntervention } from '../../src/store/state/state.ts';
-import { repairInterventions } from '../../src/worker/shared/repair-all.ts';
+import { repairInterventions } from '../../src/engine/simulation/repair-all.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
 import { simulated } from '../engine/runs.ts';

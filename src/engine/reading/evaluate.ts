@@ -106,9 +106,9 @@ export function evaluate(reading: Operand, simulation: Simulation, under = fromT
 
 /**
  * Returns a function that reruns the simulation with the settings that a metric asks for. Reruns are cached, so metrics
- * that ask for the same settings share one.
+ * that ask for the same settings share one. It serves one run, at ascending times.
  */
-function sharedRuns(readings: readonly Reading[]): OtherRuns {
+export function sharedRuns(readings: readonly Reading[]): OtherRuns {
   const runs = new Map<string, Simulation>();
   const keyOf = ({ strategy, mode }: OtherRun): string => JSON.stringify([strategy, mode]);
   const measurements = readings.flatMap(measurementsIn);
@@ -119,15 +119,20 @@ function sharedRuns(readings: readonly Reading[]): OtherRuns {
       const neediest = sharing.find(({ measure }) => OBSERVED.includes(measure)) ?? measurement;
       runs.set(key, fromTheStart(neediest, simulation));
     }
-    return runs.get(key)!;
+    const other = runs.get(key)!;
+    other.runUntil(simulation.now);
+    return other;
   };
 }
+
+export const pickReadings = (readings: Readings, names: readonly string[]): Readings =>
+  Object.fromEntries(Object.entries(readings).filter(([name]) => names.includes(name)));
 
 export function valuesOf(
   readings: Readings,
   simulation: Simulation,
+  under = sharedRuns(Object.values(readings)),
 ): Record<string, number | null> {
-  const under = sharedRuns(Object.values(readings));
   return Object.fromEntries(
     Object.entries(readings).map(([name, reading]) => [
       name,

@@ -16,8 +16,10 @@ export interface Slider {
 
 export interface ScoreboardRow {
   readonly reading: string;
-  /** The row is marked as failed while this condition is false. */
+  /** An invariant. While it is false the value is marked, and no verdict is green. */
   readonly must?: Condition;
+  /** What one would like, such as no refusals. While it is false the value is marked as the strategy's price. */
+  readonly goal?: Condition;
   /** Further metrics to show in this row's details. */
   readonly related?: readonly string[];
 }
@@ -27,7 +29,7 @@ interface ViewControls {
   /** The modes or settings presets that the user can pick; `default` means no preset. If absent: CP, AP and Tunable. */
   readonly choices?: readonly string[];
   readonly sliders?: readonly Slider[];
-  /** The rows of the scoreboard, at most four. */
+  /** The table's columns where no chapter gives them, at most four. */
   readonly scoreboard?: readonly ScoreboardRow[];
 }
 
@@ -58,6 +60,12 @@ export const mustBeZero = (reading: string, ...related: string[]): ScoreboardRow
   reading,
   must: [reading, 'is', 0],
   ...(related.length > 0 && { related }),
+});
+
+/** A column that counts something unwelcome which breaks no invariant. */
+export const ideallyZero = (reading: string): ScoreboardRow => ({
+  reading,
+  goal: [reading, 'is', 0],
 });
 
 /** A slider with two steps: `off`, which changes nothing, and `on`, which applies `settings`. */

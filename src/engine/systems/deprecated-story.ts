@@ -8,8 +8,7 @@ import { MERGING } from './merging/index.ts';
 import { CITIES, SEATS } from './merging/scenario.ts';
 import { PAYTM } from './paytm/index.ts';
 import { IN_WALLET } from './paytm/scenario.ts';
-import type * as story from './story.ts';
-import type { Untimed } from './story.ts';
+import type { Untimed } from '../simulation/repair-all.ts';
 import { TRAINS } from './trains/index.ts';
 import { UPI_EVENING } from './upi-evening/index.ts';
 import { UPI } from './upi/index.ts';
@@ -48,22 +47,6 @@ export interface Try {
   /** The simulated time at which the demo starts, chosen so that the scenario's own events do not interfere with it. */
   readonly from: Micros;
 }
-
-/** Converts a scripted demo to the deprecated format. Steps of a kind that the old format does not have are left out. */
-export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => ({
-  id,
-  from,
-  look: host!,
-  sight: view!,
-  steps: steps.flatMap(({ after, action, say, pause }): Step[] => {
-    if (action?.kind === 'settings' || action?.kind === 'compare') return [];
-    const deed: ReleasedAction =
-      action?.kind === 'mode' ? { kind: 'rule', mode: action.mode } : (action ?? { kind: 'watch' });
-    return [
-      { after, deed, ...(say !== undefined && { turns: true }), ...(pause && { holds: true }) },
-    ];
-  }),
-});
 
 export type Summarizer = (simulation: Simulation) => Readonly<Record<string, number>>;
 

@@ -4,7 +4,8 @@ import { isObserved } from '../reading/evaluate.ts';
 import type { NamedReading } from '../reading/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
-import { SUMMARIZERS, releasedTry } from './deprecated-story.ts';
+import { RELEASED_DEMOS } from './deprecated-demos.ts';
+import { SUMMARIZERS } from './deprecated-story.ts';
 import type { Summarizer, Try } from './deprecated-story.ts';
 import { BUILT_IN_SYSTEMS } from './index.ts';
 import { distinct, runOf, startOf, valueOf } from './runs.ts';
@@ -67,7 +68,8 @@ export const releasedUnit = ({ unit }: NamedReading): Claim['unit'] =>
   unit === 'rupees' || unit === 'metres' ? 'count' : unit;
 
 function released(system: record.SystemRecord): System {
-  const { scenario, readings, preview: picture = {}, tries = [] } = system;
+  const { scenario, readings } = system;
+  const { picture, tries } = RELEASED_DEMOS[scenario.name]!;
   const runs = distinct([...system.claims, picture]).map((setup) => {
     const { seed: _, engineRevision: __, ...run } = runOf(system, setup, 0);
     return [runName(system, setup), run] as const;
@@ -93,7 +95,7 @@ function released(system: record.SystemRecord): System {
       unmeasured: true,
     }),
     picture: runName(system, picture),
-    tries: tries.map(releasedTry),
+    tries,
     told: SUMMARIZERS[scenario.name]!,
   };
 }

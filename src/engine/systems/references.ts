@@ -15,11 +15,11 @@ import { parseChosen, scenarioProblems } from '../scenario/schema.ts';
 import { STRATEGY } from '../scenario/strategies.ts';
 import type { ScenarioFocus, Run, Scenario, Setting } from '../scenario/types.ts';
 import { DEFAULT_CHOICE } from './controls.ts';
-import type { Controls } from './controls.ts';
+import type { Controls, ScoreboardRow } from './controls.ts';
 import { runOf } from './runs.ts';
 import { SETUPS_MAX, TooManySetups } from './setup-resolver.ts';
 import type { SetupResolver } from './setup-resolver.ts';
-import type { Action, Ending } from './story.ts';
+import type { Action, Ending, Try } from './story.ts';
 import type { Poll, Setup, SystemRecord, Variant } from './system.ts';
 import { readingsInTemplate } from './text.ts';
 import type { TrackSettings } from './track.ts';
@@ -119,14 +119,14 @@ class Checker {
       const one = this.resolve({ strategy });
       if (one.ok) this.scenarios.push(one.value);
     }
-    yield* this.controls(this.system);
-    yield* this.tries();
-    yield* this.endings(endings, 'endings');
     for (const [name, variant] of Object.entries(variants)) {
       const problem = this.variant(name, variant);
       if (problem) this.unsound.add(name);
       yield problem;
     }
+    yield* this.controls(this.system);
+    yield* this.tries();
+    yield* this.endings(endings, 'endings');
     yield* this.readings();
     yield* this.grid();
     if (this.system.track) yield* trackProblems(this.system.track, plain.value);
@@ -197,13 +197,7 @@ class Checker {
     yield* unique(choices, (i) => `${path}choices.${i}`);
     for (const [i, choice] of choices.entries())
       yield among('strategy', choice, offered, `${path}choices.${i}`);
-    for (const [i, { reading, must, related = [] }] of scoreboard.entries()) {
-      const row = `${path}scoreboard.${i}`;
-      yield (
-        this.reading(reading, `${row}.reading`) || (must && this.condition(must, `${row}.must`))
-      );
-      for (const [j, name] of related.entries()) yield this.reading(name, `${row}.related.${j}`);
-    }
+    yield* this.columns(scoreboard, `${path}scoreboard`);
     for (const [i, view] of views.entries()) {
       yield this.view(view, `views.${i}`);
       yield* this.controls(view, `views.${i}.`);
@@ -226,29 +220,69 @@ class Checker {
     }
   }
 
+  private *columns(columns: readonly ScoreboardRow[], path: string): Found {
+    for (const [i, { reading, must, goal, related = [] }] of columns.entries()) {
+      const column = `${path}.${i}`;
+      yield (
+        this.reading(reading, `${column}.reading`) ||
+        (must && this.condition(must, `${column}.must`)) ||
+        (goal && this.condition(goal, `${column}.goal`))
+      );
+      for (const [j, name] of related.entries()) yield this.reading(name, `${column}.related.${j}`);
+    }
+  }
+
   private *tries(): Found {
-    const { tries = [] } = this.system;
+    const { tries = [], chapters = [] } = this.system;
+    yield* unique(idsOf(chapters), (i) => `chapters.${i}.id`);
+    for (const [i, { columns }] of chapters.entries())
+      yield* this.columns(columns, `chapters.${i}.columns`);
     yield* unique(idsOf(tries), (i) => `tries.${i}.id`);
-    for (const [i, { view, host, steps, endings }] of tries.entries()) {
+    for (const [i, demo] of tries.entries()) {
+      const { view, host, chapter, variant, endings } = demo;
       yield view && this.view(view, `tries.${i}.view`);
       yield among('host', host, idsOf(this.scenarios[0]!.hosts), `tries.${i}.host`);
-      const state = { run: runOf(this.system, {}, 1), scenario: this.scenarios[0]! };
-      for (const [j, { after, action, say }] of steps.entries()) {
-        const [step, before] = [j, j - 1].map((k) => `tries.${i}.steps.${k}`) as [string, string];
-        if (after < (steps[j - 1]?.after ?? 0))
-          yield fieldConflict(`${step}.after`, 'below', `${before}.after`);
-        yield action && this.action(action, state, `${step}.action`);
-        yield this.say(say, step);
-      }
+      yield among('chapter', chapter, idsOf(chapters), `tries.${i}.chapter`);
+      const problem =
+        among('variant', variant, this.playableVariants, `tries.${i}.variant`) ||
+        this.setup(demo, `tries.${i}`);
+      yield problem;
+      if (!problem && !this.unsound.has(variant)) yield* this.steps(demo, `tries.${i}.steps`);
       yield* this.endings(endings, `tries.${i}.endings`);
     }
   }
 
+  private *steps(demo: Try, path: string): Found {
+    const { steps, variant } = demo;
+    const scenario = this.resolve(demo);
+    if (!scenario.ok) return;
+    const state = { run: runOf(this.system, demo, 1), scenario: scenario.value, variant };
+    for (const [i, { after = Infinity, when = [], action, say }] of steps.entries()) {
+      const step = `${path}.${i}`;
+      if (after < (steps[i - 1]?.after ?? 0))
+        yield fieldConflict(`${step}.after`, 'below', `${path}.${i - 1}.after`);
+      for (const [j, one] of when.entries()) yield this.condition(one, `${step}.when.${j}`);
+      yield action && this.action(action, state, `${step}.action`);
+      yield this.say(say, step);
+    }
+  }
+
+  /** Only a claim can crash the leader at a polled moment. */
+  private get playableVariants(): string[] {
+    return Object.entries(this.system.variants).flatMap(([id, { crashLeader }]) =>
+      crashLeader ? [] : id,
+    );
+  }
+
   /** Validates one action of a scripted demo. If it changes the mode or settings, `state` is updated. */
-  private action(action: Action, state: { run: Run; scenario: Scenario }, path: string) {
+  private action(
+    action: Action,
+    state: { run: Run; scenario: Scenario; variant: string | undefined },
+    path: string,
+  ) {
     const change = (more: Partial<Run>, field: string) => {
       const run = { ...state.run, ...more };
-      const scenario = this.resolver.resolve(this.system, run);
+      const scenario = this.resolver.resolve(this.system, run, state.variant);
       if (scenario.ok) Object.assign(state, { run, scenario: scenario.value });
       return at(`${path}.${field}`, scenario);
     };
@@ -310,10 +344,9 @@ class Checker {
   }
 
   private *grid(): Found {
-    const { grid, variants } = this.system;
+    const { grid } = this.system;
     if (!grid) return;
-    // Variants with `crashLeader` cannot be table columns: clicking a cell plays its run, and the UI cannot play these.
-    const columns = Object.keys(variants).filter((id) => !variants[id]!.crashLeader);
+    const columns = this.playableVariants;
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),
       ...grid.columns.map((id, i) => among('variant', id, columns, `grid.columns.${i}`)),

@@ -27,7 +27,7 @@ import type { Controls, ScoreboardRow, Slider, View } from './controls.ts';
 import { withSystemDefaults } from './defaults.ts';
 import { referenceProblems } from './references.ts';
 import { SetupResolver } from './setup-resolver.ts';
-import type { Action, Ending, Try, TryStep } from './story.ts';
+import type { Action, Chapter, Ending, Try, TryStep } from './story.ts';
 import { TOPICS } from './system.ts';
 import type { Claim, Poll, Range, Setup, SystemRecord, Variant } from './system.ts';
 import type { TrackSettings } from './track.ts';
@@ -36,6 +36,8 @@ const MOST = {
   variants: 16,
   readings: 128,
   claims: 128,
+  chapters: 8,
+  columns: 3,
   tries: 16,
   steps: 64,
   endings: 32,
@@ -145,13 +147,17 @@ const action = v.variant('kind', [
 /** A time up to `LIMITS.played`, the longest that the app plays a run. */
 const played = micros(0, LIMITS.played);
 const step = fieldsOf<TryStep>({
-  after: played,
+  after: optional(played),
+  wait: optional(played),
+  when: optional(listSchema(condition, MOST.conditions, 1)),
   action: optional(action),
   say: optional(textKey),
   pause: yes,
 });
 const oneTry = fieldsOf<Try>({
   id: word,
+  chapter: optional(word),
+  ...setup,
   from: played,
   view: optional(fieldsOf<ScenarioFocus>({ service: word, key })),
   host: optional(id),
@@ -162,7 +168,13 @@ const oneTry = fieldsOf<Try>({
 const row = fieldsOf<ScoreboardRow>({
   reading: word,
   must: optional(condition),
+  goal: optional(condition),
   related: optional(listSchema(word, MOST.related)),
+});
+const chapter = fieldsOf<Chapter>({
+  id: word,
+  columns: listSchema(row, MOST.columns, 1),
+  dashboard: yes,
 });
 const sliderStep = fieldsOf<Slider['steps'][number]>({
   id: word,
@@ -210,6 +222,7 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
     fieldsOf<Required<SystemRecord>['clock']>({ hour: micros(1000, LIMITS.duration) }),
   ),
   track: optional(track),
+  chapters: optional(listSchema(chapter, MOST.chapters)),
   tries: optional(listSchema(oneTry, MOST.tries)),
   endings,
   readings: optional(named(namedReading, MOST.readings), {}),

@@ -3,10 +3,10 @@ import type { Condition } from '../reading/conditions.ts';
 import type { Micros } from '../model.ts';
 import { ms } from '../scenario/common.ts';
 import type { Intervention, Mode, Scenario, Setting } from '../scenario/types.ts';
+import type { Untimed } from '../simulation/repair-all.ts';
+import type { ScoreboardRow } from './controls.ts';
 import { readingsInTemplate } from './text.ts';
 import type { SystemText } from './text.ts';
-
-export type Untimed<T> = T extends Intervention ? Omit<T, 'at'> : never;
 
 /** A user action that a scripted demo can perform. */
 export type Action =
@@ -16,14 +16,18 @@ export type Action =
   | { readonly kind: 'mode'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
   | { readonly kind: 'settings'; readonly settings: readonly Setting[] }
-  /** Shows the run side by side with a copy that uses `strategy`, one of the scenario's named presets. */
+  /** Adds a row to the table: the same run under `strategy`. */
   | { readonly kind: 'compare'; readonly strategy: string }
   /** Sets the playback speed, in simulated seconds per real second, for the rest of the demo. */
   | { readonly kind: 'speed'; readonly factor: number };
 
 export interface TryStep {
-  /** Delay from the start of the scripted demo. */
-  readonly after: Micros;
+  /** The least delay from the start of the demo. */
+  readonly after?: Micros;
+  /** The least delay from the previous step. */
+  readonly wait?: Micros;
+  /** The step fires at the first moment, after those delays, at which all these conditions hold. */
+  readonly when?: readonly Condition[];
   /** What this demo step does. Absent if the step only narrates an event that the scenario itself schedules. */
   readonly action?: Action;
   /** The key of the caption that is shown once this step has had its effect. */
@@ -43,6 +47,10 @@ export interface Ending {
 /** A scripted demo that the app plays automatically, starting from a run with no user interventions. */
 export interface Try {
   readonly id: string;
+  /** The chapter in whose table this demo is a row. Default: the first. */
+  readonly chapter?: string;
+  readonly strategy?: string;
+  readonly variant?: string;
   /** The simulated time at which the demo starts. */
   readonly from: Micros;
   /** The service and key that the map and the clients' phone screens show during the demo. */
@@ -54,7 +62,16 @@ export interface Try {
   readonly endings?: readonly Ending[];
 }
 
+/** Demos that meet the same situation with different strategies, and so share a table. */
+export interface Chapter {
+  readonly id: string;
+  readonly columns: readonly ScoreboardRow[];
+  /** Opens the dashboard, for a chapter whose subject is availability and consistency. */
+  readonly dashboard?: true;
+}
+
 export interface SystemStory {
+  readonly chapters?: readonly Chapter[];
   /** Shows a fictional clock that starts at midnight and advances one hour per `hour` of simulated time. */
   readonly clock?: { readonly hour: Micros };
   readonly tries?: readonly Try[];
@@ -63,11 +80,18 @@ export interface SystemStory {
 }
 
 /** Builds one step of a scripted demo. `after` is its delay from the start of the demo, in milliseconds. */
-export const step = (after: number, action?: Action | null, say?: string): TryStep => ({
+export const step = (
+  after: number,
+  action?: Action | null,
+  say?: string,
+): TryStep & { readonly after: Micros } => ({
   after: ms(after),
   ...(action && { action }),
   ...(say !== undefined && { say }),
 });
+
+/** A captioned step that fires once all the conditions hold. */
+export const on = (say: string, ...when: Condition[]): TryStep => ({ when, say });
 
 export const pause = (after: number): TryStep => ({ after: ms(after), pause: true });
 

@@ -98,11 +98,11 @@ export interface SystemRecord extends SystemStory, Controls {
   readonly readings: Readings;
   readonly claims: readonly Claim[];
   /**
-   * If set, the case study opens without its scripted `timeline`, which is then used only for `preview` and
-   * for checking expected results.
+   * If set, the case study opens without its scripted `timeline`, which is then used only for claims and
+   * variants.
    */
   readonly freePlay?: true;
-  /** A typical run, part of the released format. Absent means the unmodified scenario. */
+  /** Files may carry it; nothing uses it. */
   readonly preview?: Setup;
   readonly track?: TrackSettings;
   /** The case study's text, by language. Absent for a built-in case study, whose text `loadText` loads separately. */

@@ -103,6 +103,9 @@ export const en = {
     noLink: 'This run is too large for a link.',
   },
   systems: {
+    missedStep: (p: { step: string }) => `Step ${p.step} never fired:`,
+    oneJob:
+      'Give only one of --starter, --demos and --print. --starter takes no name, and neither it nor --demos takes --json.',
     holds: 'ok ',
     fails: 'NOT',
     range: (p: { least: string; most: string }) => `${p.least} to ${p.most}`,

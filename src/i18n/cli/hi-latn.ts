@@ -99,6 +99,9 @@ export const hiLatn: CliMessages = {
     noLink: 'Yeh run link ke liye bahut bada hai.',
   },
   systems: {
+    missedStep: (p) => `Step ${p.step} ki shart kabhi poori nahi hui:`,
+    oneJob:
+      '--starter, --demos aur --print mein se ek hi dijiye. --starter ke saath naam nahi chalta, aur --starter ya --demos ke saath --json nahi.',
     holds: 'ok  ',
     fails: 'NAHI',
     range: (p) => `${p.least} se ${p.most}`,

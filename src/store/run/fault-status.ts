@@ -2,7 +2,7 @@ import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import type { State } from '../state/state.ts';
 
 export { enabledBugs } from '../../worker/shared/groups.ts';
-export { hostsDown } from '../../worker/shared/repair-all.ts';
+export { hostsDown } from '../../engine/internal.ts';
 
 export const stormy = ({ faults }: Pick<RunSummary, 'faults'>): boolean =>
   Object.values(faults.fibres).some(({ stormUntil }) => stormUntil !== null);

@@ -24,7 +24,7 @@ import { takeInspection } from './inspection.ts';
 import { Keyframes } from './keyframes.ts';
 import { PanelSampler } from './panel-sampler.ts';
 import { withFocus } from '../shared/focus.ts';
-import { repairInterventions } from '../shared/repair-all.ts';
+import { repairInterventions } from '../../engine/internal.ts';
 import type {
   InterventionResult,
   Cost,

@@ -10,7 +10,6 @@ export const ADAPTIVE: SystemRecord = {
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
-  preview: { variant: 'one-way', strategy: 'by-lateness' },
   ...CONTROLS,
   ...STORY,
 };

@@ -10,7 +10,6 @@ export const BANK: SystemRecord = {
   variants: VARIANTS,
   readings: READINGS,
   claims: CLAIMS,
-  preview: { variant: 'partition' },
   ...CONTROLS,
   ...STORY,
 };

@@ -10,7 +10,6 @@ export const CASSANDRA_INDIA: SystemRecord = {
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
-  preview: { variant: 'wallets-delhi-off', strategy: 'quorum' },
   ...CONTROLS,
   ...STORY,
 };

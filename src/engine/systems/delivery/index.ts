@@ -11,7 +11,6 @@ export const DELIVERY: SystemRecord = {
   variants: VARIANTS,
   readings: READINGS,
   claims: CLAIMS,
-  preview: { variant: 'partition' },
   ...CONTROLS,
   ...STORY,
 };

@@ -10,7 +10,6 @@ export const EDGE: SystemRecord = {
   variants: VARIANTS,
   readings: READINGS,
   claims: CLAIMS,
-  preview: { variant: 'edge-off' },
   ...CONTROLS,
   ...STORY,
 };

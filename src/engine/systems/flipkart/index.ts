@@ -11,7 +11,6 @@ export const FLIPKART: SystemRecord = {
   readings: READINGS,
   claims: CLAIMS,
   freePlay: true,
-  preview: { variant: 'sale', strategy: 'stock-ap' },
   ...CONTROLS,
   ...STORY,
 };

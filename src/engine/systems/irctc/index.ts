@@ -2,15 +2,14 @@ import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
 import { CONTROLS } from './controls.ts';
 import { irctc } from './scenario.ts';
-import { STORY } from './story.ts';
+import { STORY, STORY_READINGS } from './story.ts';
 
 export const IRCTC: SystemRecord = {
   scenario: irctc,
   teaches: 'overload',
   variants: VARIANTS,
-  readings: READINGS,
+  readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
-  preview: { variant: 'cut', strategy: 'later' },
   ...CONTROLS,
   ...STORY,
 };

@@ -1,49 +1,85 @@
-import { ms } from '../../scenario/common.ts';
-import { step } from '../story.ts';
-import type { Action, SystemStory, Try, TryStep } from '../story.ts';
-import { CUT_MUMBAI, TEN_O_CLOCK } from './scenario.ts';
+import type { Condition } from '../../reading/conditions.ts';
+import type { Readings } from '../../reading/types.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { SystemStory, Try, TryStep } from '../story.ts';
+import { BERTHS, TEN_O_CLOCK } from './scenario.ts';
 
-const speed = (factor: number): Action => ({ kind: 'speed', factor });
-const CUT = step(0, { kind: 'settings', settings: CUT_MUMBAI }, 'say.cut');
+export const STORY_READINGS: Readings = {
+  'in-room': { measure: 'waiting', unit: 'count' },
+  'mumbai-confirmed': { measure: 'ok', site: 'mumbai', unit: 'count' },
+  'mumbai-retrying': { measure: 'open', site: 'mumbai', retried: true, unit: 'count' },
+  'gave-up': { measure: 'unanswered', unit: 'count' },
+};
 
-/** A demo that starts 0.5 s before booking opens, and plays the rush in slow motion. */
+const ALL_ANSWERED: Condition = ['answered', 'is', 240];
+const SOLD_OUT: Condition = ['sold-out', '>=', 1];
+const FULL: Condition = ['confirmed', '>=', BERTHS];
+
 const rush = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   id,
-  from: TEN_O_CLOCK - ms(500),
-  steps: [
-    step(0, { kind: 'strategy', name: strategy }),
-    step(0, speed(0.25)),
-    step(2700, speed(2)),
-    ...steps,
-  ].sort((a, b) => a.after - b.after),
+  strategy,
+  from: TEN_O_CLOCK,
+  steps: [{ say: `try.${id}.1` }, ...steps],
+  endings: [{ say: `end.${id}` }],
 });
 
+const withMumbaiCutOff = (demo: Try): Try => ({ ...demo, chapter: 'cut', variant: 'cut' });
+
 export const STORY: SystemStory = {
-  tries: [
-    rush('plain', 'plain', step(1200, null, 'say.full'), step(2400, null, 'say.retry'), step(7000)),
-    rush('room', 'room', step(1200, null, 'say.room'), step(3100, null, 'say.gone'), step(6000)),
-    rush('later', 'later', step(900, null, 'say.own-list'), step(2200, null, 'say.merged')),
-    rush('cut', 'plain', CUT, step(4000, speed(5), 'say.silence'), step(25_000)),
-    rush('split', 'split', CUT, step(1500, null, 'say.own-berths'), step(3000, null, 'say.unsold')),
+  chapters: [
+    {
+      id: 'rush',
+      columns: [
+        mustBeZero('sold-twice'),
+        ideallyZero('retried'),
+        { reading: 'last-answer', goal: ['last-answer', '<=', 5000], related: ['last-berth'] },
+      ],
+    },
+    {
+      id: 'cut',
+      columns: [mustBeZero('sold-twice'), ideallyZero('gave-up'), ideallyZero('empty')],
+    },
   ],
-  endings: [
-    { if: [['sold-twice', '>=', 1]], say: 'end.sold-twice' },
-    {
-      if: [
-        ['confirmed', '>=', 1],
-        ['mumbai-answered', 'is', 0],
-      ],
-      say: 'end.cut-off',
-    },
-    {
-      if: [
-        ['empty', '>=', 1],
-        ['sold-out', '>=', 1],
-      ],
-      say: 'end.empty',
-    },
-    { if: [['retried', '>=', 1]], say: 'end.retried' },
-    { if: [['confirmed', '>=', 1]], say: 'end.orderly' },
-    { say: 'end.early' },
+  tries: [
+    rush(
+      'later',
+      'later',
+      on('try.later.2', ['sold-twice', '>=', 1]),
+      on('try.later.3', ALL_ANSWERED),
+    ),
+    rush('quota', 'split', on('try.quota.2', SOLD_OUT), on('try.quota.3', ALL_ANSWERED)),
+    rush(
+      'plain',
+      'plain',
+      on('try.plain.2', ['retried', '>=', 40]),
+      on('try.plain.3', ALL_ANSWERED),
+    ),
+    rush(
+      'room',
+      'room',
+      on('try.room.2', FULL, ['in-room', '>=', 1]),
+      on('try.room.3', ALL_ANSWERED),
+    ),
+    ...[
+      rush(
+        'cut-later',
+        'later',
+        on('try.cut-later.2', ['sold-twice', '>=', 1]),
+        on('try.cut-later.3', ALL_ANSWERED),
+      ),
+      rush(
+        'cut',
+        'plain',
+        on('try.cut.2', FULL, ['mumbai-retrying', '>=', 1]),
+        on('try.cut.3', ['gave-up', '>=', 72]),
+      ),
+      rush(
+        'split',
+        'split',
+        on('try.split.2', ['mumbai-confirmed', '>=', 15]),
+        on('try.quota.3', ALL_ANSWERED),
+      ),
+    ].map(withMumbaiCutOff),
   ],
 };

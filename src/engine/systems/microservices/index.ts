@@ -10,7 +10,6 @@ export const MICROSERVICES: SystemRecord = {
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
-  preview: { variant: 'kitchen-off' },
   choices: [DEFAULT_CHOICE, 'dual-write', 'refund-once', 'no-key'],
   sliders: [
     {

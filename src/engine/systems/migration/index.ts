@@ -10,7 +10,6 @@ export const MIGRATION: SystemRecord = {
   variants: VARIANTS,
   readings: READINGS,
   claims: CLAIMS,
-  preview: { variant: 'cut-before' },
   ...CONTROLS,
   ...STORY,
 };

@@ -39,7 +39,7 @@ const night = (id: string, first: Action[], captions: readonly [number, string][
     at(10, speed(4)),
     at(12, null),
     ...captions.map(([time, say]) => at(time, null, say)),
-  ].sort((a, b) => a.after - b.after),
+  ].sort((a, b) => a.after! - b.after!),
 });
 
 export const STORY: SystemStory = {

@@ -12,7 +12,6 @@ export const PAYTM: SystemRecord = {
   readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
   ...CONTROLS,
   claims: CLAIMS,
-  preview: { variant: 'wallet', strategy: 'later-wins' },
   freePlay: true,
   ...STORY,
 };

@@ -31,7 +31,6 @@ export const TRAINS: SystemRecord = {
   readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
   ...CONTROLS,
   claims: CLAIMS,
-  preview: { variant: 'cut', strategy: 'wait' },
   freePlay: true,
   ...STORY,
 };

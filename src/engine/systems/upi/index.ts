@@ -38,6 +38,5 @@ export const UPI: SystemRecord = {
   readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
   ...CONTROLS,
   claims: CLAIMS,
-  preview: { variant: 'cut' },
   ...STORY,
 };

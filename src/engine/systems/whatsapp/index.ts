@@ -10,7 +10,6 @@ export const WHATSAPP: SystemRecord = {
   variants: VARIANTS,
   readings: READINGS,
   claims: CLAIMS,
-  preview: { variant: 'mumbai-off' },
   ...CONTROLS,
   ...STORY,
 };

@@ -30,7 +30,7 @@ import { Button, QuietButton } from '../../base/buttons.tsx';
 import { GridProgress } from '../grid/grid.tsx';
 import { Answers } from './answers.tsx';
 import { ExtraSiteSection } from './extra-site.tsx';
-import { draft, gridRuns, loadRuns } from './jobs.ts';
+import { draft, playableRuns, loadRuns } from './jobs.ts';
 import { LoadSection } from './load.tsx';
 import { DecisionField } from './number-field.tsx';
 import { DecisionGrid, Scrolling } from './results.tsx';
@@ -63,7 +63,7 @@ function Decide(props: {
   const isWide = !useBreakpoint('narrow');
   const { file: typed, table: pasted, ticked, problem: unread } = useStore(draft.store);
   const { file, resolved, problem, plan, outcome } = useDecisionGrid(typed, unread);
-  const { cells, done, status } = useStore(gridRuns.store);
+  const { cells, done, status } = useStore(playableRuns.store);
   const imported = useMemo(() => (pasted ? tableNotes(pasted, ticked) : []), [pasted, ticked]);
   const warnings: WordedNote[] = [...imported, ...(resolved.ok ? resolved.value.warnings : [])];
   const notices = (
@@ -115,8 +115,8 @@ function Decide(props: {
               done={done}
               of={DECISION_RUNS * plan.rows.length * plan.columns.length}
               running={status === 'running'}
-              onStop={gridRuns.stop}
-              onStart={() => gridRuns.measure(plan)}
+              onStop={playableRuns.stop}
+              onStart={() => playableRuns.measure(plan)}
             />
             {status === 'failed' && <p role="alert">{says.broke}</p>}
             <DecisionGrid {...{ text, says, plan, cells, isWide }} isSiteLoss={false} />
@@ -147,7 +147,7 @@ interface Part {
 }
 
 function VerdictCard({ text, outcome, never }: Part & { readonly never: string }) {
-  const isRunning = useStore(gridRuns.store, ({ status }) => status === 'running');
+  const isRunning = useStore(playableRuns.store, ({ status }) => status === 'running');
   const verdict = outcome && recommendationText(text, outcome);
   return (
     <section

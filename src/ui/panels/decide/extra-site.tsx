@@ -7,7 +7,7 @@ import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { extraSiteText } from '../../../report/decision/site-loss.ts';
 import type { MeasuredGrid } from '../../../report/decision/text.ts';
 import { QuietButton } from '../../base/buttons.tsx';
-import { draft, extraSiteRuns, gridRuns } from './jobs.ts';
+import { draft, extraSiteRuns, playableRuns } from './jobs.ts';
 
 /** Returns `grid`, with its extra site once that is measured. Those runs stop and resume with the grid's. */
 export function useExtraSite(grid: MeasuredGrid | null): MeasuredGrid | null {
@@ -16,7 +16,7 @@ export function useExtraSite(grid: MeasuredGrid | null): MeasuredGrid | null {
     () => decision && level && planExtraSite(decision, level),
     [decision, level],
   );
-  const isStopped = useStore(gridRuns.store, ({ status }) => status === 'stopped');
+  const isStopped = useStore(playableRuns.store, ({ status }) => status === 'stopped');
   useEffect(() => {
     if (wanted && !isStopped) extraSiteRuns.measure(wanted);
     return extraSiteRuns.stop;

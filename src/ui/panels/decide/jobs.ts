@@ -7,6 +7,6 @@ import {
 
 /** Module-level, so that the form's inputs and results survive closing the panel. */
 export const draft = createDraft();
-export const gridRuns = createGridRuns();
+export const playableRuns = createGridRuns();
 export const extraSiteRuns = createExtraSiteRuns();
 export const loadRuns = createLoadRuns();

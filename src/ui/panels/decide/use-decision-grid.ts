@@ -9,7 +9,7 @@ import { decisionStorageOf } from '../../../store/jobs/decision-storage.ts';
 import type { App } from '../../../store/state/app.ts';
 import { PAGES } from '../../../store/state/destinations.ts';
 import { useExtraSite } from './extra-site.tsx';
-import { draft, gridRuns } from './jobs.ts';
+import { draft, playableRuns } from './jobs.ts';
 
 /** Debounce in ms between the last keystroke and restarting the simulations. */
 const TYPING_PAUSE = 400;
@@ -47,10 +47,10 @@ export function useDecisionGrid(typed: DecisionFile, unread: Draft['problem']) {
     [resolved, unread],
   );
   useEffect(() => {
-    if (wanted) gridRuns.measure(wanted);
-    return gridRuns.stop;
+    if (wanted) playableRuns.measure(wanted);
+    return playableRuns.stop;
   }, [wanted]);
-  const { plan: measured, cells, runs } = useStore(gridRuns.store);
+  const { plan: measured, cells, runs } = useStore(playableRuns.store);
   const plan = problem ? null : measured;
   const outcome = useMemo((): MeasuredGrid | null => {
     const all = cells as GridCells;

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';
-import { gridRun } from '../../../store/run/grid-runs.ts';
+import { playableRun } from '../../../engine/systems/playable-run.ts';
 import { moment } from '../../../i18n/format.ts';
 import { loadGrid } from '../../../i18n/catalogues.ts';
 import type { GridMessages } from '../../../i18n/grid/en.ts';
@@ -53,7 +53,7 @@ function SystemGrid(props: {
     );
     return rows.flatMap((row) =>
       columns.map((column) => ({
-        run: gridRun(record, { scenario, seed }, row, column),
+        run: playableRun(record, { scenario, seed }, row, column),
         readings,
         times: [at],
       })),

@@ -1,7 +1,11 @@
 /** Computes the interventions that repair all active faults. Timed message loss is left to expire. */
-import { setPath } from '../../engine/index.ts';
-import type { Scenario, SetWhat, Simulation } from '../../engine/index.ts';
-import type { UntimedIntervention } from './messages.ts';
+import { setPath } from '../scenario/set-path.ts';
+import type { SetWhat } from '../scenario/set-path.ts';
+import type { Intervention, Scenario } from '../scenario/types.ts';
+import type { Simulation } from './simulation.ts';
+
+export type Untimed<T> = T extends Intervention ? Omit<T, 'at'> : never;
+type UntimedIntervention = Untimed<Intervention>;
 
 export function hostsDown(
   { services }: Scenario,

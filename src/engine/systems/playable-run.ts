@@ -1,20 +1,21 @@
-import { MODES } from '../../engine/index.ts';
-import type { Run, Scenario, Setting } from '../../engine/index.ts';
-import { runOf } from '../../engine/internal.ts';
-import type { SystemRecord } from '../../engine/internal.ts';
+import { MODES } from '../protocol/modes.ts';
+import type { Run, Scenario, Setting } from '../scenario/types.ts';
+import { runOf } from './runs.ts';
+import type { Setup, SystemRecord } from './system.ts';
 
 /**
- * Builds the run for one cell of a case study's results grid. Where possible it keeps `base`'s scenario and only adds
- * settings, which keeps the share link short.
+ * Builds the run of a strategy and a variant for the page. Where possible it keeps `base`'s scenario and only adds
+ * settings, which keeps the link short.
  */
-export function gridRun(
+export function playableRun(
   record: SystemRecord,
   base: Pick<Run, 'scenario' | 'seed'>,
-  strategy: string,
-  variant: string,
+  setup: Setup,
 ): Run {
   const { strategies = {}, services } = record.scenario;
-  const whole = runOf(record, { strategy, variant }, base.seed);
+  const { strategy, variant } = setup;
+  const whole = runOf(record, setup, base.seed);
+  if (variant === undefined) return { ...whole, scenario: base.scenario };
   const { settings = [], only, timeline } = record.variants[variant]!;
   if (only || timeline || record.freePlay) {
     // Record which scenario this variant came from, so that the next variant chosen is built from that scenario.
@@ -22,7 +23,7 @@ export function gridRun(
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
   // If the variant and the selected preset (`strategy`) set the same field, use the preset's value.
-  const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
+  const overridden = new Set(strategies[strategy ?? '']?.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
   // Store the variant's mode in the run's `mode` field. As a setting, it would override a mode that the user picks.
   const [id = '', ...others] = Object.keys(services);

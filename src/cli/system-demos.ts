@@ -1,0 +1,51 @@
+/** `systems --demos`: a system's demos as text, with the captions and tables that the page shows. */
+import { chaptersOf, planDemo, unmetCondition } from '../engine/internal.ts';
+import type { DemoInput, DemoMoment } from '../engine/internal.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { filled, formatReading } from '../i18n/readings.ts';
+
+const MARKS = { must: ' ✗', goal: ' !', none: '' };
+
+/** `isComplete` is false if a step never fired. */
+export function demoTranscript(
+  input: Omit<DemoInput, 'demo'>,
+  words: CliWords,
+): { text: string; isComplete: boolean } {
+  const { system, text, seed } = input;
+  const { readings } = system;
+  const lineAt = ({ at, values }: DemoMoment, keys: readonly string[]): string =>
+    `${(at / 1e6).toFixed(3).padStart(9)} s  ${filled(keys.flatMap((key) => text[key] ?? []).join(' '), readings, values)}`;
+  const lines = [`${system.scenario.name} (seed ${seed})`];
+  let isComplete = true;
+  for (const { id, columns, demos } of chaptersOf(system)) {
+    lines.push('', text[`chapter.${id}.question`] ?? text['question'] ?? text['about'] ?? id);
+    const table = [['', ...columns.map(({ reading }) => text[`reading.${reading}`] ?? reading)]];
+    for (const demo of demos) {
+      const { steps, end, missedStep } = planDemo({ ...input, demo });
+      const title = text[`try.${demo.id}`] ?? demo.id;
+      isComplete &&= missedStep === null;
+      lines.push(
+        '',
+        `  ${title} (${demo.id})`,
+        ...steps.map((step) => lineAt(step, step.textKeys)),
+        missedStep === null
+          ? lineAt(end, [`try.${demo.id}.rule`, ...end.textKeys])
+          : `  ${words.systems.missedStep({ step: String(missedStep + 1) })} ${JSON.stringify(demo.steps[missedStep]!.when)}`,
+      );
+      const cells = columns.map(
+        (column) =>
+          formatReading(readings[column.reading]!, end.values[column.reading] ?? null) +
+          MARKS[unmetCondition(column, end.values) ?? 'none'],
+      );
+      table.push([title, ...cells]);
+    }
+    const widths = table[0]!.map((_, i) => Math.max(...table.map((row) => row[i]!.length)));
+    lines.push(
+      '',
+      ...table.map((row) =>
+        `  ${row.map((cell, i) => cell.padEnd(widths[i]!)).join('   ')}`.trimEnd(),
+      ),
+    );
+  }
+  return { text: `${lines.join('\n')}\n`, isComplete };
+}

@@ -1,0 +1,89 @@
+/** What a system's table holds: which demos are its rows, and which readings its columns. */
+import { isMet, readingsIn } from '../reading/conditions.ts';
+import type { Condition, ReadingValues } from '../reading/conditions.ts';
+import type { ScenarioFocus } from '../scenario/types.ts';
+import type { ScoreboardRow, View } from './controls.ts';
+import type { Chapter, Try } from './story.ts';
+import type { SystemRecord } from './system.ts';
+
+export interface ChapterWithDemos extends Chapter {
+  readonly titleKey: string;
+  readonly demos: readonly Try[];
+}
+
+export function viewOf(
+  { views = [] }: SystemRecord,
+  { service, key }: ScenarioFocus,
+): View | undefined {
+  const own = views.filter((view) => view.service === service);
+  return own.find((view) => view.key === key) ?? own[0];
+}
+
+/** The columns of a table that belongs to no chapter. */
+export const defaultColumns = (system: SystemRecord, view?: View): readonly ScoreboardRow[] =>
+  view?.scoreboard ??
+  system.scoreboard ??
+  system.chapters?.[0]?.columns ??
+  system.grid?.cell.map((reading) => ({ reading })) ??
+  [];
+
+/** The chapters that have demos. A system that lists none gets one for each scoreboard that its demos use. */
+export function chaptersOf(system: SystemRecord): ChapterWithDemos[] {
+  const { chapters = [], tries = [], views = [] } = system;
+  if (chapters.length > 0)
+    return chapters
+      .map((chapter) => ({
+        ...chapter,
+        titleKey: `chapter.${chapter.id}`,
+        demos: tries.filter((demo) => (demo.chapter ?? chapters[0]!.id) === chapter.id),
+      }))
+      .filter(({ demos }) => demos.length > 0);
+  const viewFor = ({ view }: Try) => (view ? viewOf(system, view) : views[0]);
+  return [...new Set(tries.map((demo) => viewFor(demo)?.scoreboard))].map((scoreboard) => {
+    const demos = tries.filter((demo) => viewFor(demo)?.scoreboard === scoreboard);
+    const view = viewFor(demos[0]!);
+    const titleKey = `view.${view?.service}.${view?.key}`;
+    return { id: demos[0]!.id, titleKey, columns: defaultColumns(system, view), demos };
+  });
+}
+
+export const chapterOf = (
+  system: SystemRecord,
+  demoId: string | null,
+): ChapterWithDemos | undefined =>
+  chaptersOf(system).find(({ demos }) => demos.some(({ id }) => id === demoId));
+
+const conditionsOf = ({ must, goal }: ScoreboardRow): Condition[] =>
+  [must, goal].filter((one) => one !== undefined);
+
+export const readingsOfColumns = (columns: readonly ScoreboardRow[]): string[] => [
+  ...new Set(columns.flatMap((column) => [column.reading, ...readingsIn(conditionsOf(column))])),
+];
+
+/** Which of a column's conditions fails, if any. A reading without a value fails none. */
+export function unmetCondition(
+  column: ScoreboardRow,
+  values: ReadingValues,
+): 'must' | 'goal' | undefined {
+  if ((values[column.reading] ?? null) === null) return undefined;
+  return (['must', 'goal'] as const).find((kind) => column[kind] && !isMet(column[kind], values));
+}
+
+export const allColumns = ({
+  chapters = [],
+  views = [],
+  scoreboard = [],
+}: SystemRecord): ScoreboardRow[] => [
+  ...chapters.flatMap(({ columns }) => columns),
+  ...scoreboard,
+  ...views.flatMap((view) => view.scoreboard ?? []),
+];
+
+/** An invariant is about the whole run, whichever table states it. */
+export const invariantsOf = (system: SystemRecord): ScoreboardRow[] => [
+  ...new Map(
+    allColumns(system)
+      .filter(({ must }) => must)
+      .map((column) => [column.reading, column]),
+  ).values(),
+];

@@ -1,0 +1,214 @@
+/**
+ * Simulates a demo once to find when its steps fire. The result is an ordinary run with marked moments, so the page
+ * can seek in it, and what it shows does not depend on the frame rate.
+ */
+import { SECOND } from '../model.ts';
+import type { Micros } from '../model.ts';
+import { allMet, readingsIn } from '../reading/conditions.ts';
+import type { Condition } from '../reading/conditions.ts';
+import { pickReadings, sharedRuns, simulationFor, valuesOf } from '../reading/evaluate.ts';
+import { STRATEGY } from '../scenario/strategies.ts';
+import type { Run, Setting } from '../scenario/types.ts';
+import { repairInterventions } from '../simulation/repair-all.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { chapterOf, readingsOfColumns } from './chapters.ts';
+import { playableRun } from './playable-run.ts';
+import { endingOf, readingsForEndings } from './story.ts';
+import type { Action, Try, TryStep } from './story.ts';
+import type { SystemRecord } from './system.ts';
+import { readingsInTemplate } from './text.ts';
+import type { SystemText } from './text.ts';
+
+export interface DemoInput extends Pick<Run, 'scenario' | 'seed'> {
+  readonly system: SystemRecord;
+  readonly demo: Try;
+  /** Tells which readings the captions quote. */
+  readonly text: SystemText;
+}
+
+export interface DemoMoment {
+  readonly at: Micros;
+  /** Holds all the demo's interventions, later ones too. Moments share it unless a step changes the settings. */
+  readonly run: Run;
+  /** The keys of the step's caption, or of the ending's sentences. */
+  readonly textKeys: readonly string[];
+  /** The readings that those sentences quote, and the table's. */
+  readonly values: Readonly<Record<string, number | null>>;
+  /** The playback speed that the demo asks for on the way here. */
+  readonly speed: number | null;
+}
+
+export interface DemoPlan {
+  readonly steps: readonly DemoMoment[];
+  readonly end: DemoMoment;
+  /** The index in the demo of a step whose conditions never held. The plan ends there. */
+  readonly missedStep: number | null;
+}
+
+/** How long a demo whose steps all have fixed times goes on after the last. */
+const TIMED_DEMO_TAIL = 5 * SECOND;
+/** Conditions are checked at intervals of this share of the time waited, within these bounds. */
+const POLL = { share: 0.02, least: 1000, most: 100_000 };
+
+interface DueCaption {
+  readonly key: string;
+  readonly notBefore: Micros;
+  /** The client whose request must be answered first. */
+  readonly client?: string;
+}
+
+class DemoPlanner {
+  private readonly input: DemoInput;
+  private readonly columns: readonly string[];
+  private readonly moments: DemoMoment[] = [];
+  private readonly due: DueCaption[] = [];
+  private setup: Run;
+  /** Null until it is needed, so that several changes of settings cost one replay. */
+  private current: Simulation | null = null;
+  private now: Micros;
+  private speed: number | null = null;
+  private playedSpeed: number | null = null;
+
+  constructor(input: DemoInput) {
+    const { system, demo } = input;
+    this.input = input;
+    this.columns = readingsOfColumns(chapterOf(system, demo.id)?.columns ?? []);
+    this.setup = playableRun(system, input, demo);
+    this.now = demo.from;
+  }
+
+  plan(): DemoPlan {
+    const { system, demo, text } = this.input;
+    const lead = `try.${demo.id}.see`;
+    if (Object.hasOwn(text, lead)) this.due.push({ key: lead, notBefore: this.now });
+    const missed = demo.steps.findIndex((step) => !this.fire(step));
+    const isTimed = demo.steps.every(({ when, wait }) => (when ?? wait) === undefined);
+    this.advance(this.now + (isTimed ? TIMED_DEMO_TAIL : 0));
+    this.markCaptions();
+    while (this.due.length > 0 && this.now < LIMITS.played) this.advance(this.now + POLL.least);
+    const last = this.moment([], readingsForEndings(system, demo, text));
+    const end = { ...last, textKeys: missed < 0 ? endingOf(system, demo, last.values) : [] };
+    const { interventions } = this.simulation.run;
+    const runs = new Map([...this.moments, end].map(({ run }) => [run, { ...run, interventions }]));
+    const complete = (moment: DemoMoment) => ({ ...moment, run: runs.get(moment.run)! });
+    return {
+      steps: this.moments.map(complete),
+      end: complete(end),
+      missedStep: missed < 0 ? null : missed,
+    };
+  }
+
+  private get simulation(): Simulation {
+    if (!this.current) {
+      const { system, demo, text } = this.input;
+      const names = [
+        ...this.columns,
+        ...readingsForEndings(system, demo, text),
+        ...this.quotedBy(`try.${demo.id}.see`),
+        ...demo.steps.flatMap(({ when = [], say = '' }) => [
+          ...readingsIn(when),
+          ...this.quotedBy(say),
+        ]),
+      ];
+      this.current = simulationFor(this.setup, Object.values(pickReadings(system.readings, names)));
+    }
+    this.current.runUntil(this.now);
+    return this.current;
+  }
+
+  private quotedBy(key: string): string[] {
+    const { text } = this.input;
+    return Object.hasOwn(text, key) ? readingsInTemplate(text[key]!) : [];
+  }
+
+  /** Returns false if the step's conditions never hold. */
+  private fire({ after = 0, wait = 0, when, action, say }: TryStep): boolean {
+    this.advance(Math.max(this.now + wait, this.input.demo.from + after));
+    if (when && !this.waitFor(when)) return false;
+    if (action) this.perform(action);
+    if (say !== undefined) {
+      const request = action?.kind === 'invoke' && { client: action.client };
+      const latest = this.current?.run.interventions.at(-1)?.at ?? 0;
+      this.due.push({ key: say, notBefore: Math.max(this.now, latest), ...request });
+    }
+    return true;
+  }
+
+  private waitFor(conditions: readonly Condition[]): boolean {
+    const readings = pickReadings(this.input.system.readings, readingsIn(conditions));
+    const otherRuns = sharedRuns(Object.values(readings));
+    const since = this.now;
+    const limit = Math.min(LIMITS.played, this.simulation.scenario.duration);
+    while (!allMet(conditions, valuesOf(readings, this.simulation, otherRuns))) {
+      if (this.now >= limit) return false;
+      const polls = Math.max(1, Math.floor(((this.now - since) * POLL.share) / POLL.least));
+      this.advance(this.now + Math.min(POLL.most, polls * POLL.least));
+    }
+    return true;
+  }
+
+  private advance(to: Micros): void {
+    const target = Math.min(to, LIMITS.played);
+    while (this.now < target) {
+      this.markCaptions();
+      const [next] = this.due;
+      const stop = next && next.notBefore > this.now ? next.notBefore : this.now + POLL.least;
+      this.now = next ? Math.min(target, stop) : target;
+      this.playedSpeed = this.speed;
+      this.markCaptions();
+    }
+  }
+
+  private markCaptions(): void {
+    while (this.due[0] && this.hasTakenEffect(this.due[0])) {
+      const { key } = this.due.shift()!;
+      this.moments.push(this.moment([key], this.quotedBy(key)));
+    }
+  }
+
+  private hasTakenEffect({ notBefore, client }: DueCaption): boolean {
+    if (this.now < notBefore) return false;
+    if (client === undefined) return true;
+    const { hands, scenario } = this.simulation;
+    return !hands.some(
+      (one) =>
+        one.outcome === null &&
+        one.invokedAt <= notBefore &&
+        scenario.clients[one.client]?.id === client,
+    );
+  }
+
+  private moment(textKeys: readonly string[], quoted: readonly string[]): DemoMoment {
+    const readings = pickReadings(this.input.system.readings, [...quoted, ...this.columns]);
+    const values = valuesOf(readings, this.simulation);
+    return { at: this.now, run: this.setup, textKeys, values, speed: this.playedSpeed };
+  }
+
+  private perform(action: Action): void {
+    const { system, demo } = this.input;
+    if (action.kind === 'compare') return;
+    if (action.kind === 'speed') this.speed = action.factor;
+    else if (action.kind === 'strategy') this.replayWith([{ path: STRATEGY, value: action.name }]);
+    else if (action.kind === 'settings') this.replayWith(action.settings);
+    else if (action.kind === 'mode') {
+      const [first, ...others] = Object.keys(system.scenario.services);
+      const service = (demo.view ?? system.scenario.shown)?.service ?? first;
+      if (others.length === 0) this.replayWith([], { mode: action.mode });
+      else this.replayWith([{ path: `services.${service}.mode`, value: action.mode }]);
+    } else {
+      const { simulation } = this;
+      const interventions = action.kind === 'repair' ? repairInterventions(simulation) : [action];
+      for (const one of interventions) simulation.intervene({ ...one, at: this.now + 1 });
+    }
+  }
+
+  private replayWith(changes: readonly Setting[], more?: Pick<Run, 'mode'>): void {
+    const run = this.current?.run ?? this.setup;
+    const unchanged = run.settings.filter(({ path }) => changes.every((one) => one.path !== path));
+    this.setup = { ...run, ...more, settings: [...unchanged, ...changes] };
+    this.current = null;
+  }
+}
+
+export const planDemo = (input: DemoInput): DemoPlan => new DemoPlanner(input).plan();
