@@ -1,7 +1,9 @@
 /** Maps each panel to its component. A few are bundled with this file; the rest load on demand. */
 import type { ComponentType } from 'react';
 import type { PanelId } from '../store/state/state.ts';
-import { loadPanels, loadProof, loadShare } from '../i18n/catalogues.ts';
+import { loadPanels } from '../i18n/panels/load.ts';
+import { loadProof } from '../i18n/proof/load.ts';
+import { loadShare } from '../i18n/share/load.ts';
 import { AboutPanel } from '../features/settings/about.tsx';
 import { KeysPanel } from '../features/settings/keys.tsx';
 import { ManualPanel } from '../features/settings/manual.tsx';

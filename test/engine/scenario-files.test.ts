@@ -5,7 +5,7 @@ import { decoded } from '../../src/scenario-io/decode.ts';
 import { readJson } from '../../src/scenario-io/json.ts';
 import { readRunFile } from '../../src/scenario-io/run-file.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
-import { loadProblems } from '../../src/i18n/catalogues.ts';
+import { loadProblems } from '../../src/i18n/problems/load.ts';
 import { problemText } from '../../src/i18n/problems.ts';
 import { RICH } from '../links/rich.ts';
 

@@ -5,7 +5,7 @@ import type { Scenario } from '../../src/engine/index.ts';
 import { scenarioWarnings } from '../../src/scenario-io/warnings.ts';
 import { readRunFile } from '../../src/scenario-io/run-file.ts';
 import { citiesDraft, smallDraft } from '../../src/store/editor/draft.ts';
-import { loadProblems } from '../../src/i18n/catalogues.ts';
+import { loadProblems } from '../../src/i18n/problems/load.ts';
 import { fileWarningText } from '../../src/i18n/problems.ts';
 import { RICH } from '../links/rich.ts';
 import { constant } from './scenarios.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadJudge } from '../../src/i18n/catalogues.ts';
+import { loadJudge } from '../../src/i18n/consistency/load.ts';
 import type { JudgeMessages } from '../../src/i18n/consistency/en.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { isOnlyTerms } from '../property/field-terms.ts';

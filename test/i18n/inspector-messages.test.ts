@@ -11,7 +11,7 @@ import type { TextContext } from '../../src/ui/text/parts.ts';
 import { placesOf } from '../../src/ui/text/places.ts';
 import { sentenceOf } from '../../src/ui/text/sentence.ts';
 import { PROTOCOL_UI } from '../../src/ui/protocols/index.ts';
-import { loadInside } from '../../src/i18n/catalogues.ts';
+import { loadInside } from '../../src/i18n/inspector/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { runOf } from '../engine/runs.ts';
 import { isOnlyTerms } from '../property/field-terms.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadProof } from '../../src/i18n/catalogues.ts';
+import { loadProof } from '../../src/i18n/proof/load.ts';
 import type { OperationLabel } from '../../src/i18n/proof/en.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { isOnlyTerms } from '../property/field-terms.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadTime } from '../../src/i18n/catalogues.ts';
+import { loadTime } from '../../src/i18n/timeline/load.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { isOnlyTerms } from '../property/field-terms.ts';
 

@@ -2,17 +2,15 @@ import { describe, expect, test } from 'vitest';
 import { valueNouns } from '../../src/i18n/datatypes/en.ts';
 import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
 import type { ValueKind } from '../../src/i18n/datatypes/record.ts';
-import {
-  loadInside,
-  loadCompareMessages,
-  loadMeters,
-  loadPanels,
-  loadProof,
-  loadPresenterMessages,
-  loadShare,
-  loadSpaceTime,
-  loadTime,
-} from '../../src/i18n/catalogues.ts';
+import { loadInside } from '../../src/i18n/inspector/load.ts';
+import { loadCompareMessages } from '../../src/i18n/compare/load.ts';
+import { loadMeters } from '../../src/i18n/meters/load.ts';
+import { loadPanels } from '../../src/i18n/panels/load.ts';
+import { loadProof } from '../../src/i18n/proof/load.ts';
+import { loadPresenterMessages } from '../../src/i18n/presenter/load.ts';
+import { loadShare } from '../../src/i18n/share/load.ts';
+import { loadSpaceTime } from '../../src/i18n/space-time/load.ts';
+import { loadTime } from '../../src/i18n/timeline/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 

@@ -14,7 +14,7 @@ import { setIntervention, settingOf } from '../../src/store/run/fault-settings.t
 import { distance } from '../../src/render/geometry.ts';
 import { layOut } from '../../src/render/layout.ts';
 import { fibresUnder } from '../../src/render/fault-marks.ts';
-import { loadFaultMessages } from '../../src/i18n/catalogues.ts';
+import { loadFaultMessages } from '../../src/i18n/faults/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import type { UntimedIntervention } from '../../src/worker/shared/messages.ts';
 import { forAll } from '../for-all.ts';

@@ -3,13 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { loadTexts } from '../../src/ui/base/load-system.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { count, duration, factor, list, moment, rupees } from '../../src/i18n/format.ts';
-import {
-  loadBugMessages,
-  loadPanels,
-  loadProblems,
-  loadShare,
-  loadTunable,
-} from '../../src/i18n/catalogues.ts';
+import { loadBugMessages } from '../../src/i18n/bugs/load.ts';
+import { loadPanels } from '../../src/i18n/panels/load.ts';
+import { loadProblems } from '../../src/i18n/problems/load.ts';
+import { loadShare } from '../../src/i18n/share/load.ts';
+import { loadTunable } from '../../src/i18n/tunable/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { groupName, personName, placeName } from '../../src/i18n/names.ts';

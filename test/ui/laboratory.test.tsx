@@ -6,7 +6,7 @@ import { printedText, subjectText } from '../../src/ui/panels/laboratory/texts.t
 import { measureExperiment } from '../../src/worker/batch/measure.ts';
 import type { FromTrial, ToTrial } from '../../src/worker/batch/messages.ts';
 import { en as says } from '../../src/i18n/laboratory/en.ts';
-import { loadLaboratory } from '../../src/i18n/catalogues.ts';
+import { loadLaboratory } from '../../src/i18n/laboratory/load.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';

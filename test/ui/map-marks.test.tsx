@@ -17,7 +17,7 @@ import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
 import { en } from '../../src/i18n/en.ts';
 import { rupees } from '../../src/i18n/format.ts';
-import { loadLegendWords } from '../../src/i18n/catalogues.ts';
+import { loadLegendWords } from '../../src/i18n/legend/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';

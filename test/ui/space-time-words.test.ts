@@ -9,7 +9,8 @@ import {
   fateText,
 } from '../../src/features/inspect/messages/space-time/message-text.ts';
 import type { DiagramTextContext } from '../../src/features/inspect/messages/space-time/text-context.ts';
-import { loadInside, loadSpaceTime } from '../../src/i18n/catalogues.ts';
+import { loadInside } from '../../src/i18n/inspector/load.ts';
+import { loadSpaceTime } from '../../src/i18n/space-time/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { logViewAt } from '../../src/worker/space-time/known.ts';
 import { diagramMessageDetails } from '../../src/worker/space-time/message-details.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { preload } from '../../src/ui/base/lazy.ts';
 import { loadCatalogues } from '../../src/ui/text/time-kit.ts';
 import { exactMoment } from '../../src/i18n/format.ts';
-import { loadTime } from '../../src/i18n/catalogues.ts';
+import { loadTime } from '../../src/i18n/timeline/load.ts';
 import { ISLAND } from '../engine/runs.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { PAGES } from '../../store/state/destinations.ts';
 import { GLOSSARY_TERMS, findTerms } from '../../i18n/glossary/terms.ts';
 import type { Term } from '../../i18n/glossary/terms.ts';
-import { loadGlossary } from '../../i18n/catalogues.ts';
+import { loadGlossary } from '../../i18n/glossary/load.ts';
 import type { GlossaryMessages } from '../../i18n/glossary/en.ts';
 import { useMessages } from '../../ui/base/context.ts';
 import { usePanelChunk } from '../../ui/base/lazy.ts';

@@ -3,7 +3,7 @@ import type { Lesson, Problem } from '../../engine/index.ts';
 import { textOfFile } from '../../store/persistence/documents.ts';
 import { readLessonText } from '../../store/lesson/links.ts';
 import { BEGINNER_PATH, NUMBERED } from '../../store/lesson/talks.ts';
-import { loadProblems } from '../../i18n/catalogues.ts';
+import { loadProblems } from '../../i18n/problems/load.ts';
 import { problemText } from '../../i18n/problems.ts';
 import { useActions, useShell } from '../../ui/base/context.ts';
 import { useLazy } from '../../ui/base/lazy.ts';

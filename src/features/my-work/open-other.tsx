@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { loadPanels } from '../../i18n/catalogues.ts';
+import { loadPanels } from '../../i18n/panels/load.ts';
 import type { WorkMessages } from '../../i18n/my-work/en.ts';
 import { Button } from '../../ui/base/buttons.tsx';
 import { useShell } from '../../ui/base/context.ts';

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { enableBugChanges, injectedBugGroups, paxosSetupFor } from '../../store/run/bugs.ts';
 import type { InjectedBugGroup, InjectedBugName } from '../../store/run/bugs.ts';
 import { list } from '../../i18n/format.ts';
-import { loadBugMessages } from '../../i18n/catalogues.ts';
+import { loadBugMessages } from '../../i18n/bugs/load.ts';
 import type { BugMessages } from '../../i18n/bugs/en.ts';
 import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
 import { usePanelChunk } from '../../ui/base/lazy.ts';

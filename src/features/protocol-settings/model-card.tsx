@@ -5,7 +5,7 @@ import { scenarioModelCard } from '../../engine/index.ts';
 import { duration, span } from '../../i18n/format.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import { FactTable, TitledTable } from '../../ui/base/facts.tsx';
-import { loadInside } from '../../i18n/catalogues.ts';
+import { loadInside } from '../../i18n/inspector/load.ts';
 import { usePanelChunk } from '../../ui/base/lazy.ts';
 import { useApp, useMessages } from '../../ui/base/context.ts';
 import { PROTOCOL_UI } from '../../ui/protocols/index.ts';

@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/shallow';
 import type { Run } from '../../engine/index.ts';
 import { mainServiceOf } from '../../store/run/main-service.ts';
 import type { CityMessages } from '../../i18n/city/en.ts';
-import { loadCity } from '../../i18n/catalogues.ts';
+import { loadCity } from '../../i18n/city/load.ts';
 import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
 import { usePanelChunk } from '../../ui/base/lazy.ts';
 import { QuietButton } from '../../ui/base/buttons.tsx';

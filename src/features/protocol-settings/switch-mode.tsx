@@ -4,7 +4,7 @@ import { fitsPolicy, serialLevelIn } from '../../engine/internal.ts';
 import { MODES } from '../../engine/index.ts';
 import { mainServiceOf, currentMode } from '../../store/run/main-service.ts';
 import { MODE_SWITCH_TEXT } from '../../i18n/protocols/mode-switch.ts';
-import { loadFaultMessages } from '../../i18n/catalogues.ts';
+import { loadFaultMessages } from '../../i18n/faults/load.ts';
 import { ModeIcon } from '../../ui/base/icons/icons.tsx';
 import { useActions, useApp, useShell, useMessages } from '../../ui/base/context.ts';
 import { usePanelChunk } from '../../ui/base/lazy.ts';

@@ -1,7 +1,7 @@
 import { useId, useMemo } from 'react';
 import { slidersOf } from '../../store/run/choices.ts';
 import type { Control } from '../../store/run/choices.ts';
-import { loadControls } from '../../i18n/catalogues.ts';
+import { loadControls } from '../../i18n/controls/load.ts';
 import type { ControlMessages } from '../../i18n/controls/en.ts';
 import { compareOptions } from '../../ui/base/compare-modes.ts';
 import { useApp, useShell } from '../../ui/base/context.ts';

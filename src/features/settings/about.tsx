@@ -7,7 +7,7 @@ import { currentMode } from '../../store/run/main-service.ts';
 import { OPENING_SCENARIO, OPENING_SEED } from '../../store/opening/opening.ts';
 import type { Messages } from '../../i18n/en.ts';
 import type { PanelMessages } from '../../i18n/panels/en.ts';
-import { loadFaultMessages } from '../../i18n/catalogues.ts';
+import { loadFaultMessages } from '../../i18n/faults/load.ts';
 import { fibreName, personName, placeName } from '../../i18n/names.ts';
 import { list } from '../../i18n/format.ts';
 import { interventionStatusText } from '../../ui/text/intervention-text.ts';

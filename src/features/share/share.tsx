@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { loadShare } from '../../i18n/catalogues.ts';
+import { loadShare } from '../../i18n/share/load.ts';
 import type { ShareMessages } from '../../i18n/share/en.ts';
 import { ExportOptions } from '../../ui/panels/export/export-options.tsx';
 import { PageShare } from './page-share.tsx';

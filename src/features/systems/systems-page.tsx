@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { BUILT_IN_SYSTEMS, TOPICS } from '../../engine/internal.ts';
 import type { Topic } from '../../engine/internal.ts';
-import { loadGallery } from '../../i18n/catalogues.ts';
+import { loadGallery } from '../../i18n/gallery/load.ts';
 import type { GalleryMessages } from '../../i18n/gallery/en.ts';
 import { CardButton, Page, PageSection } from '../../kit/page.tsx';
 import { SCRIPTED } from '../../store/run/systems.ts';

@@ -10,7 +10,7 @@ import {
   withoutVariant,
 } from '../../engine/internal.ts';
 import type { SystemText } from '../../engine/internal.ts';
-import { loadGallery } from '../../i18n/catalogues.ts';
+import { loadGallery } from '../../i18n/gallery/load.ts';
 import type { Notice } from '../../store/state/state.ts';
 import type { ShellContext } from './context.ts';
 

@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react';
 import type { ComponentType } from 'react';
-import { loadPanels } from '../../i18n/catalogues.ts';
+import { loadPanels } from '../../i18n/panels/load.ts';
 import type { PanelMessages } from '../../i18n/panels/en.ts';
 import { usePanelChunk } from '../base/lazy.ts';
 

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { loadProof } from '../../i18n/catalogues.ts';
+import { loadProof } from '../../i18n/proof/load.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 import type { RecordMessages } from '../../i18n/history-io/en.ts';
 import { letter, operationNotation } from '../../i18n/history-io/explanation-text.ts';

@@ -1,5 +1,5 @@
 import type { ViolationMoment } from '../../store/state/state.ts';
-import { loadProof } from '../../i18n/catalogues.ts';
+import { loadProof } from '../../i18n/proof/load.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { useApp } from '../base/context.ts';
 import { useLazy } from '../base/lazy.ts';

@@ -2,7 +2,7 @@ import type { RaftEvidence, Scenario } from '../../engine/index.ts';
 import { enabledBugs } from '../../store/run/fault-status.ts';
 import type { InjectedBugName } from '../../store/run/bugs.ts';
 import type { Messages } from '../../i18n/en.ts';
-import { loadBugMessages } from '../../i18n/catalogues.ts';
+import { loadBugMessages } from '../../i18n/bugs/load.ts';
 import type { BugMessages } from '../../i18n/bugs/en.ts';
 import type { Language } from '../../i18n/load.ts';
 import { placeName } from '../../i18n/names.ts';

@@ -1,6 +1,8 @@
 import { createContext, use, useMemo } from 'react';
 import type { FaultMessages } from '../../i18n/faults/en.ts';
-import { loadFaultMessages, loadInside, loadTime } from '../../i18n/catalogues.ts';
+import { loadFaultMessages } from '../../i18n/faults/load.ts';
+import { loadInside } from '../../i18n/inspector/load.ts';
+import { loadTime } from '../../i18n/timeline/load.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import type { TimeMessages } from '../../i18n/timeline/en.ts';
 import { faultTextContext } from './fault-text-context.ts';

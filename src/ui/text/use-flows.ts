@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import type { Trail, Language } from '../../engine/internal.ts';
 import { focusOf } from '../../store/run/focus.ts';
 import type { RunSummary, State } from '../../store/state/state.ts';
-import { loadFlowWords } from '../../i18n/catalogues.ts';
+import { loadFlowWords } from '../../i18n/flows/load.ts';
 import { useApp, useScreen, useShell } from '../base/context.ts';
 import { useLazy } from '../base/lazy.ts';
 import type { Screen } from '../base/screen.ts';

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { loadOperate } from '../../../i18n/catalogues.ts';
+import { loadOperate } from '../../../i18n/operate/load.ts';
 import type { OperateMessages } from '../../../i18n/operate/en.ts';
 import { operateOf, resultsFor } from '../../../store/jobs/operate.ts';
 import { useApp, useShell } from '../../../ui/base/context.ts';

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { loadMeters } from '../../../i18n/catalogues.ts';
+import { loadMeters } from '../../../i18n/meters/load.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { usePanelChunk } from '../../../ui/base/lazy.ts';
 import { bandsOf } from '../../../ui/panels/charts/bands.ts';

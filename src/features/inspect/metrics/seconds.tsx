@@ -7,7 +7,7 @@ import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import type { Metrics } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { count, exactMoment, shortTime, wholeSeconds } from '../../../i18n/format.ts';
-import { loadDashboard } from '../../../i18n/catalogues.ts';
+import { loadDashboard } from '../../../i18n/dashboard/load.ts';
 import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
 import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
 import { useModeName } from '../../../ui/base/controls.ts';

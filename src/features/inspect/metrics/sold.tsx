@@ -1,4 +1,4 @@
-import { loadProof } from '../../../i18n/catalogues.ts';
+import { loadProof } from '../../../i18n/proof/load.ts';
 import { useApp } from '../../../ui/base/context.ts';
 import { useLazy } from '../../../ui/base/lazy.ts';
 import { Stock } from '../../../ui/proof/merged-run.tsx';

@@ -8,7 +8,7 @@ import { useActions, useApp, useMessages, useShell } from '../../../ui/base/cont
 import { PROTOCOL_UI } from '../../../ui/protocols/index.ts';
 import type { InspectorContext } from '../../../ui/protocols/inspector-context.ts';
 import { ToggleButton } from '../../../ui/base/buttons.tsx';
-import { loadInside } from '../../../i18n/catalogues.ts';
+import { loadInside } from '../../../i18n/inspector/load.ts';
 import { usePanelChunk } from '../../../ui/base/lazy.ts';
 import '../../../ui/base/panel/inside.css';
 import './replicas.css';

@@ -1,6 +1,6 @@
 import type { ScaleLinear } from 'd3';
 import type { OutcomeWindow } from '../../../engine/internal.ts';
-import { loadDashboard } from '../../../i18n/catalogues.ts';
+import { loadDashboard } from '../../../i18n/dashboard/load.ts';
 import { exactSeconds, wholeSeconds } from '../../../i18n/format.ts';
 import { usePanelChunk } from '../../../ui/base/lazy.ts';
 import { useBreakpoint } from '../../../ui/base/use-breakpoint.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { REQUEST_OUTCOMES } from '../../../engine/internal.ts';
 import type { RequestFilter, RequestList } from '../../../engine/internal.ts';
-import { loadProof } from '../../../i18n/catalogues.ts';
+import { loadProof } from '../../../i18n/proof/load.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
 import { usePanelChunk } from '../../../ui/base/lazy.ts';

@@ -7,7 +7,7 @@ import type {
 } from '../../../engine/index.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
-import { loadProof } from '../../../i18n/catalogues.ts';
+import { loadProof } from '../../../i18n/proof/load.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useApp, useShell, useMessages } from '../../../ui/base/context.ts';
 import { usePanelChunk } from '../../../ui/base/lazy.ts';

@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import type { SessionStatus } from '../../../engine/index.ts';
 import type { Phone } from '../../../store/state/state.ts';
-import { loadMeters } from '../../../i18n/catalogues.ts';
+import { loadMeters } from '../../../i18n/meters/load.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { personName } from '../../../i18n/names.ts';
 import { useShell, useMessages } from '../../../ui/base/context.ts';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { App } from '../../../store/state/app.ts';
 import { enabledBugs } from '../../../store/run/fault-status.ts';
 import { disableBugsChanges } from '../../../store/run/bugs.ts';
-import { loadBugMessages } from '../../../i18n/catalogues.ts';
+import { loadBugMessages } from '../../../i18n/bugs/load.ts';
 import { useApp } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { useEverySystem, useSystems } from '../../base/systems.ts';

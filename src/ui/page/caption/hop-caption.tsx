@@ -3,7 +3,7 @@ import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { LogEvent } from '../../../engine/index.ts';
 import type { State } from '../../../store/state/state.ts';
-import { loadInside } from '../../../i18n/catalogues.ts';
+import { loadInside } from '../../../i18n/inspector/load.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import { placesOf } from '../../text/places.ts';
 import { sentenceOf } from '../../text/sentence.ts';

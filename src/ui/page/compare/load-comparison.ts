@@ -1,4 +1,4 @@
-import { loadCompareMessages } from '../../../i18n/catalogues.ts';
+import { loadCompareMessages } from '../../../i18n/compare/load.ts';
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import type { Load } from '../../base/lazy.ts';
 

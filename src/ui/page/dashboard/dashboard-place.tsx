@@ -1,6 +1,6 @@
 /** Lazy-loads the dashboard (its code, its translations and d3) once the guided intro has ended. */
 import { useCallback } from 'react';
-import { loadDashboard } from '../../../i18n/catalogues.ts';
+import { loadDashboard } from '../../../i18n/dashboard/load.ts';
 import type { Language } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { useStore } from 'zustand';
-import { loadPresenterMessages } from '../../../i18n/catalogues.ts';
+import { loadPresenterMessages } from '../../../i18n/presenter/load.ts';
 import type { PresenterMessages } from '../../../i18n/presenter/en.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { useApp, useScreen, useShell, useMessages } from '../../base/context.ts';

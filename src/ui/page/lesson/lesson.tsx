@@ -5,7 +5,7 @@ import { allMet, readingsIn } from '../../../engine/index.ts';
 import { isBetSettled, stepOf } from '../../../store/lesson/progress.ts';
 import type { LessonProgress, Unplayable } from '../../../store/lesson/progress.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
-import { loadProblems } from '../../../i18n/catalogues.ts';
+import { loadProblems } from '../../../i18n/problems/load.ts';
 import { problemText } from '../../../i18n/problems.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';

@@ -1,7 +1,7 @@
 /** Shows an exercise's URL as a QR code, so that the audience can do the exercise on their phones. */
 import { useMemo } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
-import { loadShare } from '../../../i18n/catalogues.ts';
+import { loadShare } from '../../../i18n/share/load.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { useProgress } from '../../panels/learn/kit.ts';
 import type { LessonTextProps } from '../../panels/learn/kit.ts';

@@ -1,6 +1,6 @@
 import { useCallback, useRef, useState } from 'react';
 import { focusOf } from '../../../store/run/focus.ts';
-import { loadLegendWords } from '../../../i18n/catalogues.ts';
+import { loadLegendWords } from '../../../i18n/legend/load.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { useActions, useApp, useMessages, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';

@@ -1,4 +1,4 @@
-import { loadBlockWords } from '../../../i18n/catalogues.ts';
+import { loadBlockWords } from '../../../i18n/blocks/load.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { useApp } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
-import { loadControls } from '../../../i18n/catalogues.ts';
+import { loadControls } from '../../../i18n/controls/load.ts';
 import { useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { useScoreboard } from '../../base/scoreboard.ts';

@@ -7,7 +7,7 @@ import type { Language } from '../../../i18n/load.ts';
 import { isAsShipped } from '../../../engine/index.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { preload, useLazy } from '../../base/lazy.ts';
-import { loadShare } from '../../../i18n/catalogues.ts';
+import { loadShare } from '../../../i18n/share/load.ts';
 import { compareModes } from '../../base/compare-modes.ts';
 import { PageTools } from '../navigation/page-tools.tsx';
 import { SharedRunIntro } from './shared-run-intro.tsx';

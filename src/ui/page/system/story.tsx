@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Try } from '../../../engine/internal.ts';
-import { loadGallery } from '../../../i18n/catalogues.ts';
+import { loadGallery } from '../../../i18n/gallery/load.ts';
 import type { GalleryMessages } from '../../../i18n/gallery/en.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';

@@ -1,5 +1,5 @@
 /** The bar that shows a scripted demo's caption and button while runs are compared side by side. */
-import { loadGallery } from '../../../i18n/catalogues.ts';
+import { loadGallery } from '../../../i18n/gallery/load.ts';
 import { useScreen, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { hurry } from '../../panels/systems/show.ts';

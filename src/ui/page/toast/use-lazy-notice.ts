@@ -1,11 +1,9 @@
 import { useCallback, useState } from 'react';
 import type { Notice } from '../../../store/state/state.ts';
-import {
-  loadEditor,
-  loadCompareMessages,
-  loadProblems,
-  loadShare,
-} from '../../../i18n/catalogues.ts';
+import { loadEditor } from '../../../i18n/editor/load.ts';
+import { loadCompareMessages } from '../../../i18n/compare/load.ts';
+import { loadProblems } from '../../../i18n/problems/load.ts';
+import { loadShare } from '../../../i18n/share/load.ts';
 import { personName } from '../../../i18n/names.ts';
 import { useFaultKit } from '../../panels/faults/use-fault-kit.ts';
 import { useApp, useMessages } from '../../base/context.ts';

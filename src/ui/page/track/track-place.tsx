@@ -1,5 +1,5 @@
 import type { MapLayout } from '../../../render/layout.ts';
-import { loadTrack } from '../../../i18n/catalogues.ts';
+import { loadTrack } from '../../../i18n/track/load.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';

@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { historyCheckOf } from '../../../store/jobs/history-check.ts';
-import { loadJudge, loadRecords } from '../../../i18n/catalogues.ts';
+import { loadJudge } from '../../../i18n/consistency/load.ts';
+import { loadRecords } from '../../../i18n/history-io/load.ts';
 import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useShell } from '../../base/context.ts';

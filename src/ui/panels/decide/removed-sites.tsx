@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { DECISION_LIMITS } from '../../../engine/internal.ts';
-import { loadWork } from '../../../i18n/catalogues.ts';
+import { loadWork } from '../../../i18n/my-work/load.ts';
 import { decisionStorageOf } from '../../../store/jobs/decision-storage.ts';
 import { LinkButton } from '../../base/buttons.tsx';
 import { useShell } from '../../base/context.ts';

@@ -4,7 +4,7 @@ import { runFile } from '../../../store/jobs/run-file.ts';
 import { runFileText } from '../../../store/persistence/documents.ts';
 import { exactSeconds } from '../../../i18n/format.ts';
 import { loadEnabledBugsText } from '../../text/bug-text.ts';
-import { loadMeters } from '../../../i18n/catalogues.ts';
+import { loadMeters } from '../../../i18n/meters/load.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { saveFile } from '../../base/save-file.ts';
 import { useApp, useShell } from '../../base/context.ts';

@@ -1,6 +1,6 @@
 /** Lazy-loads the text, menus and map icons for faults other than cuts. */
 import { useCallback, useState } from 'react';
-import { loadFaultMessages } from '../../../i18n/catalogues.ts';
+import { loadFaultMessages } from '../../../i18n/faults/load.ts';
 import type { FaultMessages } from '../../../i18n/faults/en.ts';
 import { useLazy } from '../../base/lazy.ts';
 import type { Load } from '../../base/lazy.ts';

@@ -1,6 +1,6 @@
 /** The dialog for a clicked glossary term. It opens over the page and any panel, and pauses simulated time. */
 import { useEffect, useRef } from 'react';
-import { loadGlossary } from '../../../i18n/catalogues.ts';
+import { loadGlossary } from '../../../i18n/glossary/load.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { enterOverlay, leaveOverlay } from '../../base/back.ts';
 import { useShell } from '../../base/context.ts';

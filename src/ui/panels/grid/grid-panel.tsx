@@ -4,7 +4,7 @@ import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';
 import { gridRun } from '../../../store/run/grid-runs.ts';
 import { moment } from '../../../i18n/format.ts';
-import { loadGrid } from '../../../i18n/catalogues.ts';
+import { loadGrid } from '../../../i18n/grid/load.ts';
 import type { GridMessages } from '../../../i18n/grid/en.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { systemMessage } from '../../base/controls.ts';

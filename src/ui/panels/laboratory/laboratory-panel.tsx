@@ -6,7 +6,7 @@ import { EXPERIMENTS } from '../../../engine/index.ts';
 import { CUSTOM_EXPERIMENT, fitting, laboratoryOf } from '../../../store/jobs/laboratory.ts';
 import type { Experiment } from '../../../engine/index.ts';
 import type { Laboratory } from '../../../store/jobs/laboratory.ts';
-import { loadLaboratory } from '../../../i18n/catalogues.ts';
+import { loadLaboratory } from '../../../i18n/laboratory/load.ts';
 import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useShell } from '../../base/context.ts';

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { playerOf } from '../../../store/lesson/player.ts';
 import type { Player } from '../../../store/lesson/player.ts';
 import type { LessonProgress } from '../../../store/lesson/progress.ts';
-import { loadLearn } from '../../../i18n/catalogues.ts';
+import { loadLearn } from '../../../i18n/learn/load.ts';
 import { useShell } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import type { LessonTextContext } from '../../text/lesson-text.ts';

@@ -1,4 +1,4 @@
-import { loadShare } from '../../../i18n/catalogues.ts';
+import { loadShare } from '../../../i18n/share/load.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { ShareLink } from '../share/share-link.tsx';
 import '../share/share.css';

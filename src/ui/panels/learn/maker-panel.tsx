@@ -9,7 +9,7 @@ import type {
   MadeLesson,
   LessonSourceRun,
 } from '../../../store/lesson/maker.ts';
-import { loadProblems } from '../../../i18n/catalogues.ts';
+import { loadProblems } from '../../../i18n/problems/load.ts';
 import { problemText } from '../../../i18n/problems.ts';
 import { useActions, useApp, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';

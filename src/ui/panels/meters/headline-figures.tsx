@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { RequestFilter } from '../../../engine/internal.ts';
-import { loadDashboard } from '../../../i18n/catalogues.ts';
+import { loadDashboard } from '../../../i18n/dashboard/load.ts';
 import { shortTime } from '../../../i18n/format.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { Messages } from '../../../i18n/en.ts';
-import { loadProof } from '../../../i18n/catalogues.ts';
+import { loadProof } from '../../../i18n/proof/load.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { OutcomeMark } from '../../base/icons/icons.tsx';
 import { operationMarkKind } from '../../text/counts.ts';

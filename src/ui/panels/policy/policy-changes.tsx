@@ -1,6 +1,6 @@
 /** Lists the latest changes made by a service's adaptive policy, with the signals that each replica observed. */
 import { lineOfNote } from '../../../engine/index.ts';
-import { loadPolicyMessages } from '../../../i18n/catalogues.ts';
+import { loadPolicyMessages } from '../../../i18n/policy/load.ts';
 import { moment } from '../../../i18n/format.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';

@@ -2,7 +2,7 @@
 import { useShallow } from 'zustand/shallow';
 import type { Micros } from '../../../engine/index.ts';
 import { SECOND } from '../../../engine/internal.ts';
-import { loadPolicyMessages } from '../../../i18n/catalogues.ts';
+import { loadPolicyMessages } from '../../../i18n/policy/load.ts';
 import { wholeSeconds } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { focusOf } from '../../../store/run/focus.ts';

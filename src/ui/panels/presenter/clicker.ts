@@ -1,6 +1,6 @@
 /** Handles a presentation remote's keys: next, back, blank screen, restart and exit. Some remotes send arrow keys. */
 import type { App } from '../../../store/state/app.ts';
-import { loadPresenterMessages } from '../../../i18n/catalogues.ts';
+import { loadPresenterMessages } from '../../../i18n/presenter/load.ts';
 import type { ShellContext } from '../../base/context.ts';
 import { goBack, goOn } from './presenter-navigation.ts';
 

@@ -1,5 +1,5 @@
 /** A note beside a share link or QR code that says who can open it. Omitted if anyone can. */
-import { loadShare } from '../../../i18n/catalogues.ts';
+import { loadShare } from '../../../i18n/share/load.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { isLocalOnly } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';

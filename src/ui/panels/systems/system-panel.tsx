@@ -1,7 +1,7 @@
 import type { SystemRecord, Try } from '../../../engine/internal.ts';
 import { choicesInView, optionInForce } from '../../../store/run/choices.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
-import { loadGallery } from '../../../i18n/catalogues.ts';
+import { loadGallery } from '../../../i18n/gallery/load.ts';
 import type { GalleryMessages } from '../../../i18n/gallery/en.ts';
 import { useActions, useScreen, useShell, useMessages } from '../../base/context.ts';
 import type { ShellContext } from '../../base/context.ts';

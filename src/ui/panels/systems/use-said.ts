@@ -1,7 +1,7 @@
 import { endingOf, readingsForEndings } from '../../../engine/internal.ts';
 import type { SystemText, Try } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import { loadGallery } from '../../../i18n/catalogues.ts';
+import { loadGallery } from '../../../i18n/gallery/load.ts';
 import { useApp, useScreen, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { filled, useReadings, useSystemText } from '../../base/system.ts';

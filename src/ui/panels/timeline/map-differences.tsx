@@ -5,7 +5,7 @@ import { plateType } from '../../../render/layout.ts';
 import type { MapLayout } from '../../../render/layout.ts';
 import { grown } from '../../../render/geometry.ts';
 import { textWidth } from '../../../render/text-width.ts';
-import { loadTime } from '../../../i18n/catalogues.ts';
+import { loadTime } from '../../../i18n/timeline/load.ts';
 import type { TimeMessages } from '../../../i18n/timeline/en.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { useShallow } from 'zustand/shallow';

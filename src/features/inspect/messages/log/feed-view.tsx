@@ -16,7 +16,7 @@ import { placesOf } from '../../../../ui/text/places.ts';
 import { sentenceOf } from '../../../../ui/text/sentence.ts';
 import { LinkButton, ToggleButton } from '../../../../ui/base/buttons.tsx';
 import { Select } from '../../../../ui/base/inputs.tsx';
-import { loadInside } from '../../../../i18n/catalogues.ts';
+import { loadInside } from '../../../../i18n/inspector/load.ts';
 import { usePanelChunk } from '../../../../ui/base/lazy.ts';
 import './feed.css';
 

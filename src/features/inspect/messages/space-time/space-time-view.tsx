@@ -10,7 +10,8 @@ import {
   diagramStoreOf,
 } from '../../../../store/jobs/diagram-store.ts';
 import type { DiagramStore } from '../../../../store/jobs/diagram-store.ts';
-import { loadInside, loadSpaceTime } from '../../../../i18n/catalogues.ts';
+import { loadInside } from '../../../../i18n/inspector/load.ts';
+import { loadSpaceTime } from '../../../../i18n/space-time/load.ts';
 import type { Language } from '../../../../i18n/load.ts';
 import { focusOf } from '../../../../store/run/focus.ts';
 import { placesOf } from '../../../../ui/text/places.ts';

@@ -4,7 +4,7 @@
 import { useId, useState } from 'react';
 import type { NamedReading } from '../../../../engine/internal.ts';
 import { count, rupees } from '../../../../i18n/format.ts';
-import { loadControls } from '../../../../i18n/catalogues.ts';
+import { loadControls } from '../../../../i18n/controls/load.ts';
 import type { ControlMessages } from '../../../../i18n/controls/en.ts';
 import { useScreen, useShell } from '../../../../ui/base/context.ts';
 import { usePanelChunk } from '../../../../ui/base/lazy.ts';
