@@ -23,8 +23,8 @@ import {
   availabilityLegend,
   batteryRunText,
   worstAnswerOf,
-} from '../report/operate/wording.ts';
-import { linkTo } from '../share/link-to.ts';
+} from '../formats/report/operate/wording.ts';
+import { linkTo } from '../formats/link/link-to.ts';
 import { chosenRun, printed } from './chosen-run.ts';
 import { incidentJson, setupOf, wordingIn } from './incident.ts';
 import { RUN_OPTIONS, RUN_USAGE, choice, optionsFrom, parsed } from './options.ts';

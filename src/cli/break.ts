@@ -1,8 +1,8 @@
 /** `swarm --scenario`: finds the fewest faults that cause a violation, lost write or outage in a scenario. */
 import { BREAK_RUNS, GOALS } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
-import { findingLines } from '../report/operate/wording.ts';
-import { linkTo } from '../share/link-to.ts';
+import { findingLines } from '../formats/report/operate/wording.ts';
+import { linkTo } from '../formats/link/link-to.ts';
 import { chosenRun, printed } from './chosen-run.ts';
 import { incidentJson, setupOf, wordingIn } from './incident.ts';
 import { RUN_OPTIONS, RUN_USAGE, choice, optionsFrom, seedOptions } from './options.ts';

@@ -1,7 +1,7 @@
 import type { Verdict } from '../engine/index.ts';
-import type { ExplainedRecordOperation, Explanation } from '../history-io/explain.ts';
-import { findingOf, TRANSACTION_LEVELS } from '../history-io/check.ts';
-import type { JudgedRecord } from '../history-io/check.ts';
+import type { ExplainedRecordOperation, Explanation } from '../formats/history/explain.ts';
+import { findingOf, TRANSACTION_LEVELS } from '../formats/history/check.ts';
+import type { JudgedRecord } from '../formats/history/check.ts';
 import { count } from '../i18n/format.ts';
 import type { JudgeMessages } from '../i18n/consistency/en.ts';
 import type { CliWords } from '../i18n/cli/index.ts';

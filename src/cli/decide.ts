@@ -14,17 +14,17 @@ import { en } from '../i18n/decide/en.ts';
 import type { DecideMessages } from '../i18n/decide/en.ts';
 import { hi } from '../i18n/decide/hi.ts';
 import { hiLatn } from '../i18n/decide/hi-latn.ts';
-import { decisionCsv, decisionData } from '../report/decision/data.ts';
-import { loadLines, priceLines, rupeeLines, trafficText } from '../report/decision/parts.ts';
-import type { LoadPoints } from '../report/decision/parts.ts';
-import { decisionReport } from '../report/decision/report.ts';
+import { decisionCsv, decisionData } from '../formats/report/decision/data.ts';
+import { loadLines, priceLines, rupeeLines, trafficText } from '../formats/report/decision/parts.ts';
+import type { LoadPoints } from '../formats/report/decision/parts.ts';
+import { decisionReport } from '../formats/report/decision/report.ts';
 import {
   cellFigures,
   columnName,
   decisionProblemText,
   gridKey,
   gridNotes,
-} from '../report/decision/text.ts';
+} from '../formats/report/decision/text.ts';
 import {
   basisOf,
   decisionLevelName,
@@ -33,17 +33,17 @@ import {
   isResidencyNote,
   provenanceOf,
   subtitleOf,
-} from '../report/decision/text.ts';
-import { extraSiteText, siteLossWarnings } from '../report/decision/site-loss.ts';
-import { recommendationText, stepNotes, stepRows } from '../report/decision/verdict.ts';
-import type { WordedNote, MeasuredGrid } from '../report/decision/text.ts';
-import { htmlOf } from '../report/html.ts';
-import { isDecisionText, readDecisionFile, resolveDecision } from '../scenario-io/decision-file.ts';
-import { withTable } from '../scenario-io/decision-file.ts';
-import { failed } from '../scenario-io/decision-notes.ts';
-import type { DecisionNote, Noted } from '../scenario-io/decision-notes.ts';
-import { readRoundTripTable, tableNotes } from '../scenario-io/round-trip-table.ts';
-import { decodeDecision, encodeDecision } from '../share/decision.ts';
+} from '../formats/report/decision/text.ts';
+import { extraSiteText, siteLossWarnings } from '../formats/report/decision/site-loss.ts';
+import { recommendationText, stepNotes, stepRows } from '../formats/report/decision/verdict.ts';
+import type { WordedNote, MeasuredGrid } from '../formats/report/decision/text.ts';
+import { htmlOf } from '../formats/report/html.ts';
+import { isDecisionText, readDecisionFile, resolveDecision } from '../formats/scenario/decision-file.ts';
+import { withTable } from '../formats/scenario/decision-file.ts';
+import { failed } from '../formats/scenario/decision-notes.ts';
+import type { DecisionNote, Noted } from '../formats/scenario/decision-notes.ts';
+import { readRoundTripTable, tableNotes } from '../formats/scenario/round-trip-table.ts';
+import { decodeDecision, encodeDecision } from '../formats/link/decision.ts';
 import { OVERRIDES, withOverrides } from './decide-overrides.ts';
 import { choice, integerOption, parsed, COMMON_OPTIONS } from './options.ts';
 import { fileText } from './source.ts';

@@ -11,7 +11,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 const cache = join(root, 'node_modules', '.cache', 'cap-local');
 /** The folders of src/ that the CLI imports from. Changes elsewhere do not trigger a rebuild. */
-const FOLDERS = ['engine', 'scenario-io', 'history-io', 'share', 'i18n', 'report', 'worker', 'cli'];
+const FOLDERS = ['engine', 'formats', 'i18n', 'worker', 'cli'];
 const OTHERS = [
   'package-lock.json',
   'test/find-browsers.mjs',

@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import type { ParseArgsConfig } from 'node:util';
 import { MODES, matcher, microsOf } from '../engine/index.ts';
 import type { Micros, Mode, Run } from '../engine/index.ts';
-import { LINK_LANGUAGES } from '../share/link.ts';
+import { LINK_LANGUAGES } from '../formats/link/link.ts';
 import { TARGETS } from '../engine/internal.ts';
 import type { Language, TargetPreset } from '../engine/internal.ts';
 import { CLI_WORDS } from '../i18n/cli/index.ts';

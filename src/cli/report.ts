@@ -26,8 +26,8 @@ import type {
 } from '../engine/index.ts';
 import { valuesOf } from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
-import type { ChromeTrace } from '../history-io/chrome-trace.ts';
-import { encodeLink } from '../share/link.ts';
+import type { ChromeTrace } from '../formats/history/chrome-trace.ts';
+import { encodeLink } from '../formats/link/link.ts';
 import { FindingsCollector } from './findings.ts';
 import type { Findings } from './findings.ts';
 import { inMs } from './milliseconds.ts';

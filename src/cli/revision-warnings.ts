@@ -3,7 +3,7 @@ import { ENGINE_REVISION, resolveScenario } from '../engine/index.ts';
 import { replayedDifferences } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { revisionText } from '../i18n/revisions.ts';
-import type { RunFile } from '../scenario-io/run-file.ts';
+import type { RunFile } from '../formats/scenario/run-file.ts';
 
 export function revisionWarnings(
   { run, playhead, migrated }: Omit<RunFile, 'json'>,

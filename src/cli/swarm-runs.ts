@@ -1,7 +1,7 @@
 /** Runs random fault-injection simulations on all cores. Results do not depend on thread scheduling. */
 import { createSimulation, shrinkFailure, trySeed } from '../engine/index.ts';
 import type { SwarmFailure, Profile } from '../engine/index.ts';
-import { encodeLink } from '../share/link.ts';
+import { encodeLink } from '../formats/link/link.ts';
 import { onThreads } from './threads.ts';
 import { showProgress } from './usage.ts';
 

@@ -9,8 +9,8 @@ import {
 } from '../engine/internal.ts';
 import type { Borne, Claim } from '../engine/index.ts';
 import type { SystemRecord, SystemText } from '../engine/internal.ts';
-import { systemText } from '../scenario-io/system-file.ts';
-import { LINK_LANGUAGES } from '../share/link.ts';
+import { systemText } from '../formats/scenario/system-file.ts';
+import { LINK_LANGUAGES } from '../formats/link/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { choice, parsed, COMMON_OPTIONS, seedOptions } from './options.ts';
 import { fileRun } from './source.ts';

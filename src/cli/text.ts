@@ -1,7 +1,7 @@
 import { overall } from '../engine/index.ts';
 import type { Scenario } from '../engine/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
-import { availabilityNotes, outcomeSum, windowName } from '../report/outcomes.ts';
+import { availabilityNotes, outcomeSum, windowName } from '../formats/report/outcomes.ts';
 import { differenceRows, findingRows, truncatedList, reasonRows } from './findings-text.ts';
 import type { BatchReport } from './batch.ts';
 import type { RunReport } from './report.ts';

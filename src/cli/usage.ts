@@ -1,5 +1,5 @@
 import type { Problem } from '../engine/index.ts';
-import type { LinkProblem } from '../share/link.ts';
+import type { LinkProblem } from '../formats/link/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { problemText } from '../i18n/problems.ts';
 

@@ -6,9 +6,9 @@ import {
   writtenScenario,
 } from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
-import { unusedFieldWarnings } from '../scenario-io/unused-fields.ts';
-import { scenarioWarnings } from '../scenario-io/warnings.ts';
-import type { ScenarioWarning } from '../scenario-io/warnings.ts';
+import { unusedFieldWarnings } from '../formats/scenario/unused-fields.ts';
+import { scenarioWarnings } from '../formats/scenario/warnings.ts';
+import type { ScenarioWarning } from '../formats/scenario/warnings.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { exactSeconds } from '../i18n/format.ts';
 import { fileWarningText, interventionWarningText } from '../i18n/problems.ts';

@@ -4,7 +4,7 @@ import { simulate } from '../../src/cli/simulate.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
 import type { Scenario } from '../../src/engine/index.ts';
-import { encodeLink } from '../../src/share/link.ts';
+import { encodeLink } from '../../src/formats/link/link.ts';
 import { runFileText } from '../../src/store/persistence/documents.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';
 import { smallDraft } from '../../src/store/editor/draft.ts';

@@ -6,7 +6,7 @@ import { simulate } from '../../src/cli/simulate.ts';
 import { systems } from '../../src/cli/systems.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { scratchFolder } from './scratch.ts';
 import { byTier, oneIn } from '../tiers.ts';
 

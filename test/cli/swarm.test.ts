@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { firstViolatedProperty } from '../../src/engine/swarm/swarm.ts';
 import type { SwarmRun } from '../../src/engine/swarm/draw.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { command } from './command.ts';
 
 vi.setConfig({ testTimeout: 300_000 });

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { CONSISTENCY_MODELS, createSimulation } from '../../src/engine/index.ts';
 import type { ConsistencyModel, Run } from '../../src/engine/index.ts';
-import { writeHistories } from '../../src/history-io/write.ts';
+import { writeHistories } from '../../src/formats/history/write.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { PINNED_HISTORIES, PINNED_RUNS } from '../pinned/ladder.ts';
 import { fragmentOf, openFreePlay, openRun, runOf } from './run-by-link.ts';

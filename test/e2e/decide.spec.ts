@@ -4,7 +4,7 @@ import { DEFAULT_DECISION } from '../../src/engine/internal.ts';
 import { en as text } from '../../src/i18n/decide/en.ts';
 import { hi } from '../../src/i18n/decide/hi.ts';
 import { en as grid } from '../../src/i18n/grid/en.ts';
-import { encodeDecision } from '../../src/share/decision.ts';
+import { encodeDecision } from '../../src/formats/link/decision.ts';
 import { axeViolations } from './steps/axe.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';

@@ -6,7 +6,7 @@ import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { pays, paytm } from '../../src/engine/systems/paytm/scenario.ts';
 import { PANELS } from '../../src/store/state/panels.ts';
 import type { PanelId } from '../../src/store/state/panels.ts';
-import type { LinkContent } from '../../src/share/link.ts';
+import type { LinkContent } from '../../src/formats/link/link.ts';
 import { fragmentOf, openFreePlay, openRun, partitionTimeline, runOf } from './run-by-link.ts';
 import { dashboard } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';

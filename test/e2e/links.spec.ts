@@ -3,8 +3,8 @@ import { deflateSync, strToU8 } from 'fflate';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { toBase64Url } from '../../src/share/bytes.ts';
-import { LINK_LENGTH_MAX } from '../../src/share/link.ts';
+import { toBase64Url } from '../../src/formats/link/bytes.ts';
+import { LINK_LENGTH_MAX } from '../../src/formats/link/link.ts';
 import { hi as share } from '../../src/i18n/share/hi.ts';
 import {
   expectHash,

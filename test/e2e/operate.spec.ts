@@ -7,7 +7,7 @@ import { ISLAND_CITY, openRun, readShareLink, replayed, runOf } from './run-by-l
 import { axeViolations, injectAxe } from './steps/axe.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
-import { outcomeSum } from '../../src/report/outcomes.ts';
+import { outcomeSum } from '../../src/formats/report/outcomes.ts';
 import { inspect } from './steps/inspect.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });

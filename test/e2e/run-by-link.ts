@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import type { Intervention, Micros, Mode, Run } from '../../src/engine/index.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
-import type { LinkContent } from '../../src/share/link.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
+import type { LinkContent } from '../../src/formats/link/link.ts';
 import { ISLAND, pay, runOf as mumbaiRun, simulated } from '../engine/runs.ts';
 import { closeBanner } from './steps/open-panel.ts';
 import { openMenu } from './steps/page.ts';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { encodeLink } from '../../src/share/link.ts';
+import { encodeLink } from '../../src/formats/link/link.ts';
 import { openRun, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
 import { download } from './steps/elements.ts';

@@ -1,6 +1,6 @@
 /** Kills workers at random times and checks recovery. Recovery time varies by machine, so it is only reported. */
 import type { Page } from '@playwright/test';
-import type { LinkBranch } from '../../src/share/others.ts';
+import type { LinkBranch } from '../../src/formats/link/others.ts';
 import { en } from '../../src/i18n/en.ts';
 import { AHEAD } from '../../src/worker/shared/messages.ts';
 import { fragmentOf, openFreePlay, readShareLink, replayed, runOf } from './run-by-link.ts';

@@ -9,9 +9,9 @@ import type {
   Scenario,
   Simulation,
 } from '../../src/engine/index.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
-import { judgeRecord, recordVerdict } from '../../src/history-io/check.ts';
-import { runText } from '../../src/history-io/run-histories.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
+import { judgeRecord, recordVerdict } from '../../src/formats/history/check.ts';
+import { runText } from '../../src/formats/history/run-histories.ts';
 import { read } from '../history-io/history-files.ts';
 import { ms, partition, runOf, simulated, switchTo, update } from './runs.ts';
 

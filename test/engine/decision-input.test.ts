@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_DECISION, cityNamed } from '../../src/engine/internal.ts';
 import { en } from '../../src/i18n/decide/en.ts';
 import { en as problems } from '../../src/i18n/problems/en.ts';
-import { decisionProblemText, decisionNoteText } from '../../src/report/decision/text.ts';
-import * as files from '../../src/scenario-io/decision-file.ts';
-import type { Noted } from '../../src/scenario-io/decision-notes.ts';
-import { readRoundTripTable } from '../../src/scenario-io/round-trip-table.ts';
-import { decodeDecision, encodeDecision } from '../../src/share/decision.ts';
+import { decisionProblemText, decisionNoteText } from '../../src/formats/report/decision/text.ts';
+import * as files from '../../src/formats/scenario/decision-file.ts';
+import type { Noted } from '../../src/formats/scenario/decision-notes.ts';
+import { readRoundTripTable } from '../../src/formats/scenario/round-trip-table.ts';
+import { decodeDecision, encodeDecision } from '../../src/formats/link/decision.ts';
 
 function valueOf<T>(read: Noted<T>): T {
   if (read.ok) return read.value;

@@ -4,7 +4,7 @@ import { bothWays, runOf, SECOND, simulated } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../src/engine/index.ts';
 import { MUMBAI_FIBRES, MUMBAI_SITES } from '../../src/engine/scenario/library/mumbai.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { forAll } from '../for-all.ts';
 import { drawsAndRequests } from './draws.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { BUILT_IN } from '../../src/engine/index.ts';
 import { systemOf } from '../../src/engine/internal.ts';
-import { firstRun, readRunFile } from '../../src/scenario-io/run-file.ts';
-import { textWarnings } from '../../src/scenario-io/text-warnings.ts';
-import { unusedFieldWarnings } from '../../src/scenario-io/unused-fields.ts';
+import { firstRun, readRunFile } from '../../src/formats/scenario/run-file.ts';
+import { textWarnings } from '../../src/formats/scenario/text-warnings.ts';
+import { unusedFieldWarnings } from '../../src/formats/scenario/unused-fields.ts';
 import { ms, outcomes, resolved, simulated } from './runs.ts';
 
 const shop = { mode: 'cp', initial: { till: 500 } };

@@ -12,7 +12,7 @@ import type {
 } from '../../src/engine/index.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
-import { decodeLink, encodeLink, LINK_DEFAULTS } from '../../src/share/link.ts';
+import { decodeLink, encodeLink, LINK_DEFAULTS } from '../../src/formats/link/link.ts';
 import { ms, pay, runOf, simulated, SECOND } from './runs.ts';
 import { forAll } from '../for-all.ts';
 

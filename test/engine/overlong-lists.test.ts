@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LIMITS, mumbai } from '../../src/engine/index.ts';
-import { overlongList } from '../../src/scenario-io/overlong.ts';
-import { readRunFile } from '../../src/scenario-io/run-file.ts';
+import { overlongList } from '../../src/formats/scenario/overlong.ts';
+import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 
 const withSites = (length: number): string =>
   JSON.stringify({ ...mumbai, sites: Array.from({ length }, () => mumbai.sites[0]) }, null, 1);

@@ -4,7 +4,7 @@ import { parseScenario } from '../../src/engine/index.ts';
 import type { Intervention, Scenario, Setting, Simulation } from '../../src/engine/index.ts';
 import { parentOperation } from '../../src/engine/model.ts';
 import { moneyIn, openIn } from '../../src/engine/money/money.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { upi } from '../../src/engine/systems/upi/scenario.ts';
 
 const PAID_AT = 3 * SECOND;

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { en } from '../../src/i18n/decide/en.ts';
 import { en as problems } from '../../src/i18n/problems/en.ts';
-import { decisionProblemText } from '../../src/report/decision/text.ts';
-import { isDecisionText } from '../../src/scenario-io/decision-file.ts';
-import type { Noted } from '../../src/scenario-io/decision-notes.ts';
-import { readRoundTripTable, roundTripsAmong } from '../../src/scenario-io/round-trip-table.ts';
-import { roundTripIn } from '../../src/scenario-io/table/cell.ts';
-import { searchSites } from '../../src/scenario-io/table/sites.ts';
+import { decisionProblemText } from '../../src/formats/report/decision/text.ts';
+import { isDecisionText } from '../../src/formats/scenario/decision-file.ts';
+import type { Noted } from '../../src/formats/scenario/decision-notes.ts';
+import { readRoundTripTable, roundTripsAmong } from '../../src/formats/scenario/round-trip-table.ts';
+import { roundTripIn } from '../../src/formats/scenario/table/cell.ts';
+import { searchSites } from '../../src/formats/scenario/table/sites.ts';
 
 function valueOf<T>(result: Noted<T>): T {
   if (result.ok) return result.value;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN, LIMITS, mumbai, parseScenario } from '../../src/engine/index.ts';
 import type { Scenario } from '../../src/engine/index.ts';
-import { decoded } from '../../src/scenario-io/decode.ts';
-import { readJson } from '../../src/scenario-io/json.ts';
-import { readRunFile } from '../../src/scenario-io/run-file.ts';
+import { decoded } from '../../src/formats/scenario/decode.ts';
+import { readJson } from '../../src/formats/scenario/json.ts';
+import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { loadProblems } from '../../src/i18n/problems/load.ts';
 import { problemText } from '../../src/i18n/problems.ts';

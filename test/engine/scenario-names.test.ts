@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { builtIn, nameProblem, parseScenario } from '../../src/engine/index.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { problemsOf, runOfDraft } from '../../src/store/editor/draft.ts';
 import { withName } from '../../src/store/editor/names.ts';
 import { simulated } from './runs.ts';

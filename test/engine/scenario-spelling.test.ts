@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN, builtIn, mumbai, respelledScenario } from '../../src/engine/index.ts';
 import type { Problem, Run } from '../../src/engine/index.ts';
-import { readRunFile } from '../../src/scenario-io/run-file.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { readRunFile } from '../../src/formats/scenario/run-file.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { pay, runOf } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
 import { byTier } from '../tiers.ts';

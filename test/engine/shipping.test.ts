@@ -5,7 +5,7 @@ import type { Operand } from '../../src/engine/reading/types.ts';
 import { createSimulation } from '../../src/engine/run/create.ts';
 import { invariantsOf } from '../../src/engine/run/invariants.ts';
 import type { Simulation } from '../../src/engine/simulation/simulation.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { BALANCE, MS, S, runOf, sites } from './shipping-sites.ts';
 
 const cut = (at: number) => ({ kind: 'cut', at, fibres: ['a-b', 'a-c'] });

@@ -8,7 +8,7 @@ import {
 import type { Run, Setting } from '../../src/engine/index.ts';
 import { merging } from '../../src/engine/systems/merging/scenario.ts';
 import { trains } from '../../src/engine/systems/trains/scenario.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { resolved, runOf } from './runs.ts';
 
 const choose = (value: string): Setting => ({ path: 'strategy', value });

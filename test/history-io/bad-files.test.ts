@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { ReadRecord } from '../../src/history-io/record.ts';
-import { RecordReader } from '../../src/history-io/reader.ts';
-import { RECORD_LIMITS } from '../../src/history-io/limits.ts';
+import type { ReadRecord } from '../../src/formats/history/record.ts';
+import { RecordReader } from '../../src/formats/history/reader.ts';
+import { RECORD_LIMITS } from '../../src/formats/history/limits.ts';
 import { en } from '../../src/i18n/history-io/en.ts';
 import { hi } from '../../src/i18n/history-io/hi.ts';
 import { hiLatn } from '../../src/i18n/history-io/hi-latn.ts';

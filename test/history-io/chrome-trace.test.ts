@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Run, Simulation } from '../../src/engine/index.ts';
-import { ChromeTrace } from '../../src/history-io/chrome-trace.ts';
+import { ChromeTrace } from '../../src/formats/history/chrome-trace.ts';
 import { check, ms, pay, runOf, simulated, simulationOf } from '../engine/runs.ts';
 import { breachesOf } from './trace-format.ts';
 

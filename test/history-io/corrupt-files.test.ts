@@ -1,9 +1,9 @@
 /** A corrupt history file must not crash the reader, and a truncated one must never be checked as if complete. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { judgeRecord } from '../../src/history-io/check.ts';
-import type { ReadRecord } from '../../src/history-io/record.ts';
-import { writeHistories } from '../../src/history-io/write.ts';
+import { judgeRecord } from '../../src/formats/history/check.ts';
+import type { ReadRecord } from '../../src/formats/history/record.ts';
+import { writeHistories } from '../../src/formats/history/write.ts';
 import { en } from '../../src/i18n/history-io/en.ts';
 import { explanationSentences } from '../../src/i18n/history-io/explanation-text.ts';
 import { hi } from '../../src/i18n/history-io/hi.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { operationsOf } from '../../src/engine/index.ts';
 import type { Witness } from '../../src/engine/index.ts';
-import { explainHistory, explainUnproven } from '../../src/history-io/explain.ts';
-import { judgeRecord } from '../../src/history-io/check.ts';
+import { explainHistory, explainUnproven } from '../../src/formats/history/explain.ts';
+import { judgeRecord } from '../../src/formats/history/check.ts';
 import { loadRecords } from '../../src/i18n/history-io/load.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { explanationSentences, letter } from '../../src/i18n/history-io/explanation-text.ts';

@@ -12,8 +12,8 @@ import {
   STRATEGY,
 } from '../../src/engine/index.ts';
 import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
-import { judgeRecord } from '../../src/history-io/check.ts';
-import { runText } from '../../src/history-io/run-histories.ts';
+import { judgeRecord } from '../../src/formats/history/check.ts';
+import { runText } from '../../src/formats/history/run-histories.ts';
 import { explainedReportOfRun } from '../../src/worker/check/explained-report.ts';
 import { read } from './history-files.ts';
 import { byTier, oneIn } from '../tiers.ts';

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../src/engine/index.ts';
-import { judgeRecord } from '../../src/history-io/check.ts';
-import type { JudgedRecord } from '../../src/history-io/check.ts';
-import { RecordReader } from '../../src/history-io/reader.ts';
-import type { ReadOptions, ReadRecord } from '../../src/history-io/record.ts';
-import { writeHistories } from '../../src/history-io/write.ts';
+import { judgeRecord } from '../../src/formats/history/check.ts';
+import type { JudgedRecord } from '../../src/formats/history/check.ts';
+import { RecordReader } from '../../src/formats/history/reader.ts';
+import type { ReadOptions, ReadRecord } from '../../src/formats/history/record.ts';
+import { writeHistories } from '../../src/formats/history/write.ts';
 
 export function read(
   text: string,

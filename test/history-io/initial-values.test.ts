@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { judgeRecord } from '../../src/history-io/check.ts';
+import { judgeRecord } from '../../src/formats/history/check.ts';
 import { edn, judged as judgedText, read } from './history-files.ts';
 import { forAll } from '../for-all.ts';
 

@@ -6,7 +6,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { operationsOf } from '../../src/engine/index.ts';
 import type { RecordedEvent } from '../../src/engine/index.ts';
-import { judgeRecord } from '../../src/history-io/check.ts';
+import { judgeRecord } from '../../src/formats/history/check.ts';
 import { isLinearizablePlain } from '../property/plain-search.ts';
 import { recordedFrom } from '../property/random-histories.ts';
 import { read } from './history-files.ts';

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { RecordedHistory } from '../../src/engine/index.ts';
-import { judgeRecord } from '../../src/history-io/check.ts';
-import { writeHistories } from '../../src/history-io/write.ts';
+import { judgeRecord } from '../../src/formats/history/check.ts';
+import { writeHistories } from '../../src/formats/history/write.ts';
 import { read, readOne } from './history-files.ts';
 
 const folder = new URL('../../../shared/histories/', import.meta.url);

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { judgeRecord, recordVerdict } from '../../src/history-io/check.ts';
+import { judgeRecord, recordVerdict } from '../../src/formats/history/check.ts';
 import { en } from '../../src/i18n/history-io/en.ts';
 import { recordProblemText } from '../../src/i18n/history-io/problem-text.ts';
 import { judged, read } from './history-files.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judgeRecord } from '../../src/history-io/check.ts';
+import { judgeRecord } from '../../src/formats/history/check.ts';
 import { edn, judged, read } from './history-files.ts';
 
 test('each key of an imported history can have a different inferred initial value', () => {

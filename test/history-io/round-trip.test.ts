@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { writeHistories } from '../../src/history-io/write.ts';
+import { writeHistories } from '../../src/formats/history/write.ts';
 import { historyArbitrary, read } from './history-files.ts';
 import { forAll } from '../for-all.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createSimulation, mumbai } from '../../src/engine/index.ts';
-import { RunLog } from '../../src/history-io/run-log.ts';
-import { SHIVIZ_PARSER, shivizLog } from '../../src/history-io/shiviz.ts';
+import { RunLog } from '../../src/formats/history/run-log.ts';
+import { SHIVIZ_PARSER, shivizLog } from '../../src/formats/history/shiviz.ts';
 import { ms, pay, runOf, simulated } from '../engine/runs.ts';
 
 interface Event {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { IsolationModel } from '../../src/engine/internal.ts';
-import { judgeRecord, recordVerdict } from '../../src/history-io/check.ts';
+import { judgeRecord, recordVerdict } from '../../src/formats/history/check.ts';
 import { en } from '../../src/i18n/history-io/en.ts';
 import { verdictText } from '../../src/i18n/history-io/judged-text.ts';
 import { edn, judged, read } from './history-files.ts';

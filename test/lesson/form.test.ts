@@ -10,7 +10,7 @@ import {
   withSeed,
 } from '../../src/engine/index.ts';
 import type { Condition, Intervention, Lesson, Run } from '../../src/engine/index.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { fragmentOf, readLessonText } from '../../src/store/lesson/links.ts';
 import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
 import { EXAMPLE, PAGE, lessonOf } from './example.ts';

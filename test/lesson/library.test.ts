@@ -13,7 +13,7 @@ import {
   wordsOf,
 } from '../../src/engine/index.ts';
 import type { Lesson } from '../../src/engine/index.ts';
-import { LINK_LANGUAGES, decodeLink } from '../../src/share/link.ts';
+import { LINK_LANGUAGES, decodeLink } from '../../src/formats/link/link.ts';
 import { SHEET, TALKS, builtInLesson, minutesOf, stopsOf } from '../../src/store/lesson/talks.ts';
 import { loadLearn } from '../../src/i18n/learn/load.ts';
 

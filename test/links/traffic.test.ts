@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { crowdSize, levelOfSize } from '../../src/store/run/traffic.ts';
 import { runOf, simulated, valueOf } from '../engine/runs.ts';
 

@@ -11,9 +11,9 @@ import {
   testsOf,
 } from '../../src/engine/internal.ts';
 import { planBattery } from '../../src/engine/operate/battery.ts';
-import { batteryRunText } from '../../src/report/operate/wording.ts';
-import { linkTo } from '../../src/share/link-to.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { batteryRunText } from '../../src/formats/report/operate/wording.ts';
+import { linkTo } from '../../src/formats/link/link-to.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { ms, runOf, simulated } from '../engine/runs.ts';
 
 function batteryOf(run: Run) {

@@ -5,9 +5,9 @@ import { OUTAGE, incidentIn } from '../../src/engine/internal.ts';
 import type { Finding, BreakGoal } from '../../src/engine/internal.ts';
 import { searchForBreak } from '../../src/engine/operate/break.ts';
 import { en } from '../../src/i18n/operate/en.ts';
-import { findingLines } from '../../src/report/operate/wording.ts';
-import { linkTo } from '../../src/share/link-to.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { findingLines } from '../../src/formats/report/operate/wording.ts';
+import { linkTo } from '../../src/formats/link/link-to.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { ms, runOf, simulated } from '../engine/runs.ts';
 
 const RUNS = process.env['PROVE'] ? 200 : 30;

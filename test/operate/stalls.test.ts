@@ -15,7 +15,7 @@ import {
 import type { AlertName, Incident } from '../../src/engine/internal.ts';
 import { SERVICE_MODES } from '../../src/engine/protocol/modes.ts';
 import { Dice } from '../../src/engine/swarm/dice.ts';
-import { summaryOf } from '../../src/report/operate/incident-report.ts';
+import { summaryOf } from '../../src/formats/report/operate/incident-report.ts';
 import { watcher } from '../../src/worker/batch/watch.ts';
 import { SECOND, ms, simulated } from '../engine/runs.ts';
 import { CITIES, cutBetween, shop } from './shop.ts';

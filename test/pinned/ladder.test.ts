@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { imported } from '../../src/engine/checker/imported.ts';
 import { CONSISTENCY_MODELS, WEAKER, createSimulation, modelReportOf, modelReportOfRecorded, modelReportOfRun } from '../../src/engine/index.ts';
 import type { ConsistencyModel, ModelReport } from '../../src/engine/index.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { litmus } from '../property/litmus.ts';
 import { PINNED_HISTORIES, PINNED_RUNS } from './ladder.ts';
 

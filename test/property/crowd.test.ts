@@ -6,7 +6,7 @@ import { builtIn } from '../../src/engine/run/built-in.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../src/engine/run/resolve.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/scenario/types.ts';
-import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/share/link.ts';
+import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { pay, runOf, simulated } from '../engine/runs.ts';
 
 const mumbai = builtIn('mumbai')!;

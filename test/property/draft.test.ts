@@ -30,7 +30,7 @@ import {
   withoutWallet,
 } from '../../src/store/editor/services.ts';
 import { syncStrategyPaths } from '../../src/store/editor/strategies.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
 import { forAll } from '../for-all.ts';

@@ -6,7 +6,7 @@ import { LinearizabilityChecker } from '../../src/engine/checker/linearizability
 import { eventsOf } from '../../src/engine/history/recorder.ts';
 import { judgeLinearizable } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Simulation } from '../../src/engine/index.ts';
-import { runHistories } from '../../src/history-io/run-histories.ts';
+import { runHistories } from '../../src/formats/history/run-histories.ts';
 import { forAll } from '../for-all.ts';
 
 const RUNS = process.env['PROVE'] ? 1000 : 50;

@@ -9,10 +9,10 @@ import {
   textIn,
   withoutVariant,
 } from '../../src/engine/internal.ts';
-import { firstRun } from '../../src/scenario-io/run-file.ts';
-import { systemText } from '../../src/scenario-io/system-file.ts';
+import { firstRun } from '../../src/formats/scenario/run-file.ts';
+import { systemText } from '../../src/formats/scenario/system-file.ts';
 import { gridRun } from '../../src/store/run/grid-runs.ts';
-import { encodeLink } from '../../src/share/link.ts';
+import { encodeLink } from '../../src/formats/link/link.ts';
 import { draftLink, draftFromRun, draftText, reducedIn } from '../../src/store/editor/draft.ts';
 import { removeEntity } from '../../src/store/editor/edits.ts';
 import { withName } from '../../src/store/editor/names.ts';

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RecordedEvent, RecordedHistory } from '../../src/engine/index.ts';
-import { judgeRecord } from '../../src/history-io/check.ts';
-import type { JudgedRecord } from '../../src/history-io/check.ts';
+import { judgeRecord } from '../../src/formats/history/check.ts';
+import type { JudgedRecord } from '../../src/formats/history/check.ts';
 import { read } from '../history-io/history-files.ts';
 import { recordedFrom } from './random-histories.ts';
 import { forAll } from '../for-all.ts';

@@ -12,7 +12,7 @@ import {
   operationsOf,
 } from '../../src/engine/index.ts';
 import type { RecordedEvent } from '../../src/engine/index.ts';
-import { writeHistories } from '../../src/history-io/write.ts';
+import { writeHistories } from '../../src/formats/history/write.ts';
 import { judged } from '../history-io/history-files.ts';
 import { recordedFrom } from './random-histories.ts';
 import { forAll } from '../for-all.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { createSimulation, parseLesson, walkLesson } from '../../src/engine/index.ts';
 import { systemOf } from '../../src/engine/internal.ts';
-import { readDecisionFile } from '../../src/scenario-io/decision-file.ts';
-import { readRunFile } from '../../src/scenario-io/run-file.ts';
-import { systemText } from '../../src/scenario-io/system-file.ts';
-import { decodeDecision } from '../../src/share/decision.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { readDecisionFile } from '../../src/formats/scenario/decision-file.ts';
+import { readRunFile } from '../../src/formats/scenario/run-file.ts';
+import { systemText } from '../../src/formats/scenario/system-file.ts';
+import { decodeDecision } from '../../src/formats/link/decision.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { readLessonText } from '../../src/store/lesson/links.ts';
 import { released } from './fixture.ts';
 

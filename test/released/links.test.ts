@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { replayedDifferences } from '../../src/engine/internal.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { released } from './fixture.ts';
 
 /** A link for each built-in scenario, up to its end or two minutes, and for the start of each of its strategies. */

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
 import { openPastedLink } from '../../src/features/my-work/open.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { editorOf } from '../../src/store/editor/editing.ts';
 import { draft as decisionDraft } from '../../src/ui/panels/decide/jobs.ts';
 import { demoOf, readDemo } from '../../src/store/lesson/draft-storage.ts';

@@ -6,9 +6,9 @@ import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';
 import type { Run, Scenario } from '../../src/engine/index.ts';
-import { BRANCHES_MAX, COMPARED_MAX } from '../../src/share/others.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
-import type { LinkContent } from '../../src/share/link.ts';
+import { BRANCHES_MAX, COMPARED_MAX } from '../../src/formats/link/others.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
+import type { LinkContent } from '../../src/formats/link/link.ts';
 import { branchTree } from '../../src/store/run/branch-tree.ts';
 
 vi.mock('valibot', async (original) => {

@@ -1,6 +1,6 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { decodeLink } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { ms, resolved, valueOf } from '../engine/runs.ts';
 import { renderApp } from './render-app.tsx';
 import { openSettings } from './protocol-settings.ts';

@@ -1,6 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { csvOf, mergeTables } from '../../src/report/csv.ts';
+import { csvOf, mergeTables } from '../../src/formats/report/csv.ts';
 import { wrapImageText } from '../../src/ui/panels/export/picture.ts';
 import { paintOf } from '../../src/ui/panels/export/svg-snapshot.ts';
 import { textWidth } from '../../src/render/text-width.ts';

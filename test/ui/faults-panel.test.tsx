@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { loadWords } from '../../src/i18n/load.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import type { Faults } from '../../src/engine/index.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { share } from '../../src/i18n/faults/amounts.ts';
 import { renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';

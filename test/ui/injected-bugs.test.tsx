@@ -2,7 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { BUGS, builtIn } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { firstViolatedProperty } from '../../src/engine/swarm/swarm.ts';
 import { bugSearchOf } from '../../src/store/jobs/bug-search.ts';
 import { searchForBug } from '../../src/worker/batch/bug-search.ts';

@@ -6,7 +6,7 @@ import { LESSONS } from '../../src/engine/index.ts';
 import type { Mode } from '../../src/engine/index.ts';
 import { incidentIn } from '../../src/engine/internal.ts';
 import { wordingIn } from '../../src/cli/incident.ts';
-import { summaryOf } from '../../src/report/operate/incident-report.ts';
+import { summaryOf } from '../../src/formats/report/operate/incident-report.ts';
 import { rendered } from '../../src/ui/base/report.tsx';
 import { below } from '../../src/ui/panels/export/picture.ts';
 import { measureMetrics } from '../../src/worker/run/figures.ts';

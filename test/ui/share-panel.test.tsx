@@ -1,8 +1,8 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { decodeLink } from '../../src/share/link.ts';
-import type { LinkContent } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
+import type { LinkContent } from '../../src/formats/link/link.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { ISLAND } from './runs.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { DynamoMessage, Intervention, RaftMessage, Run } from '../../src/engine/index.ts';
-import { RunLog } from '../../src/history-io/run-log.ts';
+import { RunLog } from '../../src/formats/history/run-log.ts';
 import type { DiagramMessageDetails } from '../../src/store/jobs/diagram-store.ts';
 import { placesOf } from '../../src/ui/text/places.ts';
 import {

@@ -3,8 +3,8 @@ import { expect, it, vi } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';
 import type { Scenario } from '../../src/engine/index.ts';
 import type { Language } from '../../src/engine/internal.ts';
-import { firstRun } from '../../src/scenario-io/run-file.ts';
-import { encodeLink } from '../../src/share/link.ts';
+import { firstRun } from '../../src/formats/scenario/run-file.ts';
+import { encodeLink } from '../../src/formats/link/link.ts';
 import { openText } from '../../src/store/persistence/documents.ts';
 import { renderApp } from './render-app.tsx';
 

@@ -2,7 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { HALF_DONE_WRITE } from '../../src/features/protocol-settings/quorums/pinned.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { change, click, find, get, textsOf } from './user.ts';

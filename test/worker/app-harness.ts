@@ -14,8 +14,8 @@ import { openMailbox } from '../../src/worker/run/mailbox.ts';
 import { serve } from '../../src/worker/run/serve.ts';
 import type { ServePorts } from '../../src/worker/run/serve.ts';
 import { QueryRunner } from '../../src/worker/run/queries.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
-import type { LinkContent } from '../../src/share/link.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
+import type { LinkContent } from '../../src/formats/link/link.ts';
 
 export interface AppHarness {
   readonly app: App;

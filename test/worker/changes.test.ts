@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { decodeLink } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import type { State } from '../../src/store/state/state.ts';
 import { ISLAND, simulated } from '../engine/runs.ts';
 import { openAppHarness, freePlay, isShown } from './app-harness.ts';

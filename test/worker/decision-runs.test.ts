@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_DECISION, planGrid, startPool } from '../../src/engine/internal.ts';
 import type { DecisionFile, OpenTaskWorker, TaskQuestion } from '../../src/engine/internal.ts';
-import { resolveDecision } from '../../src/scenario-io/decision-file.ts';
+import { resolveDecision } from '../../src/formats/scenario/decision-file.ts';
 import { createGridRuns } from '../../src/store/jobs/decision-runs.ts';
 
 const SITE = {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Flight, Observer, Run } from '../../src/engine/index.ts';
-import { RunLog } from '../../src/history-io/run-log.ts';
+import { RunLog } from '../../src/formats/history/run-log.ts';
 import { runWith } from './opening-run.ts';
 
 /** Records which received message caused each sent one. Assumes no disk latency, so sends are immediate. */

@@ -3,7 +3,7 @@ import { LIMITS } from '../../src/engine/validation/limits.ts';
 import { differencesSince, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { EngineDifference, Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { encodeLink } from '../../src/share/link.ts';
+import { encodeLink } from '../../src/formats/link/link.ts';
 import { openText } from '../../src/store/persistence/documents.ts';
 import { revisionText } from '../../src/i18n/revisions.ts';
 import { en } from '../../src/i18n/revisions/en.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { judgeRecord } from '../../src/history-io/check.ts';
-import { runText } from '../../src/history-io/run-histories.ts';
+import { judgeRecord } from '../../src/formats/history/check.ts';
+import { runText } from '../../src/formats/history/run-histories.ts';
 import { createHistoryCheck } from '../../src/store/jobs/history-check.ts';
 import type { HistoryCheck, HistoryCheckState } from '../../src/store/jobs/history-check.ts';
 import { runFile, sendOperations } from '../../src/store/jobs/run-file.ts';

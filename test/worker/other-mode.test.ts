@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run, Scenario } from '../../src/engine/index.ts';
-import type { LinkContent } from '../../src/share/link.ts';
+import type { LinkContent } from '../../src/formats/link/link.ts';
 import { withFocus, focusOptions } from '../../src/store/run/focus.ts';
 import { currentMode } from '../../src/store/run/main-service.ts';
 import { switched } from '../../src/store/run/tuning.ts';

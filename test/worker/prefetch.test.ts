@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { MODES, createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Simulation } from '../../src/engine/index.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { PowerBudget } from '../../src/store/compare/power-budget.ts';
 import type { Device } from '../../src/store/compare/power-budget.ts';
 import type { State } from '../../src/store/state/state.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decodeLink } from '../../src/share/link.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
 import { answeredRows } from '../../src/ui/text/counts.ts';
 import { en } from '../../src/i18n/en.ts';
 import { freshPlay } from './app-harness.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { SECOND, runOf, ISLAND, pay } from '../engine/runs.ts';
-import { LINK_DEFAULTS } from '../../src/share/link.ts';
-import type { LinkContent } from '../../src/share/link.ts';
+import { LINK_DEFAULTS } from '../../src/formats/link/link.ts';
+import type { LinkContent } from '../../src/formats/link/link.ts';
 import { openAppHarness, fragmentOf, linkOf } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 

@@ -8,7 +8,7 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Scenario } from '../../engine/index.ts';
 import { DECISION_RUNS, DEFAULT_DECISION, planGrid } from '../../engine/internal.ts';
-import { decisionText, resolveDecision } from '../../scenario-io/decision-file.ts';
+import { decisionText, resolveDecision } from '../../formats/scenario/decision-file.ts';
 import { NO_BASELINE, checkOut } from './baseline.ts';
 import { measuredRow, notMeasured, tenths } from './rows.ts';
 import type { BenchRow } from './rows.ts';

@@ -4,9 +4,9 @@
  * depend on GC timing.
  */
 import { GCProfiler, getHeapStatistics } from 'node:v8';
-import { judgeRecord, recordVerdict } from '../../history-io/check.ts';
-import { RecordReader } from '../../history-io/reader.ts';
-import { writeHistories } from '../../history-io/write.ts';
+import { judgeRecord, recordVerdict } from '../../formats/history/check.ts';
+import { RecordReader } from '../../formats/history/reader.ts';
+import { writeHistories } from '../../formats/history/write.ts';
 import { measuredRow, median } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 import { historyOf, JUDGED_MODELS } from './workloads.ts';

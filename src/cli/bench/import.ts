@@ -1,8 +1,8 @@
 /** Part of benchmark P7: checking a 20,000-line history must cause no long task on the main thread. */
 import { createSimulation } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
-import { runHistories } from '../../history-io/run-histories.ts';
-import { writeHistories } from '../../history-io/write.ts';
+import { runHistories } from '../../formats/history/run-histories.ts';
+import { writeHistories } from '../../formats/history/write.ts';
 import { en as says } from '../../i18n/consistency/en.ts';
 import type { BuiltPage } from './page.ts';
 import { waitUntilIdle, openLink } from './playground.ts';

@@ -1,6 +1,6 @@
 /** Persists preferences, the run and the playhead across reloads, in storage and in the URL. */
 import type { Run } from '../../engine/index.ts';
-import type { LinkContent } from '../../share/link.ts';
+import type { LinkContent } from '../../formats/link/link.ts';
 import type { AppPorts } from './ports.ts';
 import {
   NOTHING_SAVED,

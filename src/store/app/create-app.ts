@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { ENGINE_REVISION } from '../../engine/index.ts';
 import type { InterventionRefusal, Run } from '../../engine/index.ts';
-import type { LinkContent } from '../../share/link.ts';
+import type { LinkContent } from '../../formats/link/link.ts';
 import { InterventionController } from './interventions.ts';
 import type { App } from '../state/app.ts';
 import { LinkRestore } from './link-restore.ts';

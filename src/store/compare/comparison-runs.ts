@@ -4,7 +4,7 @@ import type { Micros, Run } from '../../engine/index.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
 import type { UntimedIntervention, Outlook } from '../../worker/shared/messages.ts';
 import type { App } from '../state/app.ts';
-import { COMPARED_MAX } from '../../share/others.ts';
+import { COMPARED_MAX } from '../../formats/link/others.ts';
 import { syncInterventions, syncComparedRun, hasSameScenario } from './sync-run.ts';
 import { ComparisonRun } from './comparison-run.ts';
 import { isOfOneRun } from '../state/panels.ts';

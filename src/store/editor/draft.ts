@@ -14,19 +14,19 @@ import {
   systemFieldOf,
   systemOf,
 } from '../../engine/internal.ts';
-import { scenarioWarnings } from '../../scenario-io/warnings.ts';
-import type { ScenarioWarning } from '../../scenario-io/warnings.ts';
-import { readJson } from '../../scenario-io/json.ts';
-import { firstRun } from '../../scenario-io/run-file.ts';
-import { systemText } from '../../scenario-io/system-file.ts';
-import { encodeLink } from '../../share/link.ts';
+import { scenarioWarnings } from '../../formats/scenario/warnings.ts';
+import type { ScenarioWarning } from '../../formats/scenario/warnings.ts';
+import { readJson } from '../../formats/scenario/json.ts';
+import { firstRun } from '../../formats/scenario/run-file.ts';
+import { systemText } from '../../formats/scenario/system-file.ts';
+import { encodeLink } from '../../formats/link/link.ts';
 import { openText, textOfFile } from '../persistence/documents.ts';
 import { newCut } from './cuts.ts';
 import { freshId } from './edits.ts';
 import type { Notice, TextFile } from '../state/state.ts';
 
 /** Re-exported for the UI, which may import only types from the engine. */
-export type { ScenarioWarning } from '../../scenario-io/warnings.ts';
+export type { ScenarioWarning } from '../../formats/scenario/warnings.ts';
 
 /** The run as a scenario, with its mode and settings applied and its interventions in the timeline. */
 export function draftFromRun(run: Run): Scenario | null {

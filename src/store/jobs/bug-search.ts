@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameRunPart } from '../../engine/index.ts';
 import type { Micros, Run } from '../../engine/index.ts';
-import { encodeLink } from '../../share/link.ts';
+import { encodeLink } from '../../formats/link/link.ts';
 import { openTrial } from '../../worker/batch/client.ts';
 import type { OpenTrial } from '../../worker/batch/client.ts';
 import type { BugSearchResult, FromTrial } from '../../worker/batch/messages.ts';

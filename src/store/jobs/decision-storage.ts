@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { DEFAULT_DECISION } from '../../engine/internal.ts';
 import type { DecisionFile } from '../../engine/internal.ts';
-import { decisionText, readDecisionFile } from '../../scenario-io/decision-file.ts';
+import { decisionText, readDecisionFile } from '../../formats/scenario/decision-file.ts';
 import { perApp } from '../state/per-app.ts';
 import type { WorkContent, WorkItem } from '../state/work.ts';
 import { resumedItem, setResumed } from '../my-work/resume.ts';

@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { RecordedModel } from '../../engine/index.ts';
-import { decoded } from '../../scenario-io/decode.ts';
+import { decoded } from '../../formats/scenario/decode.ts';
 import { openJudge } from '../../worker/check/client.ts';
 import type { OpenJudge } from '../../worker/check/client.ts';
 import type {

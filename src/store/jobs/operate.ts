@@ -10,7 +10,7 @@ import { openWatcher, startTasks } from '../../worker/batch/client.ts';
 import type { App } from '../state/app.ts';
 import { autosaveTargets } from '../my-work/targets.ts';
 
-export { linkTo } from '../../share/link-to.ts';
+export { linkTo } from '../../formats/link/link-to.ts';
 
 /** One incident report per run: undefined until the run is measured, null if the run is invalid. */
 type Incidents = readonly (Incident | null | undefined)[];

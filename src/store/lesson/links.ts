@@ -1,7 +1,7 @@
 import { parseLesson, scenesOf } from '../../engine/index.ts';
 import type { Lesson, Parsed } from '../../engine/index.ts';
-import { readJson } from '../../scenario-io/json.ts';
-import { encodeLink } from '../../share/link.ts';
+import { readJson } from '../../formats/scenario/json.ts';
+import { encodeLink } from '../../formats/link/link.ts';
 import { lessonPlaceOf } from './player.ts';
 import type { Attempt } from './progress.ts';
 import type { Stop } from './talks.ts';

@@ -6,19 +6,19 @@ import {
 } from '../../engine/index.ts';
 import type { Micros, Problem, Run } from '../../engine/index.ts';
 import { replayedDifferences } from '../../engine/internal.ts';
-import { decoded } from '../../scenario-io/decode.ts';
-import { textWarnings } from '../../scenario-io/text-warnings.ts';
-import { unusedFieldWarnings } from '../../scenario-io/unused-fields.ts';
-import { scenarioWarnings, duplicateFieldWarnings } from '../../scenario-io/warnings.ts';
-import { BYTES_MAX, lineOfField, readRunFile } from '../../scenario-io/run-file.ts';
-import type { RunFile } from '../../scenario-io/run-file.ts';
-import { LINK_DEFAULTS, decodeLink } from '../../share/link.ts';
-import type { LinkContent, LinkProblem } from '../../share/link.ts';
+import { decoded } from '../../formats/scenario/decode.ts';
+import { textWarnings } from '../../formats/scenario/text-warnings.ts';
+import { unusedFieldWarnings } from '../../formats/scenario/unused-fields.ts';
+import { scenarioWarnings, duplicateFieldWarnings } from '../../formats/scenario/warnings.ts';
+import { BYTES_MAX, lineOfField, readRunFile } from '../../formats/scenario/run-file.ts';
+import type { RunFile } from '../../formats/scenario/run-file.ts';
+import { LINK_DEFAULTS, decodeLink } from '../../formats/link/link.ts';
+import type { LinkContent, LinkProblem } from '../../formats/link/link.ts';
 import { CURTAIN } from '../run/first-run.ts';
 import { RUN_END } from '../run/pacing.ts';
 import type { Notice, State, TextFile } from '../state/state.ts';
 import { readShortFragment } from './short-address.ts';
-import { TOO_LONG } from '../../scenario-io/json.ts';
+import { TOO_LONG } from '../../formats/scenario/json.ts';
 
 export interface OpenFailure {
   readonly ok: false;

@@ -1,13 +1,13 @@
 import { BUILT_IN, ENGINE_REVISION, isSameRunPart } from '../../engine/index.ts';
 import type { Micros } from '../../engine/index.ts';
-import { encodeLink } from '../../share/link.ts';
-import type { LinkContent } from '../../share/link.ts';
-import { BRANCHES_MAX } from '../../share/others.ts';
+import { encodeLink } from '../../formats/link/link.ts';
+import type { LinkContent } from '../../formats/link/link.ts';
+import { BRANCHES_MAX } from '../../formats/link/others.ts';
 import { otherBranches } from '../run/branch-tree.ts';
 import { CURTAIN } from '../run/first-run.ts';
 import type { Branch, ShareLinkOptions, ShareLinkResult, Start, State } from '../state/state.ts';
 
-export { TEXT_MAX as TITLE_MAX } from '../../share/values.ts';
+export { TEXT_MAX as TITLE_MAX } from '../../formats/link/values.ts';
 
 /** With the "earlier" option, a share link starts playback this long before the sender's playhead. */
 export const EARLIER: Micros = 3_000_000;

@@ -16,11 +16,11 @@ import type {
   ModelResult,
   Scenario,
 } from '../../engine/index.ts';
-import { explainCausal, explainTransactions } from '../../history-io/explain.ts';
-import type { Explanation } from '../../history-io/explain.ts';
-import type { JudgedRecord } from '../../history-io/check.ts';
-import { isUnchecked } from '../../history-io/models.ts';
-import type { ReadRecord } from '../../history-io/record.ts';
+import { explainCausal, explainTransactions } from '../../formats/history/explain.ts';
+import type { Explanation } from '../../formats/history/explain.ts';
+import type { JudgedRecord } from '../../formats/history/check.ts';
+import { isUnchecked } from '../../formats/history/models.ts';
+import type { ReadRecord } from '../../formats/history/record.ts';
 
 export interface ExplainedModelResult extends Omit<ModelResult, 'proof'> {
   readonly explanation: Explanation | null;

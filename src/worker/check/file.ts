@@ -1,9 +1,9 @@
 /** Checks the histories in a file of any size, by streaming it and discarding each history once checked. */
-import { StreamingDecoder } from '../../scenario-io/decode.ts';
-import { findingOf, judgeRecord } from '../../history-io/check.ts';
-import { RecordReader } from '../../history-io/reader.ts';
-import { initialValueOf } from '../../history-io/record.ts';
-import type { ReadRecord } from '../../history-io/record.ts';
+import { StreamingDecoder } from '../../formats/scenario/decode.ts';
+import { findingOf, judgeRecord } from '../../formats/history/check.ts';
+import { RecordReader } from '../../formats/history/reader.ts';
+import { initialValueOf } from '../../formats/history/record.ts';
+import type { ReadRecord } from '../../formats/history/record.ts';
 import type { FileQuestion, HistoryFinding, FromJudge, JudgedHistory } from './messages.ts';
 import { explainedReportOfImported } from './explained-report.ts';
 import { invariantsOfImported } from './invariant-results.ts';

@@ -1,7 +1,7 @@
 import { domainOfRun, judgeRecordedDomain, operationsOf } from '../../engine/index.ts';
 import type { DomainJudged, RecordedHistory, Simulation, Verdict } from '../../engine/index.ts';
-import { operationDescriber } from '../../history-io/explain.ts';
-import type { ExplainedRecordOperation } from '../../history-io/explain.ts';
+import { operationDescriber } from '../../formats/history/explain.ts';
+import type { ExplainedRecordOperation } from '../../formats/history/explain.ts';
 
 export type DomainInvariantKey = keyof DomainJudged;
 type First = NonNullable<NonNullable<DomainJudged[DomainInvariantKey]>['first']>;

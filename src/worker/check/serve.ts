@@ -1,5 +1,5 @@
 import type { OperationRecord } from '../../engine/index.ts';
-import { runText } from '../../history-io/run-histories.ts';
+import { runText } from '../../formats/history/run-histories.ts';
 import { judgeFile } from './file.ts';
 import type { JudgePorts } from './file.ts';
 import type { ToJudge } from './messages.ts';

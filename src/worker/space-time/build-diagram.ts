@@ -1,7 +1,7 @@
 import { lineOfNote } from '../../engine/index.ts';
 import type { Micros, OperationRecord, Simulation } from '../../engine/index.ts';
-import { reached } from '../../history-io/run-log.ts';
-import type { Passage, RunLog } from '../../history-io/run-log.ts';
+import { reached } from '../../formats/history/run-log.ts';
+import type { Passage, RunLog } from '../../formats/history/run-log.ts';
 import { selectMessages, selectionSince } from './select-messages.ts';
 import { futureOf, inFuture, inPast, pastOf } from './cone.ts';
 import type { Cone, CausalHop, Spot } from './cone.ts';

@@ -1,7 +1,7 @@
 /** Replays a run and logs its recent messages for the space-time diagram. Also runs in Node. */
 import { isSameExceptInterventions, sameUntil } from '../../engine/index.ts';
 import type { Micros, Run, Simulation, SimulationOptions } from '../../engine/index.ts';
-import { RunLog } from '../../history-io/run-log.ts';
+import { RunLog } from '../../formats/history/run-log.ts';
 import { advanceSimulation } from '../run/advance.ts';
 import { Keyframes } from '../run/keyframes.ts';
 import type { DiagramFilter, Diagram } from './messages.ts';

@@ -8,7 +8,7 @@ import type {
   Simulation,
 } from '../../engine/index.ts';
 import { operationsIn } from '../../engine/index.ts';
-import type { LoggedNote, Passage, RunLog } from '../../history-io/run-log.ts';
+import type { LoggedNote, Passage, RunLog } from '../../formats/history/run-log.ts';
 import { isAbout, focusOf } from '../shared/focus.ts';
 
 export interface Known {

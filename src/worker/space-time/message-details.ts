@@ -1,7 +1,7 @@
 import { beginningOf } from '../../engine/index.ts';
 import type { DynamoTimer, OperationId, RaftTimer } from '../../engine/index.ts';
 import type { NakamotoTimer, PolicyTimer, TendermintTimer } from '../../engine/internal.ts';
-import type { Passage } from '../../history-io/run-log.ts';
+import type { Passage } from '../../formats/history/run-log.ts';
 import { diagramClassOf } from './select-messages.ts';
 import type { Known } from './known.ts';
 import type { Lit, Payload, DiagramMessageDetails, DiagramMessage } from './messages.ts';

@@ -16,7 +16,7 @@ import type {
   Scenario,
 } from '../../engine/index.ts';
 import type { HealthCheck, NakamotoMessage, TendermintMessage } from '../../engine/internal.ts';
-import type { TraceNames } from '../../history-io/chrome-trace.ts';
+import type { TraceNames } from '../../formats/history/chrome-trace.ts';
 import type { DiagramStretch } from './time.ts';
 
 export type { DiagramStretch, TraceNames };

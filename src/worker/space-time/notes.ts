@@ -1,7 +1,7 @@
 import { lineOfNote, operationsIn } from '../../engine/index.ts';
 import type { LogEvent, DynamoNote, MessageClass, Micros, RaftNote } from '../../engine/index.ts';
 import type { BlockNote } from '../../engine/internal.ts';
-import type { LoggedNote } from '../../history-io/run-log.ts';
+import type { LoggedNote } from '../../formats/history/run-log.ts';
 import { AGAIN_WITHIN, isOwn } from './select-messages.ts';
 import type { Known } from './known.ts';
 import type { NoteName, DiagramFilter } from './messages.ts';

@@ -1,7 +1,7 @@
 /** Selects the messages that the space-time diagram draws, and counts those omitted. */
 import { clientOf } from '../../engine/index.ts';
 import type { Flight, MessageClass, Micros, OperationId } from '../../engine/index.ts';
-import type { Passage } from '../../history-io/run-log.ts';
+import type { Passage } from '../../formats/history/run-log.ts';
 import type { Known } from './known.ts';
 import type { LeftOut, DiagramFilter } from './messages.ts';
 

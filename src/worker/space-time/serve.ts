@@ -1,7 +1,7 @@
 /** The diagram worker's message handling, independent of the Worker API. It answers only the latest request. */
 import type { Run } from '../../engine/index.ts';
-import { ChromeTrace } from '../../history-io/chrome-trace.ts';
-import { shivizLog } from '../../history-io/shiviz.ts';
+import { ChromeTrace } from '../../formats/history/chrome-trace.ts';
+import { shivizLog } from '../../formats/history/shiviz.ts';
 import type { FromDiagramWorker, DiagramFilter, ToDiagramWorker } from './messages.ts';
 import { DiagramBuilder } from './diagram-builder.ts';
 import type { DiagramBuilderPorts } from './diagram-builder.ts';

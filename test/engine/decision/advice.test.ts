@@ -8,17 +8,17 @@ import {
   yearCostsOf,
 } from '../../../src/engine/internal.ts';
 import { en } from '../../../src/i18n/decide/en.ts';
-import { decisionData } from '../../../src/report/decision/data.ts';
-import { rupeeLines, trafficText } from '../../../src/report/decision/parts.ts';
-import { extraSiteText } from '../../../src/report/decision/site-loss.ts';
+import { decisionData } from '../../../src/formats/report/decision/data.ts';
+import { rupeeLines, trafficText } from '../../../src/formats/report/decision/parts.ts';
+import { extraSiteText } from '../../../src/formats/report/decision/site-loss.ts';
 import {
   cellFigures,
   decisionNoteText,
   gridKey,
   gridNotes,
-} from '../../../src/report/decision/text.ts';
-import type { MeasuredGrid } from '../../../src/report/decision/text.ts';
-import { recommendationText, stepRows } from '../../../src/report/decision/verdict.ts';
+} from '../../../src/formats/report/decision/text.ts';
+import type { MeasuredGrid } from '../../../src/formats/report/decision/text.ts';
+import { recommendationText, stepRows } from '../../../src/formats/report/decision/verdict.ts';
 import { createDraft } from '../../../src/store/jobs/decision-draft.ts';
 import { fileOf, measured, planOf, resolved } from './measured.ts';
 

@@ -1,7 +1,7 @@
 import { measureFailures } from '../../../src/engine/decision/measure.ts';
 import { gridTask, planGrid, recommend, summariseCell } from '../../../src/engine/internal.ts';
 import type { DecisionFile, FailureKind, GridPlan } from '../../../src/engine/internal.ts';
-import { resolveDecision } from '../../../src/scenario-io/decision-file.ts';
+import { resolveDecision } from '../../../src/formats/scenario/decision-file.ts';
 
 type Sites = Record<string, readonly [replicas: number, rate: number]>;
 

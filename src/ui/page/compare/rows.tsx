@@ -5,7 +5,7 @@ import { ANOMALY_OUTCOMES } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import type { Metrics, ShownOutcomes } from '../../../worker/shared/metrics.ts';
-import { availabilityNotes } from '../../../report/outcomes.ts';
+import { availabilityNotes } from '../../../formats/report/outcomes.ts';
 import { count, shortTime } from '../../../i18n/format.ts';
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';

@@ -5,7 +5,7 @@ import { DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../../../engine/internal.
 import { LOCAL_ROUND_TRIP_MS, TROUBLES } from '../../../engine/internal.ts';
 import type { DecisionFile, DecisionSite } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
-import { decisionLevelName, siteName } from '../../../report/decision/text.ts';
+import { decisionLevelName, siteName } from '../../../formats/report/decision/text.ts';
 import { estimatedRoundTrip, roundTripIn } from '../../../store/jobs/decision-draft.ts';
 import { shownRoundTrip } from '../../../store/jobs/decision-draft.ts';
 import type { Draft } from '../../../store/jobs/decision-draft.ts';

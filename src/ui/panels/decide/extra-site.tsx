@@ -4,8 +4,8 @@ import { useStore } from 'zustand';
 import { EXTRA_SITE_RUNS, extraSiteOf, planExtraSite } from '../../../engine/internal.ts';
 import type { GridCells } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
-import { extraSiteText } from '../../../report/decision/site-loss.ts';
-import type { MeasuredGrid } from '../../../report/decision/text.ts';
+import { extraSiteText } from '../../../formats/report/decision/site-loss.ts';
+import type { MeasuredGrid } from '../../../formats/report/decision/text.ts';
 import { QuietButton } from '../../base/buttons.tsx';
 import { draft, extraSiteRuns, gridRuns } from './jobs.ts';
 

@@ -1,7 +1,7 @@
 import { isInIndia } from '../../../engine/internal.ts';
 import type { DecisionFile } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
-import { siteName } from '../../../report/decision/text.ts';
+import { siteName } from '../../../formats/report/decision/text.ts';
 import { Checkbox } from '../../base/inputs.tsx';
 import { draft } from './jobs.ts';
 

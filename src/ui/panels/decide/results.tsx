@@ -6,22 +6,22 @@ import type { CellSummary, GridPlan, Percentiles } from '../../../engine/interna
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { count, duration } from '../../../i18n/format.ts';
 import type { GridMessages } from '../../../i18n/grid/en.ts';
-import { trafficText } from '../../../report/decision/parts.ts';
-import { rupeeEstimate } from '../../../report/decision/rounding.ts';
+import { trafficText } from '../../../formats/report/decision/parts.ts';
+import { rupeeEstimate } from '../../../formats/report/decision/rounding.ts';
 import {
   cellFigures,
   columnName,
   columnsIn,
   gridNotes,
   latencyText,
-} from '../../../report/decision/text.ts';
+} from '../../../formats/report/decision/text.ts';
 import {
   decisionLevelName,
   flooredPercent,
   siteName,
   toneOf,
-} from '../../../report/decision/text.ts';
-import { table } from '../../../report/report.ts';
+} from '../../../formats/report/decision/text.ts';
+import { table } from '../../../formats/report/report.ts';
 import type { GridState } from '../../../store/jobs/decision-runs.ts';
 import { useActions } from '../../base/context.ts';
 import { rendered } from '../../base/report.tsx';

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { DEFAULT_DECISION, planGrid, recommend } from '../../../engine/internal.ts';
 import type { DecisionFile, GridCells } from '../../../engine/internal.ts';
-import type { MeasuredGrid } from '../../../report/decision/text.ts';
+import type { MeasuredGrid } from '../../../formats/report/decision/text.ts';
 import { encodeDecision, resolveDecision } from '../../../store/jobs/decision-draft.ts';
 import type { Draft } from '../../../store/jobs/decision-draft.ts';
 import { decisionStorageOf } from '../../../store/jobs/decision-storage.ts';

@@ -1,6 +1,6 @@
 /** Exports the metrics as tables. Each row has an id, a value, its denominator, a unit and a localised label. */
 import { REQUEST_OUTCOMES } from '../../../engine/internal.ts';
-import { windowName } from '../../../report/outcomes.ts';
+import { windowName } from '../../../formats/report/outcomes.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { currentMode } from '../../../store/run/main-service.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -15,7 +15,7 @@ import { answeredRows, violatingOperationIds } from '../../text/counts.ts';
 import { convergenceAfterRepair } from '../meters/convergence.ts';
 import { amountAsked } from '../../text/phone-text.ts';
 import { operationsWithReplies } from '../../text/evidence.ts';
-import type { CsvCell, Table } from '../../../report/csv.ts';
+import type { CsvCell, Table } from '../../../formats/report/csv.ts';
 import { DISPLAYED_GUARANTEES, shownReplicaCount } from '../meters/displayed.ts';
 
 export interface MetricsExportSource {

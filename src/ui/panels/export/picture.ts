@@ -1,7 +1,7 @@
 /** Exports the map, caption, client values and consistency result as a self-contained image. */
 import { currentMode } from '../../../store/run/main-service.ts';
 import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
-import { anomalySum, availabilityNotes } from '../../../report/outcomes.ts';
+import { anomalySum, availabilityNotes } from '../../../formats/report/outcomes.ts';
 import type { State } from '../../../store/state/state.ts';
 import { SvgContext, escaped } from '../../../render/svg-context.ts';
 import { textWidth } from '../../../render/text-width.ts';

@@ -17,7 +17,7 @@ import {
   availabilityLegend,
   batteryRunText,
   worstAnswerOf,
-} from '../../../report/operate/wording.ts';
+} from '../../../formats/report/operate/wording.ts';
 import { TargetPresets } from './monitor-view.tsx';
 import { useActions } from '../../base/context.ts';
 import { JobButton, OpenButton } from './parts.tsx';

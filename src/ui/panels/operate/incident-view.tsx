@@ -9,8 +9,8 @@ import {
   incidentReport,
   summaryOf,
   timelineOf,
-} from '../../../report/operate/incident-report.ts';
-import { adviceText, hasImpact, noAdviceText } from '../../../report/operate/wording.ts';
+} from '../../../formats/report/operate/incident-report.ts';
+import { adviceText, hasImpact, noAdviceText } from '../../../formats/report/operate/wording.ts';
 import { linkTo } from '../../../store/jobs/operate.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { systemMessage, useRunName } from '../../base/controls.ts';

@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
 import type { Micros, Run } from '../../../engine/index.ts';
-import type { Wording } from '../../../report/operate/wording.ts';
+import type { Wording } from '../../../formats/report/operate/wording.ts';
 import type { Operate, OperateState } from '../../../store/jobs/operate.ts';
 import { useActions } from '../../base/context.ts';
 

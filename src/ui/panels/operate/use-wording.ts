@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { MODES } from '../../../engine/index.ts';
 import { fibreName, personName } from '../../../i18n/names.ts';
 import type { OperateMessages } from '../../../i18n/operate/en.ts';
-import type { Wording } from '../../../report/operate/wording.ts';
+import type { Wording } from '../../../formats/report/operate/wording.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { systemMessage } from '../../base/controls.ts';
 import { placesOf } from '../../text/places.ts';

@@ -1,0 +1,368 @@
+/** Builds a history event by event. A single malformed event makes the whole history invalid. */
+import { isTransactional } from '../../engine/index.ts';
+import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../engine/index.ts';
+import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
+import { balancesOf, withNamedBalances } from './balances.ts';
+import { initialCandidates } from './initial.ts';
+import type { InitialCandidates } from './initial.ts';
+import { RECORD_LIMITS } from './limits.ts';
+import {
+  inferModel,
+  isUnchecked,
+  isTransaction,
+  misfit,
+  misfitFirst,
+  MODELS,
+  OPERATIONS,
+} from './models.ts';
+import type { HistoryFormat } from './models.ts';
+import { RecordError, inputExcerpt, wrongType } from './problem.ts';
+import { isIndefinite, saysAbsent } from './status.ts';
+import { Warnings } from './warnings.ts';
+import type { RecordWarning } from './warnings.ts';
+
+export interface RawEvent {
+  readonly process: unknown;
+  readonly type: unknown;
+  readonly f: unknown;
+  readonly value: unknown;
+  /** Undefined if the format has no key field; the key may then be part of the value. */
+  readonly key: unknown;
+  readonly others?: Readonly<Record<string, unknown>>;
+}
+
+export interface HistoryMetadata {
+  readonly id: string;
+  readonly model: RecordedModel | undefined;
+  readonly init: unknown;
+  /** Whether each value is a [key, value] pair (Jepsen's independent keys). */
+  readonly independent: boolean | undefined;
+  /** True if the file names its data model. Such a history is accepted even if it is empty or has no replies. */
+  readonly isDeclared: boolean;
+}
+
+export interface BuiltHistory {
+  readonly history: RecordedHistory;
+  /** Candidates for the initial state, overall or per key. Empty if the file declares the initial state. */
+  readonly beginnings: readonly InitialCandidates[];
+  /** The data models (register, set, …) that the history's operations fit. Empty if a model was specified. */
+  readonly fits: readonly RecordedModel[];
+  readonly isDeclared: boolean;
+  /** Indexes of the `fail` events of writes whose error is a time-out. */
+  readonly timeouts: readonly number[];
+  readonly warnings: readonly RecordWarning[];
+}
+
+interface Open {
+  readonly event: RecordedEvent;
+  readonly line: number;
+}
+
+const TYPES: readonly string[] = ['invoke', 'ok', 'fail', 'info'] satisfies RecordedEvent['type'][];
+
+/** Jepsen event fields that do not affect an operation's meaning. */
+const NEUTRAL = new Set(['index', 'time', 'node', 'final?']);
+/** Jepsen event fields that explain a `fail` or `info` completion. */
+const REASONS = new Set(['error', 'exception']);
+
+const WRITES = new Set(['write', 'put', 'append', 'cas', 'update', 'add']);
+
+export class HistoryBuilder {
+  readonly warnings = new Warnings();
+  private events: RecordedEvent[] = [];
+  readonly lines: number[] = [];
+  private readonly open = new Map<number | string, Open>();
+  /** Maps each process whose last operation has an unknown outcome (`info`) to that event's line number. */
+  private readonly crashed = new Map<number | string, number>();
+  private keyed = false;
+  /** Indexes of `fail` events that report a missing key. */
+  private readonly absences = new Set<number>();
+  private readonly timeouts: number[] = [];
+  /** The error to throw if an `invoke` event appears in a history that began with a completed transaction. */
+  private uninvoked: RecordError | null = null;
+
+  get length(): number {
+    return this.events.length;
+  }
+
+  add(raw: RawEvent, line: number): void {
+    // Nemesis events are faults, not client operations.
+    if (raw.process === 'nemesis') return;
+    if (this.events.length === RECORD_LIMITS.events) {
+      throw new RecordError('too-many', line, { limit: RECORD_LIMITS.events });
+    }
+    const open = this.open.get(raw.process as number | string);
+    const event = checked(raw, line, open?.event.f, this.length);
+    if (raw.key !== undefined && raw.key !== null) this.keyed = true;
+    if (
+      this.length === 0 &&
+      event.type !== 'invoke' &&
+      isTransaction(withWholeSteps(event.value))
+    ) {
+      this.uninvoked = completesNothing(event, line);
+    }
+    if (this.uninvoked) {
+      if (event.type === 'invoke') throw this.uninvoked;
+      this.push({ ...event, type: 'invoke' }, line);
+    } else if (event.type === 'invoke') {
+      if (raw.process === undefined) throw new RecordError('missing', line, { field: 'process' });
+      this.begin(event, line, open);
+    } else this.finish(event, line, open);
+    if (raw.others) this.noteOthers(raw.others, event, line);
+    this.push(raw.others?.['final?'] === true ? { ...event, isFinal: true } : event, line);
+  }
+
+  private push(event: RecordedEvent, line: number): void {
+    this.events.push(event);
+    this.lines.push(line);
+  }
+
+  private noteOthers(
+    others: NonNullable<RawEvent['others']>,
+    { type, f }: RecordedEvent,
+    line: number,
+  ) {
+    if (type === 'fail' && saysAbsent(others['error'])) this.absences.add(this.length);
+    if (
+      type === 'fail' &&
+      f !== 'read' &&
+      f !== 'get' &&
+      isIndefinite(others['error'] ?? others['exception'])
+    )
+      this.timeouts.push(this.length);
+    for (const [field, value] of Object.entries(others)) {
+      const isReason = REASONS.has(field) && (type === 'fail' || type === 'info');
+      if (value === null || isReason || NEUTRAL.has(field)) continue;
+      this.warnings.add('unread-field', line, { field: inputExcerpt(field) });
+    }
+  }
+
+  private begin(event: RecordedEvent, line: number, open: Open | undefined): void {
+    const since = open?.line ?? this.crashed.get(event.process);
+    if (since !== undefined) {
+      const process = inputExcerpt(event.process);
+      throw new RecordError(open ? 'busy' : 'gone', line, { process, since });
+    }
+    this.open.set(event.process, { event, line });
+  }
+
+  private finish(event: RecordedEvent, line: number, open: Open | undefined): void {
+    if (!open) throw completesNothing(event, line);
+    if (open.event.f !== event.f || open.event.key !== event.key) {
+      const parameters = {
+        process: inputExcerpt(event.process),
+        asked: subject(open.event),
+        answered: subject(event),
+      };
+      throw new RecordError('other-operation', line, { ...parameters, since: open.line });
+    }
+    this.open.delete(event.process);
+    if (event.type === 'info') this.crashed.set(event.process, line);
+  }
+
+  build(metadata: HistoryMetadata, origin: HistoryFormat, line: number): BuiltHistory {
+    const { id, model: named, init, isDeclared } = metadata;
+    if (this.events.length === 0 && !isDeclared) throw new RecordError('no-history', line);
+    if (metadata.independent ?? (!this.keyed && isIndependent(this.events))) {
+      this.events = this.separated();
+    }
+    if (hasRenamedTransactions(this.events)) this.events = this.events.map(asTransaction);
+    const model = named ?? inferModel(this.events, origin);
+    const isUntimed = this.uninvoked !== null;
+    if (this.uninvoked && !isTransactional(model)) throw this.uninvoked;
+    if (isUntimed) this.warnings.add('no-invocations', null);
+    if (model === 'bank') this.events = withNamedBalances(this.events, this.lines);
+    const events = this.events.map((event) => spelledOut(model, event));
+    events.forEach((event, at) => this.check(model, event, at));
+    compareAnswers(events, this.lines, this.warnings);
+    // For a register, `init: null` is a real initial value. For other models, it means "no initial value given".
+    const hasInit = init !== undefined && (init !== null || misfitFirst(model, null) === null);
+    const absent = this.absentKeys();
+    const possible = hasInit ? [] : initialCandidates(model, events, absent, named !== undefined);
+    if (possible.some(({ values }) => values.length === 0)) {
+      throw new RecordError('no-beginning', line, { model });
+    }
+    const first = hasInit ? ordered(model === 'bank' ? balancesOf(init) : init) : firstOf(possible);
+    const expected = misfitFirst(model, first);
+    if (model === 'bank' && first === null) this.warnings.add('unknown-balances', null);
+    else if (expected) {
+      throw new RecordError('unsuited', line, { f: 'init', expected, found: inputExcerpt(first) });
+    }
+    const isFit = (each: RecordedModel): boolean =>
+      !isUnchecked(each) &&
+      (!isUntimed || isTransactional(each)) &&
+      events.every((event) => misfit(each, event) === null);
+    return {
+      history: { id, model, init: first, events, ...(isUntimed && { isUntimed }) },
+      beginnings: possible,
+      fits: named ? [] : MODELS.filter(isFit),
+      isDeclared,
+      timeouts: this.timeouts,
+      warnings: this.warnings.all,
+    };
+  }
+
+  /**
+   * Returns the keys that some operation reported as "not found". Also warns if such a key was known to exist: the
+   * checker ignores failed operations, so it cannot catch that contradiction.
+   */
+  private absentKeys(): ReadonlySet<string | null> {
+    const absent = new Set<string | null>();
+    if (this.absences.size === 0) return absent;
+    // `existing` maps each key known to exist to the evidence: a write or a read. `before` records, per process,
+    // whether its operation's key was already known to exist at invocation.
+    const existing = new Map<string | null, 'write' | 'read'>();
+    const before = new Map<number | string, 'write' | 'read' | undefined>();
+    this.events.forEach(({ process, type, f, key, value }, at) => {
+      if (type === 'invoke') before.set(process, existing.get(key));
+      if (type === 'ok' && WRITES.has(f)) existing.set(key, 'write');
+      const hasValue = (f === 'read' && value !== null) || (f === 'get' && Boolean(value));
+      if (type === 'ok' && hasValue && !existing.has(key)) existing.set(key, 'read');
+      if (!this.absences.has(at)) return;
+      absent.add(key);
+      const proof = before.get(process);
+      if (proof) this.warnings.add(`absent-after-${proof}`, this.lines[at]!);
+    });
+    return absent;
+  }
+
+  private check(model: RecordedModel, event: RecordedEvent, at: number): void {
+    const found = misfit(model, event);
+    if (found === null) return;
+    const { f, value } = event;
+    if (found.expected === null) {
+      const known = Object.keys(OPERATIONS[model]).join(', ');
+      throw new RecordError('unknown-operation', this.lines[at]!, {
+        f: inputExcerpt(f),
+        model,
+        known,
+      });
+    }
+    const parameters = { f, expected: found.expected, found: inputExcerpt(value) };
+    throw new RecordError('unsuited', this.lines[at]!, parameters);
+  }
+
+  private separated(): RecordedEvent[] {
+    const asked = new Map<number | string, { readonly key: string; readonly line: number }>();
+    return this.events.map((event, at) => {
+      const { process, type, f, value } = event;
+      const line = this.lines[at]!;
+      const pair = keyedValue(event);
+      if (type === 'invoke') {
+        if (pair === null) {
+          throw new RecordError('unsuited', line, {
+            f,
+            expected: 'keyed',
+            found: inputExcerpt(value),
+          });
+        }
+        const key = String(pair[0]);
+        asked.set(process, { key, line });
+        return { ...event, key, value: pair[1] };
+      }
+      const { key, line: since } = asked.get(process)!;
+      const same = pair !== null && String(pair[0]) === key;
+      // An `ok` must repeat its invocation's key. A `fail` or `info` need not, as it may carry an error.
+      if (!same && type === 'ok') {
+        const answered = pair === null ? inputExcerpt(value) : `${f} ${inputExcerpt(pair[0])}`;
+        const parameters = {
+          process: inputExcerpt(process),
+          asked: `${f} ${key}`,
+          answered,
+          since,
+        };
+        throw new RecordError('other-operation', line, parameters);
+      }
+      return { ...event, key, value: same ? pair[1] : value };
+    });
+  }
+}
+
+const completesNothing = ({ process, type }: RecordedEvent, line: number): RecordError =>
+  new RecordError('completes-nothing', line, { process: inputExcerpt(process), type });
+
+function firstOf(beginnings: readonly InitialCandidates[]): unknown {
+  const [only] = beginnings;
+  if (beginnings.length === 1 && only!.key === null) return only!.values[0];
+  return Object.fromEntries(beginnings.map(({ key, values }) => [String(key), values[0]]));
+}
+
+/** Splits `[7 [1 2]]` into key and value. Also accepts a cas written as `[7 1 2]`. */
+function keyedValue({ f, value }: RecordedEvent): readonly [unknown, unknown] | null {
+  if (!Array.isArray(value)) return null;
+  const [key, ...rest] = value as readonly unknown[];
+  if (rest.length === 1) return [key, rest[0]];
+  return f === 'cas' && rest.length === 2 ? [key, rest] : null;
+}
+
+/** True if every operation is really a transaction, but is named `read` or `write` instead of `txn`. */
+const hasRenamedTransactions = (events: readonly RecordedEvent[]): boolean =>
+  events.every(
+    ({ type, f, value }) =>
+      (f === 'read' || f === 'write') &&
+      (isTransaction(value) || (type !== 'invoke' && type !== 'ok')),
+  );
+
+const asTransaction = (event: RecordedEvent): RecordedEvent => ({ ...event, f: 'txn' });
+
+/**
+ * True if the history uses Jepsen's independent keys, where every value is a [key, value] pair. Needs at least one
+ * unambiguous invocation: a read `[7 nil]`, a cas `[7 [1 2]]` or a txn `[7 [[:r 1 nil]]]`.
+ */
+function isIndependent(events: readonly RecordedEvent[]): boolean {
+  let isShown = false;
+  for (const event of events) {
+    if (event.type !== 'invoke') continue;
+    const [key, asked] = keyedValue(event) ?? [];
+    if (typeof key !== 'number' && typeof key !== 'string') return false;
+    const isNested = (event.f === 'cas' || event.f === 'txn') && Array.isArray(asked);
+    isShown ||= asked === null || isNested;
+  }
+  return isShown;
+}
+
+const subject = ({ f, key }: RecordedEvent): string =>
+  inputExcerpt(key === null ? f : `${f} ${key}`);
+
+/** Validates a raw event. Fills in `f` and `process` if a transaction omits them, as Elle's test histories do. */
+function checked(
+  raw: RawEvent,
+  line: number,
+  asked: string | undefined,
+  at: number,
+): RecordedEvent {
+  const { type, value, key } = raw;
+  const f = raw.f ?? asked ?? (isTransaction(withWholeSteps(value)) ? 'txn' : undefined);
+  const process = raw.process === undefined && f === 'txn' ? `#${at >> 1}` : raw.process;
+  const wrong = (field: string, expected: string, found: unknown): never => {
+    if (found === undefined) throw new RecordError('missing', line, { field });
+    throw wrongType(line, field, expected, found);
+  };
+  if (typeof process !== 'number' && typeof process !== 'string') {
+    return wrong('process', 'name', process);
+  }
+  const kind = typeof type === 'string' ? type.trim().toLowerCase() : '';
+  if (!TYPES.includes(kind)) return wrong('type', 'type', type);
+  if (typeof f !== 'string') return wrong('f', 'text', f);
+  if (key !== undefined && key !== null && typeof key !== 'string' && typeof key !== 'number') {
+    return wrong('key', 'name', key);
+  }
+  return {
+    process,
+    type: kind as RecordedEvent['type'],
+    f,
+    value: ordered(value ?? null),
+    key: key === undefined || key === null ? null : String(key),
+  };
+}
+
+/** Sorts map keys recursively, so that equal maps serialize identically. */
+function ordered(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) {
+    const isFlat = value.every((part) => typeof part !== 'object' || part === null);
+    return isFlat ? value : value.map(ordered);
+  }
+  const fields = Object.entries(value).map(([key, of]) => [key, ordered(of)] as const);
+  return Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1)));
+}

@@ -1,0 +1,341 @@
+import {
+  isTransactional,
+  judgeLinearizable,
+  judgeRecorded,
+  judgeRecordedDomain,
+  judgeTransactions,
+  operationsOf,
+  transactionsOf,
+} from '../../engine/index.ts';
+import type {
+  DomainJudged,
+  IsolationJudgement,
+  ModelVerdict,
+  Judgement,
+  JudgeOptions,
+  RecordedHistory,
+  RecordedModel,
+  Verdict,
+} from '../../engine/index.ts';
+import { needsRealTime } from '../../engine/internal.ts';
+import type { IsolationModel } from '../../engine/internal.ts';
+import {
+  explainCausal,
+  explainDivergence,
+  explainHistory,
+  flawOfAnomaly,
+  explainTransactions,
+  explainUnproven,
+} from './explain.ts';
+import type { Explanation } from './explain.ts';
+import { withFailedWrite } from './failed-writes.ts';
+import { futureReads, hasGuessedOperations, withoutDoubts } from './guesses.ts';
+import { judgementOf, withBestInitialState } from './judge.ts';
+import type { AnyJudgement, RecordOptions } from './judge.ts';
+import { isUnchecked } from './models.ts';
+import { RecordError } from './problem.ts';
+import type { RecordProblem } from './problem.ts';
+import { broken } from './record.ts';
+import type { ReadRecord } from './record.ts';
+import {
+  answerWarnings,
+  convergentModel,
+  initialWarnings,
+  hasResults,
+  timeoutWarnings,
+} from './caveats.ts';
+import { warning } from './warnings.ts';
+import type { RecordWarning } from './warnings.ts';
+
+/** Read committed, read atomic and causal consistency, from weakest to strongest. */
+export const TRANSACTION_LEVELS = ['rc', 'ra', 'cc'] as const;
+export type TransactionLevel = (typeof TRANSACTION_LEVELS)[number];
+
+export type JudgedRecord = { readonly id: string; readonly line: number } & (
+  | {
+      readonly kind: 'history';
+      /** Why the verdict is unknown; null for other verdicts. */
+      readonly why:
+        | ModelVerdict['why']
+        | 'merges'
+        | 'unanswered'
+        | 'ambiguous'
+        | 'initial'
+        | 'guessed'
+        | 'untimed'
+        | 'unsettled'
+        | 'behind';
+      /** The initial state used for the check. `assumed` is set only if it was inferred from the history. */
+      readonly init: unknown;
+      readonly assumed: { readonly value: unknown } | null;
+      readonly judgement: Omit<Judgement, 'model'> & {
+        /** `causal` means the history was checked for causal consistency instead of linearizability. */
+        readonly model: Judgement['model'] | 'causal';
+      };
+      /** For transactional models: the anomalies found and the isolation level that still holds. */
+      readonly isolation: Pick<
+        IsolationJudgement,
+        'verdict' | 'anomalies' | 'holds' | 'isUnproven'
+      > | null;
+      /** If models were promised: those of them that the verdict is about. */
+      readonly promised?: readonly IsolationModel[];
+      /** The first violation of each domain invariant, regardless of the consistency model. */
+      readonly breaches: readonly FirstBreach[];
+      readonly explanation: Explanation | null;
+      /** Line of the first violating event. Null if there is none or the history is on a single line. */
+      readonly badLine: number | null;
+      /**
+       * For a set or counter history not shown to be linearizable: the eventual consistency model that it satisfies
+       * instead. Otherwise null.
+       */
+      readonly converges: RecordedModel | null;
+      readonly warnings: readonly RecordWarning[];
+    }
+  | {
+      readonly kind: 'transactions';
+      readonly verdicts: Readonly<Record<TransactionLevel, Verdict>>;
+      /** Explains the violation. If several consistency levels fail, it covers the weakest one. */
+      readonly explanation: Explanation | null;
+    }
+  | { readonly kind: 'broken'; readonly problem: RecordProblem }
+);
+
+export type FirstBreach = NonNullable<NonNullable<DomainJudged[keyof DomainJudged]>['first']>;
+
+export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): JudgedRecord {
+  if (record.kind === 'broken') return record;
+  const model = record.kind === 'history' ? record.history.model : null;
+  if (options.promised && !(model && isTransactional(model)))
+    return broken(
+      new RecordError('not-transactional', record.line, { model: model ?? 'sessions' }),
+      record.id,
+    );
+  if (record.kind === 'transactions') return judgeSessions(record);
+  if (isUnchecked(record.history.model)) return uncheckedRecord(record);
+  const judged = options.causal ? judgeCausal(record, options) : judgeHistory(record, options);
+  if (judged.kind !== 'history') return judged;
+  const why = doubtAbout(record, judged, options);
+  if (why === null) return judged;
+  return {
+    ...judged,
+    why,
+    judgement: { ...judged.judgement, verdict: 'unknown', firstBad: null, witness: null },
+    isolation: judged.isolation && { verdict: 'unknown', anomalies: [] },
+    explanation: null,
+    badLine: null,
+    warnings: why === 'initial' ? judged.warnings : record.warnings,
+  };
+}
+
+/** The reason, if there is one, why a verdict says more about how the file was read than about the system. */
+function doubtAbout(
+  record: HistoryRecord,
+  { judgement: { verdict }, init }: JudgedRecord & { readonly kind: 'history' },
+  options: RecordOptions,
+) {
+  if (verdict === 'violated' && hasGuessedOperations(record)) return 'guessed';
+  if (verdict !== 'ok') return null;
+  // If no operation has a result, the file may have been misparsed.
+  if (!hasResults(record.history) && !record.isDeclared) return 'unanswered';
+  const holds = (other: ReadRecord): boolean =>
+    recordVerdict(judgeRecord(other, { ...options, explained: false })) === 'ok';
+  if (record.ifAnswered && !holds(record.ifAnswered)) return 'ambiguous';
+  const doubts = futureReads(record, init);
+  if (doubts.length === 0) return null;
+  const history = { ...record.history, init: withoutDoubts(init, doubts) };
+  return holds({ ...record, history, beginnings: [] }) ? null : 'initial';
+}
+
+/**
+ * The kinds of invariant violation that by themselves prove a history non-linearizable. After one of these, the
+ * linearizability search is needed only to locate the first violating event.
+ */
+const DECISIVE: ReadonlySet<string> = new Set(['total', 'missing', 'counter']);
+const STEPS_TO_LOCATE = 200_000;
+
+function judgeHistory(record: HistoryRecord, options: RecordOptions): JudgedRecord {
+  const { id, line, lines, beginnings } = record;
+  const breachesOf = (history: RecordedHistory): readonly FirstBreach[] =>
+    Object.values(judgeRecordedDomain(history)).flatMap(({ first }) => first ?? []);
+  const likely = breachesOf(record.history);
+  const isBreached = likely.some(({ kind }) => DECISIVE.has(kind));
+  const budget = isBreached ? { maxSteps: STEPS_TO_LOCATE, ...options } : options;
+  const history = withBestInitialState(record, budget);
+  const found = judgementOf(history, budget);
+  const judgement: AnyJudgement = isBreached ? { ...found, verdict: 'violated' } : found;
+  const { verdict, firstBad } = judgement;
+  const { model, init } = history;
+  const lacksTimes = history.isUntimed && options.promised?.some(needsRealTime);
+  const undecided = lacksTimes ? 'untimed' : 'why' in judgement ? judgement.why : undefined;
+  const proof = verdict === 'violated' ? explanationOf(history, judgement) : null;
+  // A counter's total does not show which additions it contains.
+  const explanation =
+    proof && !model.endsWith('counter')
+      ? withFailedWrite(proof, operationsOf(history.events), init)
+      : proof;
+  const isEmpty = EMPTY_AT_FIRST.has(model) || (model === 'bank' && init === null);
+  return {
+    kind: 'history',
+    id,
+    line,
+    why: verdict === 'unknown' ? (undecided ?? 'budget') : null,
+    init,
+    assumed: beginnings.length > 0 && !isEmpty ? { value: init } : null,
+    judgement,
+    isolation: 'anomalies' in judgement ? isolationOf(judgement) : null,
+    breaches: history === record.history ? likely : breachesOf(history),
+    ...('promised' in judgement && { promised: judgement.promised }),
+    explanation,
+    badLine: lineOf(lines, firstBad),
+    converges: verdict === 'ok' ? null : convergentModel(history),
+    warnings: [
+      ...record.warnings,
+      ...initialWarnings(beginnings, init, verdict),
+      ...(verdict === 'violated' ? timeoutWarnings(record.timeouts, lines, explanation) : []),
+      ...answerWarnings(history, judgement, options),
+    ],
+  };
+}
+
+function explanationOf(history: RecordedHistory, judgement: AnyJudgement): Explanation | null {
+  const operations = operationsOf(history.events);
+  const { witness, firstBad } = judgement;
+  if ('divergence' in judgement) return explainDivergence(judgement.divergence!, operations);
+  if (!witness) return firstBad === null ? null : explainUnproven(firstBad, operations);
+  const proof = explainHistory(witness, operations);
+  const flaw = 'anomalies' in judgement ? flawOfAnomaly(judgement.anomalies[0]?.name) : null;
+  const members = proof.operations.map((one) => (history.isUntimed ? { ...one, at: null } : one));
+  return { ...proof, operations: members, flaw: flaw ?? proof.flaw };
+}
+
+/**
+ * Builds the result for a history that is not checked for linearizability, such as one of CRDTs or payments. The
+ * verdict is `ok`, except that it is `unknown` for the legacy data model `merging`.
+ */
+function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
+  const { model, init, events } = history;
+  const isMerging = model === 'merging';
+  const operations = operationsOf(events).length;
+  const judgement = unsearched(model, isMerging ? 'unknown' : 'ok', operations, null);
+  return {
+    ...NOT_SEARCHED,
+    id,
+    line,
+    why: isMerging ? 'merges' : null,
+    init,
+    judgement,
+    explanation: null,
+    badLine: null,
+    warnings: isMerging ? warnings : [...warnings, warning('not-registers', { n: operations })],
+  };
+}
+
+/** Default result fields for when no linearizability search was run. */
+const NOT_SEARCHED = {
+  kind: 'history',
+  assumed: null,
+  isolation: null,
+  breaches: [],
+  converges: null,
+} as const;
+
+const unsearched = (
+  model: RecordedModel | 'causal',
+  verdict: Verdict,
+  operations: number,
+  firstBad: number | null,
+) => ({ model, verdict, operations, firstBad, witness: null, steps: 0 });
+
+const isolationOf = ({ verdict, anomalies, holds, isUnproven }: IsolationJudgement) => ({
+  verdict,
+  anomalies,
+  ...(holds !== undefined && { holds }),
+  ...(isUnproven && { isUnproven }),
+});
+
+type HistoryRecord = ReadRecord & { readonly kind: 'history' };
+
+const EMPTY_AT_FIRST: ReadonlySet<RecordedModel> = new Set(['rw-register', 'list-append', 'mutex']);
+
+function judgeSessions({
+  id,
+  line,
+  sessions,
+}: ReadRecord & { kind: 'transactions' }): JudgedRecord {
+  const transactions = transactionsOf(sessions);
+  const judged: Readonly<Record<TransactionLevel, ModelVerdict>> = judgeTransactions(transactions);
+  const first = TRANSACTION_LEVELS.find((level) => judged[level].proof !== null);
+  return {
+    kind: 'transactions',
+    id,
+    line,
+    verdicts: { rc: judged.rc.verdict, ra: judged.ra.verdict, cc: judged.cc.verdict },
+    explanation: first ? explainTransactions(judged[first].proof!, transactions) : null,
+  };
+}
+
+const IMPLIED: ModelVerdict = { verdict: 'ok', why: null, proof: null };
+
+/** Checks a register history for causal consistency, using each session's order and ignoring real time. */
+function judgeCausal(record: HistoryRecord, options: JudgeOptions): JudgedRecord {
+  const { id, line, lines, warnings } = record;
+  const history = withBestInitialState(record, options);
+  const { events } = history;
+  const judge = (until: number): ModelVerdict | null =>
+    judgeRecorded({ ...history, events: events.slice(0, until) }, 'causal-convergence');
+  const found = judge(events.length);
+  if (found === null) {
+    return broken(new RecordError('not-causal', line, { model: history.model }), id);
+  }
+  // If the causal consistency check ran out of its search budget, try linearizability instead. It can be checked one
+  // key at a time, and a linearizable history is always causally consistent.
+  const isLinearizable =
+    found.why === 'budget' && judgeLinearizable(history, { explained: false }).verdict === 'ok';
+  const { verdict, why, proof } = isLinearizable ? IMPLIED : found;
+  const operations = operationsOf(events);
+  const holds = (until: number): boolean => judge(until)?.verdict !== 'violated';
+  const bad = verdict === 'violated' ? firstBad(events.length, holds) : null;
+  return {
+    ...NOT_SEARCHED,
+    id,
+    line,
+    why,
+    init: history.init,
+    judgement: unsearched('causal', verdict, operations.length, bad),
+    explanation:
+      proof && withFailedWrite(explainCausal(proof, operations), operations, history.init),
+    badLine: lineOf(lines, bad),
+    warnings: [...warnings, ...initialWarnings(record.beginnings, history.init, verdict)],
+  };
+}
+
+const lineOf = (lines: readonly number[] | null, event: number | null): number | null =>
+  lines === null || event === null ? null : lines[event]!;
+
+/** Binary-searches the history's prefixes for the first event after which `holds` is false. */
+function firstBad(events: number, holds: (until: number) => boolean): number {
+  let [good, bad] = [0, events];
+  while (bad - good > 1) {
+    const middle = (good + bad) >> 1;
+    if (holds(middle)) good = middle;
+    else bad = middle;
+  }
+  return bad - 1;
+}
+
+export function recordVerdict(judged: JudgedRecord): Verdict | 'broken' {
+  if (judged.kind === 'broken') return 'broken';
+  if (judged.kind === 'history') return judged.judgement.verdict;
+  return worst(Object.values(judged.verdicts));
+}
+
+/** The verdict shown to users. It is `unknown` if the history's data model has no linearizability check. */
+export const findingOf = (judged: JudgedRecord): Verdict | 'broken' =>
+  judged.kind === 'history' && isUnchecked(judged.judgement.model)
+    ? 'unknown'
+    : recordVerdict(judged);
+
+function worst(verdicts: readonly Verdict[]): Verdict {
+  if (verdicts.includes('violated')) return 'violated';
+  return verdicts.includes('unknown') ? 'unknown' : 'ok';
+}

@@ -1,0 +1,231 @@
+/**
+ * Exports a run as a Chrome trace for ui.perfetto.dev, in simulated microseconds. Events on one thread must not partly
+ * overlap, so messages are async events and each fault has its own thread.
+ */
+import type { Flight, Intervention, Micros, NoteRecord, Simulation } from '../../engine/index.ts';
+import { RunLog } from './run-log.ts';
+import type { Passage } from './run-log.ts';
+
+export interface TraceEvent {
+  readonly name: string;
+  /** Phase: X complete, i instant, M metadata, b/e async begin and end, s/f flow start and finish. */
+  readonly ph: 'X' | 'i' | 'M' | 'b' | 'e' | 's' | 'f';
+  readonly pid: number;
+  readonly tid: number;
+  readonly ts?: Micros;
+  readonly dur?: Micros;
+  /** The scope of an instant event in the Chrome trace format. `t` means that it belongs to one thread. */
+  readonly s?: 't';
+  readonly cat?: string;
+  readonly id?: number;
+  /** Chrome's "binding point": `e` attaches an arrow to the enclosing trace span instead of the next one. */
+  readonly bp?: 'e';
+  readonly args?: object;
+}
+
+const PROCESS = { clients: 1, messages: 2, replicas: 3, cables: 4, faults: 5 } as const;
+
+/** Display names of clients and hosts by id. Unlisted ones are shown by id. */
+export type TraceNames = Readonly<Record<string, string>>;
+
+interface Band {
+  readonly name: string;
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+export class ChromeTrace {
+  private readonly names: TraceNames;
+  /** Pass this observer when creating the simulation, so that it sees the first message. */
+  readonly log = new RunLog();
+  private readonly bands: Band[] = [];
+  /** Start time of each active fault, by name. */
+  private readonly open = new Map<string, Micros>();
+
+  constructor(names: TraceNames = {}) {
+    this.names = names;
+  }
+
+  /** Runs to `end`, pausing at each fault change to record the active faults. Pausing does not affect the run. */
+  record(simulation: Simulation, end: Micros): void {
+    const { scenario, run } = simulation;
+    const turns = [...scenario.timeline, ...run.interventions].flatMap(faultChangeTimes);
+    for (const at of [...new Set(turns)].toSorted((a, b) => a - b)) {
+      if (at > end) break;
+      simulation.runUntil(at);
+      this.sampleFaults(simulation);
+    }
+    simulation.runUntil(end);
+    for (const [name, from] of this.open) this.bands.push({ name, from, to: end });
+    this.open.clear();
+  }
+
+  text(simulation: Simulation): string {
+    return `${JSON.stringify({ displayTimeUnit: 'ms', traceEvents: this.events(simulation) })}\n`;
+  }
+
+  events(simulation: Simulation): readonly TraceEvent[] {
+    const { names } = this;
+    const { now } = simulation;
+    const nameOf = namerOf(simulation, names);
+    const passages = [...this.log.passages];
+    return [
+      ...titles(simulation, names),
+      ...operations(simulation),
+      ...passages.flatMap((passage) => message(now, nameOf, passage)),
+      ...arrows(now, nameOf, passages),
+      ...notes(this.log.notes),
+      ...bandEvents(simulation, this.bands),
+    ];
+  }
+
+  private sampleFaults(simulation: Simulation): void {
+    const { now } = simulation;
+    const broken = new Set(activeFaults(simulation));
+    for (const [name, from] of this.open) {
+      if (broken.has(name)) continue;
+      this.bands.push({ name, from, to: now });
+      this.open.delete(name);
+    }
+    for (const name of broken) if (!this.open.has(name)) this.open.set(name, now);
+  }
+}
+
+const faultChangeTimes = (intervention: Intervention): readonly Micros[] =>
+  intervention.kind === 'storm'
+    ? [intervention.at, intervention.at + intervention.duration]
+    : intervention.kind === 'invoke'
+      ? []
+      : [intervention.at];
+
+function activeFaults({ scenario, cuts, faults, replicas }: Simulation): readonly string[] {
+  const down = new Set(replicas.filter(({ up }) => !up).map(({ host }) => host));
+  return [
+    ...scenario.fibres.flatMap(({ id }, fibre) => ((cuts[fibre] ?? -1) >= 0 ? [`cut: ${id}`] : [])),
+    ...scenario.hosts.flatMap(({ id }, host) => (down.has(host) ? [`down: ${id}`] : [])),
+    ...faults.blocked.map((pair) => `blocked: ${pair.join(' to ')}`),
+    ...faults.held.map((pair) => `held: ${pair.join(' to ')}`),
+    ...Object.entries(faults.fibres).map(
+      ([id, { stormUntil }]) => `${stormUntil === null ? 'changed' : 'storm'}: ${id}`,
+    ),
+    ...Object.entries(faults.hosts).map(
+      ([id, { paused }]) => `${paused ? 'paused' : 'changed'}: ${id}`,
+    ),
+    ...Object.entries(faults.moved).map(([client, host]) => `moved: ${client} to ${host}`),
+  ];
+}
+
+const title = (kind: 'process' | 'thread', pid: number, tid: number, name: string): TraceEvent => ({
+  name: `${kind}_name`,
+  ph: 'M',
+  pid,
+  tid,
+  args: { name },
+});
+
+const hostOf = ({ scenario }: Simulation, host: number): string =>
+  scenario.hosts[host]?.id ?? String(host);
+
+const withId = (names: TraceNames, id: string): string =>
+  Object.hasOwn(names, id) && names[id] !== id ? `${names[id]} (${id})` : id;
+
+function titles(simulation: Simulation, names: TraceNames): TraceEvent[] {
+  const { scenario, replicas } = simulation;
+  return [
+    ...Object.entries(PROCESS).map(([name, pid]) => title('process', pid, 0, name)),
+    ...scenario.clients.map(({ id }, tid) =>
+      title('thread', PROCESS.clients, tid, withId(names, id)),
+    ),
+    ...replicas.map(({ slot, host }) =>
+      title('thread', PROCESS.replicas, slot, withId(names, hostOf(simulation, host))),
+    ),
+  ];
+}
+
+function operations({ history, now }: Simulation): TraceEvent[] {
+  return history.map((record) => ({
+    name: `${record.op.f} ${record.op.key}: ${record.outcome ?? 'open'}`,
+    ph: 'X',
+    pid: PROCESS.clients,
+    tid: record.client,
+    ts: record.invokedAt,
+    dur: (record.outcome === null ? now : record.finishedAt) - record.invokedAt,
+    args: { id: record.id, why: record.why, seen: record.seen, data: record.data },
+  }));
+}
+
+type Namer = (flight: Flight) => string;
+
+function namerOf(simulation: Simulation, names: TraceNames): Namer {
+  const { scenario, replicas } = simulation;
+  const nameOf = (end: Flight['from']): string => {
+    const id =
+      end < 0
+        ? (scenario.clients[-1 - end]?.id ?? String(end))
+        : hostOf(simulation, replicas[end]?.host ?? end);
+    return Object.hasOwn(names, id) ? names[id]! : id;
+  };
+  return ({ kind, from, to }) => `${kind}: ${nameOf(from)} to ${nameOf(to)}`;
+}
+
+function message(now: Micros, nameOf: Namer, { flight, endedAt, after }: Passage): TraceEvent[] {
+  const { id, sentAt, serves, fate, death } = flight;
+  // Skip a lost message that is still waiting to be resent. Its `sentAt` is the time of that future resend.
+  if (sentAt > now) return [];
+  const same = { name: nameOf(flight), cat: 'message', id, pid: PROCESS.messages, tid: 0 };
+  const args = { serves, after: after ?? undefined, fate, death: death?.why };
+  return [
+    { ...same, ph: 'b', ts: sentAt, args },
+    { ...same, ph: 'e', ts: Math.min(endedAt, now) },
+  ];
+}
+
+/** Flow arrows from send to delivery. Omits heartbeats, which would hide all other messages. */
+function arrows(now: Micros, nameOf: Namer, passages: readonly Passage[]): TraceEvent[] {
+  const steps = new Map<string, TraceEvent>();
+  const stepAt = (end: Flight['from'], ts: Micros): Pick<TraceEvent, 'pid' | 'tid' | 'ts'> => {
+    const at =
+      end < 0
+        ? { pid: PROCESS.clients, tid: -1 - end, ts }
+        : { pid: PROCESS.replicas, tid: end, ts };
+    const key = Object.values(at).join();
+    // A Chrome trace arrow must attach to a span, so add one. At 1 µs long, it cannot partly overlap another.
+    if (!steps.has(key)) steps.set(key, { ...at, name: 'step', ph: 'X', dur: 1 });
+    return at;
+  };
+  const drawn = passages.flatMap(({ flight, endedAt }): TraceEvent[] => {
+    const { id, from, to, sentAt, fate, messageClass } = flight;
+    if (fate !== 'delivered' || messageClass === 'beat' || endedAt > now) return [];
+    const same = { name: nameOf(flight), cat: 'arrow', id };
+    return [
+      { ...same, ...stepAt(from, sentAt), ph: 's' },
+      { ...same, ...stepAt(to, endedAt), ph: 'f', bp: 'e' },
+    ];
+  });
+  return [...steps.values(), ...drawn];
+}
+
+function notes(noted: readonly NoteRecord[]): TraceEvent[] {
+  return noted.map(({ time, slot, note }) => ({
+    name: note.kind,
+    ph: 'i',
+    pid: PROCESS.replicas,
+    tid: Math.max(0, slot),
+    ts: time,
+    s: 't',
+    args: note,
+  }));
+}
+
+function bandEvents({ scenario }: Simulation, bands: readonly Band[]): TraceEvent[] {
+  const names = [...new Set(bands.map(({ name }) => name))];
+  const fibres = new Set(scenario.fibres.map(({ id }) => `cut: ${id}`));
+  const pidOf = (name: string): number => PROCESS[fibres.has(name) ? 'cables' : 'faults'];
+  return [
+    ...names.map((name, tid) => title('thread', pidOf(name), tid, name)),
+    ...bands.map(({ name, from, to }): TraceEvent => {
+      const tid = names.indexOf(name);
+      return { name, ph: 'X', pid: pidOf(name), tid, ts: from, dur: to - from };
+    }),
+  ];
+}

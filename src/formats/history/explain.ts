@@ -1,0 +1,184 @@
+/** Explains a violation as Elle does (VLDB 2020): one operation must come both after and before another. */
+import { contradictionOf, reindexCycle } from '../../engine/index.ts';
+import type {
+  AnomalyName,
+  Because,
+  OrderCycle,
+  ConvergenceBreach,
+  ReadAnomaly,
+  ModelProof,
+  RecordedOperation,
+  WeakModelTransaction,
+  Witness,
+} from '../../engine/index.ts';
+
+export interface ExplainedRecordOperation {
+  readonly process: number | string;
+  readonly f: string;
+  readonly key: string | null;
+  readonly asked: unknown;
+  readonly answered: unknown;
+  readonly type: RecordedOperation['type'];
+  /** Event indexes; `end` is Infinity if the outcome is unknown. Null if the history is untimed. */
+  readonly at: { readonly call: number; readonly end: number } | null;
+}
+
+export interface Explanation {
+  /**
+   * The operations involved. If `contradiction` is set, the first would have to come both before and after the second.
+   */
+  readonly operations: readonly ExplainedRecordOperation[];
+  readonly contradiction: OrderCycle | null;
+  /**
+   * Why no order can explain a read. Besides the kinds of invalid read in `ModelProof`:
+   * - refused: it returned the value of the second operation, which failed
+   * - several: a transaction's own reads and writes are inconsistent
+   * - duplicate, disorder: a list has repeated or misordered elements
+   * - unproven: only the offending operation is known; the proof is too long
+   * - any other kind: a set or counter does not converge
+   */
+  readonly flaw:
+    | Exclude<ModelProof['kind'], 'cycle' | 'search'>
+    | 'refused'
+    | 'several'
+    | 'duplicate'
+    | 'disorder'
+    | 'unproven'
+    | 'no-subset-sum'
+    | `${ConvergenceBreach['kind']}-${'element' | 'sum'}`
+    | null;
+  /** `blame` is the index of the offending operation. `fine` lists the results that it could validly have returned. */
+  readonly blame: number;
+  readonly fine: readonly unknown[];
+  /** The wrong set element or counter total, if the violation concerns a set or a counter. */
+  readonly value?: unknown;
+}
+
+const FLAWS: Readonly<Record<ReadAnomaly, NonNullable<Explanation['flaw']>>> = {
+  G1a: 'refused',
+  'dirty-update': 'refused',
+  G1b: 'intermediate',
+  internal: 'several',
+  'future-read': 'future',
+  'thin-air': 'thin-air',
+  'duplicate-elements': 'duplicate',
+  'incompatible-order': 'disorder',
+};
+
+/** The kind of faulty read that explains this anomaly. Null if the anomaly is a dependency cycle. */
+export const flawOfAnomaly = (name?: AnomalyName): Explanation['flaw'] =>
+  name !== undefined && Object.hasOwn(FLAWS, name) ? FLAWS[name as ReadAnomaly] : null;
+
+/** Explains a violation from its witness. `operations` must be the whole history, since the witness indexes into it. */
+export function explainHistory(
+  { operations: members, edges, blame, fine }: Witness,
+  operations: readonly RecordedOperation[],
+): Explanation {
+  const [first, second] = [blame, members.find((at) => at !== blame)].map((at) => operations[at!]);
+  const isRefused =
+    members.length === 2 && edges.length === 0 && wouldHaveMade(second!, first!.answered);
+  const flaw = isRefused ? 'refused' : null;
+  return explained(members, edges, blame, fine, flaw, operationDescriber(operations));
+}
+
+function wouldHaveMade({ type, f, asked }: RecordedOperation, value: unknown): boolean {
+  const made: unknown = f === 'cas' ? (asked as readonly unknown[])[1] : asked;
+  return type === 'fail' && f !== 'read' && JSON.stringify(made) === JSON.stringify(value);
+}
+
+/** Explains a violation that has no proof, by naming only the operation that ends at event `firstBad`. */
+export function explainUnproven(
+  firstBad: number,
+  operations: readonly RecordedOperation[],
+): Explanation {
+  const last = operations.findIndex(({ end }) => end === firstBad);
+  return explained([last], [], last, [], 'unproven', operationDescriber(operations));
+}
+
+export function explainDivergence(
+  { kind, read, source, value }: ConvergenceBreach,
+  operations: readonly RecordedOperation[],
+): Explanation {
+  const ofCounter = value === null ? 'no-subset-sum' : (`${kind}-sum` as const);
+  const flaw = Array.isArray(operations[read]!.answered) ? (`${kind}-element` as const) : ofCounter;
+  const members = source === null ? [read] : [read, source];
+  return { ...explained(members, [], read, [], flaw, operationDescriber(operations)), value };
+}
+
+/** Explains a causal-consistency violation in a history of single operations rather than transactions. */
+export const explainCausal = (
+  proof: ModelProof,
+  operations: readonly RecordedOperation[],
+): Explanation => explainProof(proof, operationDescriber(operations));
+
+function explainProof(
+  { operations, cycle, support, blame, kind }: ModelProof,
+  describe: Describer,
+) {
+  const flaw = kind === 'cycle' || kind === 'search' ? null : kind;
+  return explained(operations, asReaderCycle(cycle, support), blame, [], flaw, describe);
+}
+
+type Describer = (at: number) => ExplainedRecordOperation;
+
+export const operationDescriber =
+  (operations: readonly RecordedOperation[]): Describer =>
+  (at) => {
+    const { process, f, key, asked, answered, type, call, end } = operations[at]!;
+    return { process, f, key, asked, answered, type, at: { call, end } };
+  };
+
+export function explainTransactions(
+  proof: ModelProof,
+  transactions: readonly WeakModelTransaction[],
+): Explanation {
+  const writers = new Map<string, number>();
+  for (const at of proof.operations) {
+    const keys = transactions[at]!.accesses.filter(({ f }) => f === 'write').map(({ key }) => key);
+    for (const key of new Set(keys)) writers.set(key, (writers.get(key) ?? 0) + 1);
+  }
+  const describe: Describer = (at) => {
+    const { session, accesses } = transactions[at]!;
+    // Prefer to show only keys with several writers, since the others rarely cause the conflict.
+    const contested = accesses.filter(({ key }) => writers.get(key)! > 1);
+    const shown = contested.length > 0 ? contested : accesses;
+    const steps = shown.map(({ f, key, value }) => [f, key, value]);
+    const fields = { asked: steps, answered: steps, type: 'ok' as const };
+    return { process: session, f: 'txn', key: null, ...fields, at: null };
+  };
+  return explainProof(proof, describe);
+}
+
+/**
+ * Simplifies a dependency cycle that is caused by a single stale read. The result says that the read must come both
+ * after and before the write that it missed.
+ */
+function asReaderCycle(cycle: readonly Because[], support: readonly Because[]): readonly Because[] {
+  const [old, ...others] = cycle.filter(({ reader }) => reader !== undefined);
+  if (old === undefined || others.length > 0) return cycle;
+  const { from, to, reader } = old;
+  // Report which write (`to`) the read returned, unless it returned the initial value (`to` is negative).
+  const written = to < 0 ? {} : { replaced: to };
+  return [...support, { from: reader!, to: from, why: 'overwrite', ...written }];
+}
+
+function explained(
+  members: readonly number[],
+  edges: readonly Because[],
+  blame: number,
+  fine: readonly unknown[],
+  flaw: Explanation['flaw'],
+  describe: Describer,
+): Explanation {
+  const contradiction = contradictionOf(edges, blame);
+  const closing = contradiction?.after[0];
+  const first = closing ? [closing.to, closing.from] : [blame];
+  const order = [...new Set([...first, ...members])];
+  return {
+    operations: order.map(describe),
+    contradiction: contradiction && reindexCycle(order, contradiction),
+    flaw,
+    blame: order.indexOf(blame),
+    fine,
+  };
+}

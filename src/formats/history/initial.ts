@@ -1,0 +1,309 @@
+import { byKey, operationsOf } from '../../engine/index.ts';
+import type { RecordedEvent, RecordedModel } from '../../engine/index.ts';
+
+/** Maximum number of candidate initial values to check per key. */
+const POSSIBLE = 8;
+
+export interface InitialCandidates {
+  /** The key that these candidate initial values are for; null means the whole history. */
+  readonly key: string | null;
+  /** Candidates, most likely first. Empty if the events do not determine any. */
+  readonly values: readonly unknown[];
+  readonly doubts?: readonly SuspectInitialValue[];
+}
+
+/**
+ * A value that was read from a key before anyone wrote it there. It is either the key's initial value or a sign of a
+ * bug.
+ */
+export interface SuspectInitialValue {
+  readonly key: string | null;
+  readonly value: unknown;
+  /** True if `value` cannot be the key's initial value, so reading it shows a bug in the system under test. */
+  readonly isRejected: boolean;
+  /** True if the key is given this value later, and no other key shows that keys begin with it. */
+  readonly isWrittenLater?: boolean;
+  /** True if another key had been given this value before. */
+  readonly isOfOtherKey?: boolean;
+}
+
+/**
+ * Infers from a history which initial states are possible. `absent` holds the keys that some operation reported as not
+ * found. `isNamed` is true if the data model was specified rather than inferred.
+ */
+export function initialCandidates(
+  model: RecordedModel,
+  events: readonly RecordedEvent[],
+  absent: ReadonlySet<string | null>,
+  isNamed: boolean,
+): readonly InitialCandidates[] {
+  if (model === 'multi-register') return [firstTable(events)];
+  if (model === 'bank') return [{ key: null, values: firstBalances(events) }];
+  if (!OWN.has(model)) return [{ key: null, values: [EMPTY_STATE[model] ?? null] }];
+  if (events.length === 0) return [{ key: null, values: [null] }];
+  const origins = new Origins();
+  for (const event of events) {
+    const { type, f, key } = event;
+    if (type === 'invoke' && f !== 'read') origins.written(key, madeBy(event));
+    if (type === 'ok' && f !== 'write') origins.read(key, seenBy(event));
+  }
+  for (const { type, f, key, asked: value } of operationsOf(events))
+    if (f === 'write' || (type !== 'fail' && f !== 'read'))
+      origins.mayHold(key, madeBy({ f, value }));
+  return [...byKey(events)].map(([key, own]) => {
+    const candidates = firstValues(own);
+    const answers = own.filter(({ type }) => type === 'ok');
+    const isNil = ({ f, value }: RecordedEvent): boolean => f === 'read' && value === null;
+    // A read of nil or "not found" proves that the key started as nil, unless some operation wrote nil to it.
+    if (!origins.wasGiven(key, null)) {
+      const isJepsen = model === 'cas-jepsen';
+      if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
+      // If the first read returned nil, assume that the register started empty. Skip this if Jepsen's register model
+      // was explicitly specified, because there a nil read means "result unknown".
+      if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
+        const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
+        const doubts = unwritten.map((value) => ({ key, value, isRejected: true }));
+        return { key, values: [null], doubts };
+      }
+    }
+    const possible = candidates.filter((value) => !origins.isAnothers(key, value));
+    // A value that is also written to this key is less likely to be the initial one, so sort it last.
+    const isGiven = (value: unknown): number => Number(origins.wasGiven(key, value));
+    return {
+      key,
+      values: possible.sort((a, b) => isGiven(a) - isGiven(b)).slice(0, POSSIBLE),
+      doubts: candidates.flatMap((value) => origins.doubtOf(key, value) ?? []),
+    };
+  });
+}
+
+type KeysByValue = Map<string, Set<string | null>>;
+
+/**
+ * Tracks which keys each value was written to, and detects reads of a value not yet written to that key. Events must be
+ * supplied in history order.
+ */
+class Origins {
+  private readonly given: KeysByValue = new Map();
+  private readonly unwritten: KeysByValue = new Map();
+  /** Values that a read returned before any write of them to any key, such as a shared initial value of 0. */
+  private readonly early = new Set<string>();
+  private readonly effective = new Set<string>();
+  private common: ReadonlySet<string> | undefined;
+
+  /** Notes a write that may be the source of a value. A time-out is often recorded as a failed write. */
+  mayHold(key: string | null, value: unknown): void {
+    this.effective.add(JSON.stringify([key, value]));
+  }
+
+  written(key: string | null, value: unknown): void {
+    const name = JSON.stringify(value);
+    this.given.set(name, (this.given.get(name) ?? new Set()).add(key));
+  }
+
+  read(key: string | null, value: unknown): void {
+    if (value === null || this.wasGiven(key, value)) return;
+    const name = JSON.stringify(value);
+    if (!this.given.has(name)) this.early.add(name);
+    this.unwritten.set(name, (this.unwritten.get(name) ?? new Set()).add(key));
+  }
+
+  wasGiven(key: string | null, value: unknown): boolean {
+    return this.given.get(JSON.stringify(value))?.has(key) === true;
+  }
+
+  /** True if a read of `key` returned `value` when nothing had yet written that value to that key. */
+  isUnwritten(key: string | null, value: unknown): boolean {
+    return this.unwritten.get(JSON.stringify(value))?.has(key) === true;
+  }
+
+  /**
+   * True if `value` seems to have leaked from another key: it was written only to other keys, and no read returned it
+   * before the first of those writes.
+   */
+  isAnothers(key: string | null, value: unknown): boolean {
+    const name = JSON.stringify(value);
+    const isWritten = value !== null && this.given.has(name);
+    return isWritten && !this.wasGiven(key, value) && !this.early.has(name);
+  }
+
+  /** True if a key that is never given `value` begins with it. Ask only after the last event. */
+  private isCommon(value: unknown): boolean {
+    this.common ??= new Set(
+      [...this.early].filter((name) =>
+        [...this.unwritten.get(name)!].some((key) => !this.given.get(name)?.has(key)),
+      ),
+    );
+    return this.common.has(JSON.stringify(value));
+  }
+
+  /**
+   * Returns a doubt if `value`, a candidate initial value of `key`, may have come from a later write, or from another
+   * key that was given it before any read returned it.
+   */
+  doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
+    if (!this.isUnwritten(key, value)) return null;
+    const isWrittenLater =
+      this.effective.has(JSON.stringify([key, value])) && !this.isCommon(value);
+    const isOfOtherKey = !this.early.has(JSON.stringify(value));
+    if (!isWrittenLater && !isOfOtherKey) return null;
+    return { key, value, isRejected: this.isAnothers(key, value), isWrittenLater, isOfOtherKey };
+  }
+}
+
+const seenBy = ({ f, value }: RecordedEvent): unknown =>
+  f === 'read' ? value : Array.isArray(value) ? (value[0] as unknown) : null;
+
+const madeBy = ({ f, value }: Pick<RecordedEvent, 'f' | 'value'>): unknown =>
+  f === 'cas' && Array.isArray(value) ? (value[1] as unknown) : value;
+
+const OWN: ReadonlySet<RecordedModel> = new Set([
+  'register',
+  'update-register',
+  'cas-register',
+  'cas-jepsen',
+  'cas-strict',
+]);
+
+/** The initial state of each model. Unlisted models start as nil. */
+const EMPTY_STATE: Partial<Record<RecordedModel, unknown>> = {
+  'kv-append': '',
+  counter: 0,
+  'eventual-counter': 0,
+  set: [],
+  'eventual-set': [],
+  queue: [],
+  'unordered-queue': [],
+  // In Elle's transactions every key starts as nil.
+  'list-append': {},
+  'rw-register': {},
+};
+
+/**
+ * Guesses a register's initial value. Returns the candidates, likeliest first: values that were read before any write
+ * completed, then nil, then values that an early compare-and-set expected.
+ */
+function firstValues(events: readonly RecordedEvent[]): readonly unknown[] {
+  const changed = new Set<string | null>();
+  const refused = refusedOnly(events);
+  const early = new Set<number | string>();
+  const [seen, expected] = [new Map<string, unknown>(), new Map<string, unknown>()];
+  const note = (values: Map<string, unknown>, value: unknown): unknown =>
+    values.set(JSON.stringify(value), value);
+  for (const { process, type, f, key, value } of events) {
+    const [first] = Array.isArray(value) ? (value as readonly unknown[]) : [null];
+    if (type === 'invoke') {
+      if (changed.has(key)) continue;
+      early.add(process);
+      if (f === 'cas') note(expected, first);
+      continue;
+    }
+    if (early.delete(process) && type === 'ok' && f !== 'write') {
+      note(seen, f === 'read' ? value : first);
+    }
+    if (type === 'ok' && f !== 'read') changed.add(key);
+  }
+  const all = new Map([...seen, ['null', null] as const, ...expected]);
+  for (const value of refused) if (value !== 'null') all.delete(value);
+  return [...all.values()];
+}
+
+/** Returns, as JSON, the values that only failed writes tried to store. No read should return one of these. */
+function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
+  const isChange = ({ f }: RecordedEvent): boolean => f === 'write' || f === 'cas';
+  const open = new Map<number | string, string>();
+  const tried = new Set<string>();
+  const [failed, others] = [new Set<string>(), new Set<string>()];
+  for (const event of events) {
+    const { process, type, f } = event;
+    if (type === 'invoke' && isChange(event)) {
+      open.set(process, JSON.stringify(madeBy(event)));
+      tried.add(open.get(process)!);
+    } else if (type === 'ok' && f !== 'write' && !tried.has(JSON.stringify(seenBy(event)))) {
+      // It was there before any write tried to store it.
+      others.add(JSON.stringify(seenBy(event)));
+    }
+    const value = open.get(process);
+    if (type === 'invoke' || value === undefined) continue;
+    open.delete(process);
+    if (type !== 'fail') others.add(value);
+    // Collect values from failed writes only: a failed compare-and-set's value may still be the initial value.
+    else if (f === 'write') failed.add(value);
+  }
+  for (const value of [...others, ...open.values()]) failed.delete(value);
+  return failed;
+}
+
+type Steps = readonly (readonly [f: string, key: string | number, value: unknown])[];
+
+/** Infers each register's initial value: one that a transaction read before any transaction wrote it. */
+function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
+  const origins = new Origins();
+  const table = new Map<string, unknown>();
+  for (const { type, value } of events) {
+    // `fail` and `info` events may carry an error instead of the transaction's reads and writes.
+    if (type !== 'invoke' && type !== 'ok') continue;
+    for (const [f, name, of] of value as Steps) {
+      const key = String(name);
+      if (f.startsWith('w')) origins.written(key, of);
+      else if (type === 'ok' && of !== null) {
+        origins.read(key, of);
+        if (!origins.wasGiven(key, of) && !table.has(key)) table.set(key, of);
+      }
+    }
+  }
+  for (const { type, asked } of operationsOf(events)) {
+    for (const [f, key, of] of type === 'fail' ? [] : (asked as Steps))
+      if (f.startsWith('w')) origins.mayHold(String(key), of);
+  }
+  const possible = [...table].filter(([key, of]) => !origins.isAnothers(key, of));
+  const doubts = [...table].flatMap(([key, of]) => origins.doubtOf(key, of) ?? []);
+  return { key: null, values: [Object.fromEntries(possible)], doubts };
+}
+
+/**
+ * Initial balances are inferred only if at most this many transfers overlap the first read, because every subset of
+ * them must be tried.
+ */
+const DOUBTFUL = 3;
+
+interface Transfer {
+  readonly from: unknown;
+  readonly to: unknown;
+  readonly amount: number;
+}
+
+/**
+ * Guesses the initial balances by undoing the transfers made before the first read. Concurrent transfers may or may not
+ * count, so there are several guesses. Returns [null] if there would be too many.
+ */
+function firstBalances(events: readonly RecordedEvent[]): readonly unknown[] {
+  const at = events.findIndex(({ type, f }) => type === 'ok' && f === 'read');
+  if (at < 0) return [];
+  const operations = operationsOf(events);
+  const read = operations.find(({ end }) => end === at)!;
+  const begun = operations.filter(
+    ({ f, type, call }) => f === 'transfer' && type !== 'fail' && call < at,
+  );
+  const [over, doubtful] = [true, false].map((isOver) =>
+    begun.filter(({ end }) => end < read.call === isOver).map(({ asked }) => asked as Transfer),
+  ) as [Transfer[], Transfer[]];
+  if (doubtful.length > DOUBTFUL) return [null];
+  const seen = (which: number): readonly Transfer[] =>
+    doubtful.filter((_, i) => (which & (1 << i)) !== 0);
+  return Array.from({ length: 1 << doubtful.length }, (_, which) =>
+    undone(events[at]!.value as Readonly<Record<string, number>>, [...over, ...seen(which)]),
+  );
+}
+
+function undone(
+  balances: Readonly<Record<string, number>>,
+  transfers: readonly Transfer[],
+): Readonly<Record<string, number>> {
+  const before = { ...balances };
+  for (const { from, to, amount } of transfers) {
+    before[String(from)] = (before[String(from)] ?? 0) + amount;
+    before[String(to)] = (before[String(to)] ?? 0) - amount;
+  }
+  return before;
+}

@@ -1,0 +1,164 @@
+/**
+ * Defines the operations and values that each data model allows, and infers the model of a history that does not
+ * declare one.
+ */
+import type { RecordedEvent, RecordedModel } from '../../engine/index.ts';
+import { withWholeSteps } from './answers.ts';
+
+export type ValueShape =
+  | 'anything'
+  | 'pair'
+  | 'text'
+  | 'number'
+  | 'list'
+  | 'steps'
+  | 'appends'
+  | 'lists'
+  | 'transfer'
+  | 'balances';
+
+interface Carries {
+  /** Shape of the invocation's value. Ignored for reads. */
+  readonly asked: ValueShape;
+  /** The shape that the `value` of the operation's `ok` (completion) event must have. */
+  readonly answered: ValueShape;
+}
+
+const READ: Carries = { asked: 'anything', answered: 'anything' };
+const carries = (asked: ValueShape, answered: ValueShape = 'anything'): Carries => ({
+  asked,
+  answered,
+});
+const CAS = { read: READ, write: READ, cas: carries('pair') };
+
+export const OPERATIONS: Readonly<Record<RecordedModel, Readonly<Record<string, Carries>>>> = {
+  register: { read: READ, write: READ },
+  'update-register': { ...CAS, update: carries('anything', 'pair') },
+  'cas-register': CAS,
+  'cas-jepsen': CAS,
+  'cas-strict': CAS,
+  'kv-append': { get: carries('anything', 'text'), put: carries('text'), append: carries('text') },
+  mutex: { acquire: READ, release: READ },
+  'multi-register': { txn: carries('steps', 'steps') },
+  'rw-register': { txn: carries('steps', 'steps') },
+  'list-append': { txn: carries('appends', 'appends') },
+  queue: { enqueue: READ, dequeue: READ },
+  'unordered-queue': { enqueue: READ, dequeue: READ, drain: carries('anything', 'list') },
+  bank: { read: carries('anything', 'balances'), transfer: carries('transfer') },
+  set: { add: READ, remove: READ, read: carries('anything', 'list') },
+  counter: { add: carries('number'), read: carries('anything', 'number') },
+  'eventual-set': { add: READ, broadcast: READ, read: carries('anything', 'list') },
+  'eventual-counter': { add: carries('number'), read: carries('anything', 'number') },
+  unchecked: { read: READ, update: READ },
+  merging: { read: READ, update: READ },
+};
+
+export const isUnchecked = (model: string): model is 'unchecked' | 'merging' =>
+  model === 'unchecked' || model === 'merging';
+
+/** Required shape of the initial state. Unlisted models accept anything. */
+const FIRST: Partial<Record<RecordedModel, ValueShape>> = {
+  'kv-append': 'text',
+  queue: 'list',
+  'unordered-queue': 'list',
+  set: 'list',
+  counter: 'number',
+  'eventual-set': 'list',
+  'eventual-counter': 'number',
+  bank: 'balances',
+  'list-append': 'lists',
+};
+
+export const MODELS = Object.keys(OPERATIONS) as readonly RecordedModel[];
+
+export const isModel = (name: unknown): name is RecordedModel =>
+  typeof name === 'string' && Object.hasOwn(OPERATIONS, name);
+
+const isNumber = (value: unknown): boolean => typeof value === 'number';
+export const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const FITS: Readonly<Record<ValueShape, (value: unknown) => boolean>> = {
+  anything: () => true,
+  pair: (value) => Array.isArray(value) && value.length === 2,
+  text: (value) => typeof value === 'string',
+  number: isNumber,
+  list: Array.isArray,
+  steps: (value) => Array.isArray(value) && value.every((step) => isStep(step, STEPS)),
+  appends: (value) =>
+    Array.isArray(value) &&
+    value.every((step) => isStep(step, APPENDS) && (step[0] === 'append' || isListOrNull(step[2]))),
+  lists: (value) =>
+    Array.isArray(value) || (isMap(value) && Object.values(value).every(Array.isArray)),
+  transfer: (value) =>
+    isMap(value) &&
+    Object.hasOwn(value, 'from') &&
+    Object.hasOwn(value, 'to') &&
+    isNumber(value['amount']),
+  balances: (value) => isMap(value) && Object.values(value).every(isNumber),
+};
+
+const STEPS: readonly unknown[] = ['read', 'write', 'r', 'w'];
+const APPENDS: readonly unknown[] = ['r', 'read', 'append'];
+type Step = readonly [f: unknown, key: unknown, value: unknown];
+const isStep = (step: unknown, known: readonly unknown[]): step is Step =>
+  Array.isArray(step) && step.length === 3 && known.includes(step[0]);
+const isListOrNull = (value: unknown): boolean => value === null || Array.isArray(value);
+
+export const isTransaction = (value: unknown): value is readonly Step[] =>
+  Array.isArray(value) &&
+  value.length > 0 &&
+  value.every((step) => isStep(step, [...STEPS, ...APPENDS]));
+
+/**
+ * Returns null if an event fits the data model. Otherwise returns the `expected` shape of the event's value, which is
+ * null if the model has no such operation.
+ */
+export function misfit(
+  model: RecordedModel,
+  { type, f, value }: RecordedEvent,
+): { readonly expected: ValueShape | null } | null {
+  const known = OPERATIONS[model];
+  if (!Object.hasOwn(known, f)) return { expected: null };
+  const { asked, answered } = known[f]!;
+  const expected = type === 'invoke' ? asked : type === 'ok' ? answered : 'anything';
+  return FITS[expected](value) ? null : { expected };
+}
+
+export function misfitFirst(model: RecordedModel, init: unknown): ValueShape | null {
+  const expected = FIRST[model] ?? 'anything';
+  return FITS[expected](init) ? null : expected;
+}
+
+/** The history's source format. Tools give the same operation names different meanings. */
+export type HistoryFormat = 'jsonl' | 'edn' | 'log';
+
+/** Infers the model from micro-operation names: Elle uses `r` and `w`, Knossos `read` and `write`. */
+function modelOfSteps(events: readonly RecordedEvent[]): RecordedModel {
+  const steps = events.flatMap(({ value }) => {
+    const whole = withWholeSteps(value);
+    return isTransaction(whole) ? whole : [];
+  });
+  const isList = steps.some(([f, , value]) => f === 'append' || Array.isArray(value));
+  if (isList) return 'list-append';
+  return steps.some(([f]) => f === 'r' || f === 'w') ? 'rw-register' : 'multi-register';
+}
+
+export function inferModel(events: readonly RecordedEvent[], origin: HistoryFormat): RecordedModel {
+  const used = new Set(events.map(({ f }) => f));
+  if (used.has('update')) return 'update-register';
+  if (used.has('txn')) return modelOfSteps(events);
+  if (used.has('acquire') || used.has('release')) return 'mutex';
+  if (used.has('get') || used.has('put') || used.has('append')) return 'kv-append';
+  if (used.has('drain')) return 'unordered-queue';
+  if (used.has('enqueue') || used.has('dequeue')) return 'queue';
+  if (used.has('transfer')) return 'bank';
+  if (used.has('broadcast')) return 'eventual-set';
+  const answers = events.filter(({ type, f }) => type === 'ok' && f === 'read');
+  if (used.has('add')) return answers.some(({ value }) => isNumber(value)) ? 'counter' : 'set';
+  if (answers.some(({ value }) => isMap(value))) return 'bank';
+  if (origin === 'log') return 'cas-strict';
+  // A nil read in an EDN history suggests Jepsen's register model, where nil means an unknown result.
+  const nil = origin === 'edn' && answers.some(({ value }) => value === null);
+  return used.has('cas') || nil ? 'cas-jepsen' : 'register';
+}

@@ -1,0 +1,76 @@
+import type { RecordedModel } from '../../engine/index.ts';
+import type { BuiltHistory, HistoryBuilder, HistoryMetadata } from './builder.ts';
+import type { HistoryFormat } from './models.ts';
+import { RecordError } from './problem.ts';
+import type { RecordProblem } from './problem.ts';
+import type { SessionTransaction } from './transactions.ts';
+
+export type RecordFormat = 'jsonl' | 'edn' | 'log';
+
+export type ReadRecord = { readonly id: string; readonly line: number } & (
+  | (BuiltHistory & {
+      readonly kind: 'history';
+      /** Source line of each event, or null if the history is on a single line. */
+      readonly lines: readonly number[] | null;
+      /**
+       * An alternative version of this history, in which unrecognized statuses count as replies rather than timeouts.
+       * Set only if the file has such statuses.
+       */
+      readonly ifAnswered?: ReadRecord;
+    })
+  | { readonly kind: 'transactions'; readonly sessions: readonly (readonly SessionTransaction[])[] }
+  | { readonly kind: 'broken'; readonly problem: RecordProblem }
+);
+
+export interface ReadOptions {
+  readonly name: string;
+  /** The file's format, or null to detect it from the start of the file. */
+  readonly format: RecordFormat | null;
+  /** The data model to check against. If null, the model named in the file is used, or one is inferred. */
+  readonly model: RecordedModel | null;
+  /** Overrides the initial state of every history. Undefined means use the file's, or infer it. */
+  readonly init?: unknown;
+}
+
+export interface Notation {
+  push(text: string): ReadRecord[];
+  end(): ReadRecord[];
+}
+
+/** Converts a RecordError to a `broken` record. Rethrows any other error, since that is a bug. */
+export function broken(error: unknown, id: string): ReadRecord & { readonly kind: 'broken' } {
+  if (!(error instanceof RecordError)) throw error;
+  const { problem } = error;
+  return { kind: 'broken', id, line: problem.line, problem };
+}
+
+export function buildRecord(
+  builder: HistoryBuilder,
+  { name, model, init }: ReadOptions,
+  origin: HistoryFormat,
+  line: number,
+  metadata: Partial<HistoryMetadata> = {},
+): ReadRecord {
+  const asked = {
+    id: name,
+    model: model ?? metadata.model,
+    init: init === undefined ? metadata.init : init,
+    independent: metadata.independent,
+    isDeclared: metadata.isDeclared ?? false,
+  };
+  try {
+    const built = builder.build(asked, origin, line);
+    return { kind: 'history', id: name, line, ...built, lines: builder.lines };
+  } catch (error) {
+    return broken(error, name);
+  }
+}
+
+/** Parses an initial value as a user types it: JSON, EDN's `nil`, or else a text. */
+export function initialValueOf(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text === 'nil' ? null : text;
+  }
+}

@@ -1,0 +1,394 @@
+/**
+ * Encodes interventions as a flat integer list (version 1): a code, the time since the previous one, then the
+ * arguments. Ids are indexes into the resolved scenario. Codes are append-only.
+ *
+ * - 0 cut, 2 heal: count, fibres...
+ * - 1 cut: count, fibres..., where...
+ * - 3 crash, 4 restart, 12 pause, 13 resume: host
+ * - 5 check: client, key
+ * - 6 pay, 7 add, 21 replace: client, key, amount
+ * - 8 block, 9 unblock, 10 hold, 11 release: count, from, to...
+ * - 14 skew: host, offset
+ * - 15 set: what (loss, extra, disk), fibre or host, value (loss in millionths)
+ * - 16 storm: count, fibres..., duration
+ * - 17 move: client, host
+ * - 18 members: service, count, hosts...
+ * - 19 switch: service, mode
+ * - 20 message: deed, class, from, to, relayed, client, operation, nth, duration
+ * - 22 act: client, key, index among the data type's actions, fields in order...
+ * - 23 answer: client, count (0 or 1), tells...
+ * - 24 takeover, 25 transfer: service, host, delay, count, hosts...
+ *
+ * In code 20, hosts and client are 1-based, with 0 for none. In code 22, a string is its length followed by its
+ * UTF-16 units.
+ */
+import { MODES, keyActForms, parseSetPath, setPath, SHARES } from '../../engine/index.ts';
+import type {
+  ClientRequest,
+  ActionSpec,
+  Intervention,
+  MessageClass,
+  MessageAction,
+  MessageName,
+  Scenario,
+  SetWhat,
+} from '../../engine/index.ts';
+
+/** Encodes interventions as numbers for a share link. `scenario` must be resolved, so that their ids can be looked up. */
+export function packInterventions(
+  interventions: readonly Intervention[],
+  scenario: Scenario,
+): number[] {
+  const numbers: number[] = [];
+  let clock = 0;
+  for (const intervention of interventions) {
+    const [code, ...rest] = pack(intervention, scenario);
+    numbers.push(code!, intervention.at - clock, ...rest);
+    clock = intervention.at;
+  }
+  return numbers;
+}
+
+function pack(intervention: Intervention, scenario: Scenario): number[] {
+  const fibreAt = (id: string): number => scenario.fibres.findIndex((fibre) => fibre.id === id);
+  const hostAt = (id: string): number => scenario.hosts.findIndex((host) => host.id === id);
+  const clientAt = (id: string): number => scenario.clients.findIndex((client) => client.id === id);
+  const serviceAt = (id: string): number => Object.keys(scenario.services).indexOf(id);
+  switch (intervention.kind) {
+    case 'cut': {
+      const { fibres, where } = intervention;
+      return [where ? 1 : 0, fibres.length, ...fibres.map(fibreAt), ...(where ?? [])];
+    }
+    case 'heal':
+      return [2, intervention.fibres.length, ...intervention.fibres.map(fibreAt)];
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return [HOST_CODES[intervention.kind], hostAt(intervention.host)];
+    case 'block':
+    case 'unblock':
+    case 'hold':
+    case 'release': {
+      const { kind, pairs } = intervention;
+      return [8 + PAIR_KINDS.indexOf(kind), pairs.length, ...pairs.flat().map(hostAt)];
+    }
+    case 'skew':
+      return [14, hostAt(intervention.host), intervention.offset];
+    case 'set':
+      return packSet(intervention, fibreAt, hostAt);
+    case 'storm': {
+      const { fibres, duration } = intervention;
+      return [16, fibres.length, ...fibres.map(fibreAt), duration];
+    }
+    case 'move':
+      return [17, clientAt(intervention.client), hostAt(intervention.host)];
+    case 'members': {
+      const { service, hosts } = intervention;
+      return [18, serviceAt(service), hosts.length, ...hosts.map(hostAt)];
+    }
+    case 'takeover':
+    case 'transfer': {
+      const { kind, service, host, hosts = [] } = intervention;
+      const delay = (intervention.kind === 'takeover' && intervention.delay) || 0;
+      const where = [serviceAt(service), hostAt(host)];
+      return [kind === 'takeover' ? 24 : 25, ...where, delay, hosts.length, ...hosts.map(hostAt)];
+    }
+    case 'switch':
+      return [19, serviceAt(intervention.service), MODES.indexOf(intervention.mode)];
+    case 'message':
+      return packMessage(intervention, scenario, hostAt);
+    case 'answer': {
+      const { client, tells } = intervention;
+      return [23, clientAt(client), ...(tells === undefined ? [0] : [1, tells])];
+    }
+    case 'invoke':
+      return packInvoke(intervention, scenario);
+  }
+}
+
+const HOST_CODES = { crash: 3, restart: 4, pause: 12, resume: 13 } as const;
+const PAIR_KINDS = ['block', 'unblock', 'hold', 'release'] as const;
+const SET_KINDS: readonly SetWhat[] = ['loss', 'extra', 'disk', 'rate'];
+const MESSAGE_ACTIONS: readonly MessageAction[] = ['drop', 'double', 'hold', 'release'];
+const CLASSES: readonly MessageClass[] = ['request', 'copy', 'vote', 'answer', 'beat', 'repair'];
+
+function packSet(
+  { path, value }: Extract<Intervention, { kind: 'set' }>,
+  fibreAt: (id: string) => number,
+  hostAt: (id: string) => number,
+): number[] {
+  const target = parseSetPath(path);
+  if (!target) throw new Error(`${path} cannot be set`);
+  const { what, id } = target;
+  if (what === 'rate') return [15, SET_KINDS.indexOf(what), value];
+  const index = what === 'disk' ? hostAt(id) : fibreAt(id);
+  const whole = what === 'loss' ? Math.round(value * SHARES) : value;
+  return [15, SET_KINDS.indexOf(what), index, whole];
+}
+
+function packMessage(
+  { deed, message, duration = 0 }: Extract<Intervention, { kind: 'message' }>,
+  { clients }: Scenario,
+  hostAt: (id: string) => number,
+): number[] {
+  const { class: messageClass, between, relayed, serves, nth = 0 } = message;
+  return [
+    20,
+    MESSAGE_ACTIONS.indexOf(deed),
+    CLASSES.indexOf(messageClass),
+    ...(between ? between.map((id) => hostAt(id) + 1) : [0, 0]),
+    relayed ? 1 : 0,
+    serves ? clients.findIndex(({ id }) => id === serves.client) + 1 : 0,
+    serves?.operation ?? 0,
+    nth,
+    duration,
+  ];
+}
+
+const CHANGE_CODES = { pay: 6, add: 7, set: 21 } as const;
+
+function packInvoke(
+  { client: id, act }: Extract<Intervention, { kind: 'invoke' }>,
+  scenario: Scenario,
+): number[] {
+  const client = scenario.clients.findIndex((candidate) => candidate.id === id);
+  const key = keysOf(scenario, client).indexOf(act.key);
+  if (act.kind === 'check') return [5, client, key];
+  const { change } = act;
+  if (change.kind === 'act') {
+    const acts = actsAt(scenario, client, act.key);
+    const position = acts.findIndex(({ name }) => name === change.name);
+    const fields = acts[position]!.fields.flatMap(({ name }) => packField(change.fields[name]!));
+    return [22, client, key, position, ...fields];
+  }
+  return [CHANGE_CODES[change.kind], client, key, change.amount];
+}
+
+const packField = (value: string | number): number[] =>
+  typeof value === 'number'
+    ? [value]
+    : [value.length, ...Array.from({ length: value.length }, (_, at) => value.charCodeAt(at))];
+
+function actsAt(scenario: Scenario, client: number, key: string): readonly ActionSpec[] {
+  const service = scenario.services[scenario.clients[client]?.service ?? ''];
+  return service ? keyActForms(service, key) : [];
+}
+
+function keysOf(scenario: Scenario, client: number): string[] {
+  const service = scenario.services[scenario.clients[client]?.service ?? ''];
+  return Object.keys(service?.initial ?? {});
+}
+
+/** Decodes a share link's interventions. Returns null if the list is truncated or has an invalid code or index. */
+export function unpackInterventions(
+  numbers: readonly number[],
+  scenario: Scenario,
+): Intervention[] | null {
+  const reader = new Reader(numbers);
+  const interventions: Intervention[] = [];
+  let clock = 0;
+  while (!reader.done) {
+    const code = reader.next();
+    clock += reader.next();
+    const intervention = unpack(code, clock, reader, scenario);
+    if (intervention === null || reader.broken) return null;
+    interventions.push(intervention);
+  }
+  return interventions;
+}
+
+class Reader {
+  broken = false;
+  private at = 0;
+  private readonly numbers: readonly number[];
+
+  constructor(numbers: readonly number[]) {
+    this.numbers = numbers;
+  }
+
+  get done(): boolean {
+    return this.at >= this.numbers.length;
+  }
+
+  next(): number {
+    const value = this.numbers[this.at++];
+    if (value === undefined) this.broken = true;
+    return value ?? 0;
+  }
+
+  /** Reads the next `count` numbers. Checks `count` first, since a corrupt share link could make it huge. */
+  many(count: number): number[] {
+    const left = this.numbers.length - this.at;
+    if (!Number.isInteger(count) || count < 0 || count > left) {
+      this.broken = true;
+      return [];
+    }
+    this.at += count;
+    return this.numbers.slice(this.at - count, this.at);
+  }
+
+  text(): string {
+    return this.many(this.next())
+      .map((unit) => String.fromCharCode(unit))
+      .join('');
+  }
+
+  idOf(list: readonly { readonly id: string }[]): string {
+    const item = list[this.next()];
+    if (item === undefined) this.broken = true;
+    return item?.id ?? '';
+  }
+
+  idsOf(list: readonly { readonly id: string }[]): string[] {
+    return this.idsAt(this.next(), list);
+  }
+
+  idsAt(count: number, list: readonly { readonly id: string }[]): string[] {
+    const positions = this.many(count);
+    if (positions.some((position) => list[position] === undefined)) this.broken = true;
+    return this.broken ? [] : positions.map((position) => list[position]!.id);
+  }
+}
+
+function unpack(code: number, at: number, reader: Reader, scenario: Scenario): Intervention | null {
+  const { fibres, hosts, clients } = scenario;
+  switch (code) {
+    case 0:
+    case 2:
+      return { kind: code === 0 ? 'cut' : 'heal', at, fibres: reader.idsOf(fibres) };
+    case 1: {
+      const cut = reader.idsOf(fibres);
+      return { kind: 'cut', at, fibres: cut, where: reader.many(cut.length) };
+    }
+    case 3:
+    case 4:
+      return { kind: code === 3 ? 'crash' : 'restart', at, host: reader.idOf(hosts) };
+    case 5:
+    case 6:
+    case 7:
+    case 21:
+    case 22:
+      return unpackInvoke(code, at, reader, scenario);
+    case 8:
+    case 9:
+    case 10:
+    case 11: {
+      const count = reader.next();
+      const ids = reader.idsAt(count * 2, hosts);
+      const pairs = Array.from({ length: ids.length / 2 }, (_, i): [string, string] => [
+        ids[2 * i]!,
+        ids[2 * i + 1]!,
+      ]);
+      return { kind: PAIR_KINDS[code - 8]!, at, pairs };
+    }
+    case 12:
+      return { kind: 'pause', at, host: reader.idOf(hosts) };
+    case 13:
+      return { kind: 'resume', at, host: reader.idOf(hosts) };
+    case 14:
+      return { kind: 'skew', at, host: reader.idOf(hosts), offset: reader.next() };
+    case 15: {
+      const what = SET_KINDS[reader.next()];
+      if (what === undefined) return null;
+      const id = what === 'rate' ? '' : reader.idOf(what === 'disk' ? hosts : fibres);
+      const value = what === 'loss' ? reader.next() / SHARES : reader.next();
+      return { kind: 'set', at, path: setPath({ what, id }), value };
+    }
+    case 16:
+      return { kind: 'storm', at, fibres: reader.idsOf(fibres), duration: reader.next() };
+    case 17:
+      return { kind: 'move', at, client: reader.idOf(clients), host: reader.idOf(hosts) };
+    case 18: {
+      const service = Object.keys(scenario.services)[reader.next()];
+      return service === undefined
+        ? null
+        : { kind: 'members', at, service, hosts: reader.idsOf(hosts) };
+    }
+    case 19: {
+      const service = Object.keys(scenario.services)[reader.next()];
+      const mode = MODES[reader.next()];
+      return service && mode ? { kind: 'switch', at, service, mode } : null;
+    }
+    case 20:
+      return unpackMessage(at, reader, scenario);
+
+    case 23: {
+      const client = reader.idOf(clients);
+      const [tells, ...more] = reader.many(reader.next());
+      if (more.length > 0) return null;
+      return { kind: 'answer', at, client, ...(tells !== undefined && { tells }) };
+    }
+    case 24:
+    case 25:
+      return unpackLeader(code, at, reader, scenario);
+    default:
+      return null;
+  }
+}
+
+function unpackLeader(
+  code: 24 | 25,
+  at: number,
+  reader: Reader,
+  scenario: Scenario,
+): Intervention | null {
+  const service = Object.keys(scenario.services)[reader.next()];
+  const host = reader.idOf(scenario.hosts);
+  const delay = reader.next();
+  const hosts = reader.idsOf(scenario.hosts);
+  if (service === undefined) return null;
+  const fields = { at, service, host, ...(hosts.length > 0 && { hosts }) };
+  if (code === 25) return delay === 0 ? { kind: 'transfer', ...fields } : null;
+  return { kind: 'takeover', ...fields, ...(delay !== 0 && { delay }) };
+}
+
+function unpackMessage(at: number, reader: Reader, scenario: Scenario): Intervention | null {
+  const deed = MESSAGE_ACTIONS[reader.next()];
+  const messageClass = CLASSES[reader.next()];
+  const ends = reader.many(2);
+  const relayed = reader.next() === 1;
+  const client = reader.next();
+  const operation = reader.next();
+  const nth = reader.next();
+  const duration = reader.next();
+  const between = ends.flatMap((place) => scenario.hosts[place - 1]?.id ?? []);
+  const whose = scenario.clients[client - 1]?.id;
+  const isBetween = ends.some((place) => place !== 0);
+  if (!deed || !messageClass || (isBetween && between.length < 2)) return null;
+  if (client !== 0 && whose === undefined) return null;
+  const message: MessageName = {
+    class: messageClass,
+    ...(isBetween && { between: [between[0]!, between[1]!] }),
+    ...(relayed && { relayed }),
+    ...(whose !== undefined && { serves: { client: whose, operation } }),
+    ...(nth > 0 && { nth }),
+  };
+  return { kind: 'message', at, deed, message, ...(duration > 0 && { duration }) };
+}
+
+function unpackInvoke(
+  code: number,
+  at: number,
+  reader: Reader,
+  scenario: Scenario,
+): Intervention | null {
+  const position = reader.next();
+  const client = scenario.clients[position]?.id;
+  const key = keysOf(scenario, position)[reader.next()];
+  if (client === undefined || key === undefined) return null;
+  const invoke = (act: ClientRequest): Intervention => ({ kind: 'invoke', at, client, act });
+  if (code === 5) return invoke({ kind: 'check', key });
+  if (code !== 22) {
+    const kind = code === 6 ? 'pay' : code === 7 ? 'add' : 'set';
+    return invoke({ kind: 'change', key, change: { kind, amount: reader.next() } });
+  }
+  const form = actsAt(scenario, position, key)[reader.next()];
+  if (form === undefined) return null;
+  const fields = form.fields.map(({ name, is }) => [
+    name,
+    is === 'text' || is === 'key' ? reader.text() : reader.next(),
+  ]);
+  const change = { kind: 'act' as const, name: form.name, fields: Object.fromEntries(fields) };
+  return invoke({ kind: 'change', key, change });
+}

@@ -1,0 +1,236 @@
+/**
+ * Encodes a run and a playhead as a URL fragment: `1.` + base64url(deflate(JSON tuple)). Tuple fields are append-only,
+ * and every released version must stay decodable. Decoding never throws and does bounded work.
+ */
+import type { Language } from '../../engine/internal.ts';
+import { isSameRunPart } from '../../engine/index.ts';
+import type { Micros, Run, Scenario } from '../../engine/index.ts';
+import { compress, decompress, fromBase64Url, toBase64Url } from './bytes.ts';
+import { DICTIONARY_1 } from './dictionary.ts';
+import { packLesson, readLesson } from './lesson.ts';
+import type { LessonPlace } from './lesson.ts';
+import { packBranches, packCompared, readBranches, readCompared } from './others.ts';
+import type { LinkBranch } from './others.ts';
+import { linkFailure } from './problem.ts';
+import type { LinkResult } from './problem.ts';
+import { focusableKeys, packRun, readRun } from './runs.ts';
+import { readNumber, readText } from './values.ts';
+
+export type { LessonPlace } from './lesson.ts';
+export type { LinkBranch } from './others.ts';
+export type { LinkProblem } from './problem.ts';
+
+export const LINK_LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
+
+/** Restrictions on a share link's recipient: `none`, or `play` (may only play and compare runs). */
+export const LOCKS = ['none', 'play'] as const;
+export type Lock = (typeof LOCKS)[number];
+
+export interface LinkContent {
+  readonly run: Run;
+  readonly playhead: Micros;
+  /** First 32 bits of the trace hash at the playhead, or null if the sender did not have it. */
+  readonly prefixHash: number | null;
+  /** Time of the first linearizability violation up to the playhead, or null if none. */
+  readonly firstContradiction: Micros | null;
+  /** The language to open the share link in. Null unless the sender chose to include one. */
+  readonly language: Language | null;
+  /** Saved branches, newest last. */
+  readonly branches: readonly LinkBranch[];
+  /** Runs compared side by side with the main run. */
+  readonly compare: readonly Run[];
+  readonly title: string | null;
+  readonly playing: boolean;
+  readonly lock: Lock;
+  /** The service and key to display. Null means the run's default. */
+  readonly shown: NonNullable<Scenario['shown']> | null;
+  readonly lesson: LessonPlace | null;
+  /** Set if a run in the share link was migrated from an earlier engine revision. Not stored in the URL. */
+  readonly migrated?: true;
+}
+
+export const LINK_DEFAULTS: Omit<LinkContent, 'run' | 'playhead'> = {
+  prefixHash: null,
+  firstContradiction: null,
+  language: null,
+  branches: [],
+  compare: [],
+  title: null,
+  playing: false,
+  lock: 'none',
+  shown: null,
+  lesson: null,
+};
+
+export type Decoded = LinkResult<LinkContent>;
+export type Encoded = LinkResult<string>;
+
+/** Maximum length of a share link, in characters. A larger scenario is offered as a file instead. */
+export const LINK_LENGTH_MAX = 16_000;
+/** Maximum decompressed size in bytes. */
+const INFLATED_MAX = 256_000;
+const TUPLE_LENGTH_MAX = 64;
+
+const AT = {
+  scenario: 0,
+  mode: 1,
+  settings: 2,
+  seed: 3,
+  interventions: 4,
+  playhead: 5,
+  engineRevision: 6,
+  prefixHash: 7,
+  firstContradiction: 8,
+  branches: 9,
+  compare: 10,
+  shown: 11,
+  language: 12,
+  lesson: 13,
+  lock: 14,
+  title: 15,
+  playing: 16,
+} as const;
+
+/**
+ * Encodes a share link as a URL fragment, without `#`. Fails if a run is invalid, or if the link or one of its text
+ * fields is too long.
+ */
+export function encodeLink(
+  given: Pick<LinkContent, 'run' | 'playhead'> & Partial<LinkContent>,
+): Encoded {
+  const link: LinkContent = { ...LINK_DEFAULTS, ...given };
+  const run = packRun(link.run);
+  if (!run.ok) return run;
+  const first = { run: link.run, packed: run.value };
+  const branches = packBranches(link.branches, first);
+  if (!branches.ok) return branches;
+  const compare = packCompared(link.compare, first);
+  if (!compare.ok) return compare;
+  const title = readText('title', link.title ?? 0);
+  if (!title.ok) return title;
+
+  const fields: Record<keyof typeof AT, unknown> = {
+    ...run.value,
+    playhead: link.playhead,
+    // `prefixHash` and `firstContradiction` are stored as their value plus one, so that 0 can mean null.
+    prefixHash: link.prefixHash === null ? 0 : link.prefixHash + 1,
+    firstContradiction: link.firstContradiction === null ? 0 : link.firstContradiction + 1,
+    branches: branches.value,
+    compare: compare.value,
+    // The index of the displayed key is stored plus one, so that 0 can mean the default key.
+    shown: 1 + focusableKeys(link.run).findIndex((one) => isSameRunPart(one, link.shown)),
+    language: link.language === null ? 0 : LINK_LANGUAGES.indexOf(link.language) + 1,
+    lesson: packLesson(link.lesson),
+    lock: LOCKS.indexOf(link.lock),
+    title: title.value ?? 0,
+    playing: link.playing ? 1 : 0,
+  };
+  const tuple: unknown[] = [];
+  for (const [name, at] of Object.entries(AT)) tuple[at] = fields[name as keyof typeof AT];
+  while (tuple.at(-1) === 0) tuple.pop();
+
+  const text = JSON.stringify(tuple);
+  const fragment = `1.${toBase64Url(compress(text, DICTIONARY_1))}`;
+  // `INFLATED_MAX` is in bytes, but the character count is close enough: ids are ASCII and free text is short.
+  const inflates = text.length <= INFLATED_MAX;
+  if (inflates && fragment.length <= LINK_LENGTH_MAX) return { ok: true, value: fragment };
+  return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });
+}
+
+/** Decodes a share link, given as a whole URL or as its fragment with or without the `#`. */
+export function decodeLink(text: string): Decoded {
+  if (text.length > LINK_LENGTH_MAX + 2_000) {
+    return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });
+  }
+  const fragment = text.trim().replace(/^[^#]*#/, '');
+  if (fragment.length > LINK_LENGTH_MAX)
+    return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });
+  const parts = /^(\d{1,6})\.(.*)$/s.exec(fragment);
+  if (parts === null) return linkFailure('not-a-link', '');
+  const [, version, body] = parts;
+  if (version !== '1') return linkFailure('unknown-version', '', { version: Number(version) });
+
+  const bytes = fromBase64Url(body!);
+  if (bytes === null) return linkFailure('damaged', '');
+  const inflated = decompress(bytes, DICTIONARY_1, INFLATED_MAX);
+  if (inflated === 'damaged') return linkFailure('damaged', '');
+  if (inflated === 'too-large') return linkFailure('too-large', '', { limit: INFLATED_MAX });
+  let tuple: unknown;
+  try {
+    tuple = JSON.parse(inflated.text);
+  } catch {
+    return linkFailure('damaged', '');
+  }
+  if (!Array.isArray(tuple) || tuple.length > TUPLE_LENGTH_MAX) return linkFailure('damaged', '');
+  return fromTuple(tuple);
+}
+
+function fromTuple(tuple: readonly unknown[]): Decoded {
+  const field = (name: keyof typeof AT): unknown => tuple[AT[name]] ?? 0;
+  const packed = {
+    scenario: tuple[AT.scenario],
+    mode: field('mode'),
+    settings: field('settings'),
+    seed: field('seed'),
+    interventions: field('interventions'),
+    engineRevision: tuple[AT.engineRevision],
+  };
+  const numbers = readNumbers(field);
+  if (!numbers.ok) return numbers;
+  const title = readText('title', field('title'));
+  if (!title.ok) return title;
+  const found: { migrated?: true } = {};
+  const onMigrated = (): void => {
+    found.migrated = true;
+  };
+  const run = readRun(packed, onMigrated);
+  if (!run.ok) return run;
+  const first = { run: run.value, packed, onMigrated };
+  const branches = readBranches(field('branches'), first);
+  if (!branches.ok) return branches;
+  const compare = readCompared(field('compare'), first);
+  if (!compare.ok) return compare;
+  const keys = focusableKeys(run.value);
+  const shown = readNumber('shown', field('shown'), keys.length);
+  if (!shown.ok) return shown;
+  const lesson = readLesson(field('lesson'));
+  if (!lesson.ok) return lesson;
+  const { playhead, prefixHash, firstContradiction, language, lock, playing } = numbers.value;
+  const value: LinkContent = {
+    run: run.value,
+    playhead,
+    prefixHash: prefixHash === 0 ? null : prefixHash - 1,
+    firstContradiction: firstContradiction === 0 ? null : firstContradiction - 1,
+    language: LINK_LANGUAGES[language - 1] ?? null,
+    branches: branches.value,
+    compare: compare.value,
+    title: title.value,
+    playing: playing === 1,
+    lock: LOCKS[lock]!,
+    shown: keys[shown.value - 1] ?? null,
+    lesson: lesson.value,
+    ...found,
+  };
+  return { ok: true, value };
+}
+
+/** Maximum values of a share link's numeric fields, other than those of the run itself. */
+const BOUNDS = {
+  playhead: Number.MAX_SAFE_INTEGER,
+  prefixHash: 2 ** 32,
+  firstContradiction: Number.MAX_SAFE_INTEGER,
+  language: LINK_LANGUAGES.length,
+  lock: LOCKS.length - 1,
+  playing: 1,
+} as const;
+type Numbers = Record<keyof typeof BOUNDS, number>;
+
+function readNumbers(field: (name: keyof Numbers) => unknown): LinkResult<Numbers> {
+  const values: Partial<Numbers> = {};
+  for (const name of Object.keys(BOUNDS) as (keyof Numbers)[]) {
+    const number = readNumber(name, field(name), BOUNDS[name]);
+    if (!number.ok) return number;
+    values[name] = number.value;
+  }
+  return { ok: true, value: values as Numbers };
+}

@@ -1,0 +1,158 @@
+/**
+ * Encodes a share link's saved branches and side-by-side runs as differences from its main run. Each is a tuple:
+ * [number of shared interventions, remaining interventions, mode, settings, seed, scenario], with 0 for unchanged. A
+ * branch's tuple starts with three more fields: [leftAt, shownUntil, name].
+ */
+import { isSameRunPart } from '../../engine/index.ts';
+import type { Micros, Run } from '../../engine/index.ts';
+import { linkFailure, prefixField } from './problem.ts';
+import type { LinkResult } from './problem.ts';
+import { packRun, readRun } from './runs.ts';
+import type { PackedRun } from './runs.ts';
+import { readNumber, readText } from './values.ts';
+
+export interface LinkBranch {
+  readonly name: string | null;
+  readonly run: Run;
+  /** In simulated time: where the user left this branch (`leftAt`) and the furthest it played (`shownUntil`). */
+  readonly leftAt: Micros;
+  readonly shownUntil: Micros;
+}
+
+/** The main run of a share link. Its other runs are encoded as differences from this one. */
+export interface BaseRun {
+  readonly run: Run;
+  readonly packed: PackedRun;
+}
+
+interface DecodedBaseRun extends BaseRun {
+  readonly onMigrated: () => void;
+}
+
+export const COMPARED_MAX = 2;
+export const BRANCHES_MAX = 16;
+
+const trimmed = (fields: readonly unknown[]): readonly unknown[] =>
+  fields.slice(0, fields.findLastIndex((field) => field !== 0) + 1);
+
+function commonPrefixLength(a: Run, b: Run): number {
+  const differs = a.interventions.findIndex(
+    (intervention, i) => !isSameRunPart(intervention, b.interventions[i]),
+  );
+  return differs === -1 ? a.interventions.length : differs;
+}
+
+function packOther(run: Run, first: BaseRun): LinkResult<readonly unknown[]> {
+  const shared = commonPrefixLength(first.run, run);
+  const packed = packRun(run, shared);
+  if (!packed.ok) return packed;
+  const { scenario, mode, settings, seed, interventions } = packed.value;
+  const same = (field: 'scenario' | 'mode' | 'settings'): boolean =>
+    isSameRunPart(packed.value[field], first.packed[field]);
+  const value = [
+    shared,
+    interventions,
+    same('mode') ? 0 : Number(mode) + 1,
+    same('settings') ? 0 : settings || [],
+    Number(seed) - Number(first.packed.seed),
+    same('scenario') ? 0 : typeof scenario === 'number' ? scenario + 1 : scenario,
+  ];
+  return { ok: true, value };
+}
+
+function readOther(fields: readonly unknown[], first: DecodedBaseRun): LinkResult<Run> {
+  const [shared = 0, interventions = 0, mode = 0, settings = 0, seed = 0, scenario = 0] = fields;
+  const known = first.run.interventions;
+  const prefixLength = readNumber('interventions', shared, known.length);
+  if (!prefixLength.ok) return prefixLength;
+  if (typeof seed !== 'number') return linkFailure('wrong-type', 'seed', { expected: 'whole' });
+  const packed: PackedRun = {
+    ...first.packed,
+    interventions,
+    seed: Number(first.packed.seed) + seed,
+    ...(mode !== 0 && { mode: typeof mode === 'number' ? mode - 1 : mode }),
+    ...(settings !== 0 && { settings }),
+    ...(scenario !== 0 && { scenario: typeof scenario === 'number' ? scenario - 1 : scenario }),
+  };
+  const validated = scenario === 0 ? first.run.scenario : undefined;
+  return readRun(packed, first.onMigrated, known.slice(0, prefixLength.value), validated);
+}
+
+/** Encodes the side-by-side runs by how they differ from the main run. An empty list is encoded as 0. */
+export function packCompared(runs: readonly Run[], first: BaseRun): LinkResult<unknown> {
+  return packAll('compare', runs, COMPARED_MAX, (run) => packOther(run, first));
+}
+
+export function readCompared(field: unknown, first: DecodedBaseRun): LinkResult<readonly Run[]> {
+  return readAll('compare', field, COMPARED_MAX, (fields) => readOther(fields, first));
+}
+
+/** Encodes the saved branches as deltas from the main run; an empty list becomes 0. */
+export function packBranches(branches: readonly LinkBranch[], first: BaseRun): LinkResult<unknown> {
+  return packAll('branches', branches, BRANCHES_MAX, ({ run, name, leftAt, shownUntil }) => {
+    const text = readText('name', name ?? 0);
+    if (!text.ok) return text;
+    const packed = packOther(run, first);
+    if (!packed.ok) return packed;
+    return { ok: true, value: [leftAt, shownUntil, text.value ?? 0, ...packed.value] };
+  });
+}
+
+export function readBranches(
+  field: unknown,
+  first: DecodedBaseRun,
+): LinkResult<readonly LinkBranch[]> {
+  return readAll('branches', field, BRANCHES_MAX, ([left = 0, shown = 0, text = 0, ...fields]) => {
+    const leftAt = readNumber('leftAt', left);
+    if (!leftAt.ok) return leftAt;
+    const shownUntil = readNumber('shownUntil', shown);
+    if (!shownUntil.ok) return shownUntil;
+    const name = readText('name', text);
+    if (!name.ok) return name;
+    const run = readOther(fields, first);
+    if (!run.ok) return run;
+    const value = {
+      name: name.value,
+      run: run.value,
+      leftAt: leftAt.value,
+      shownUntil: shownUntil.value,
+    };
+    return { ok: true, value };
+  });
+}
+
+function packAll<T>(
+  part: string,
+  items: readonly T[],
+  limit: number,
+  pack: (item: T) => LinkResult<readonly unknown[]>,
+): LinkResult<unknown> {
+  if (items.length > limit) return linkFailure('too-large', part, { limit });
+  const packed: unknown[] = [];
+  for (const [i, item] of items.entries()) {
+    const one = pack(item);
+    if (!one.ok) return prefixField(`${part}.${i}`, one);
+    packed.push(trimmed(one.value));
+  }
+  return { ok: true, value: packed.length > 0 ? packed : 0 };
+}
+
+function readAll<T>(
+  part: string,
+  field: unknown,
+  limit: number,
+  read: (fields: readonly unknown[]) => LinkResult<T>,
+): LinkResult<readonly T[]> {
+  if (field === 0) return { ok: true, value: [] };
+  if (!Array.isArray(field)) return linkFailure('wrong-type', part, { expected: 'Array' });
+  if (field.length > limit) return linkFailure('too-large', part, { limit });
+  const items: T[] = [];
+  for (const [i, fields] of (field as unknown[]).entries()) {
+    const one: LinkResult<T> = Array.isArray(fields)
+      ? read(fields)
+      : linkFailure('wrong-type', '', { expected: 'Array' });
+    if (!one.ok) return prefixField(`${part}.${i}`, one);
+    items.push(one.value);
+  }
+  return { ok: true, value: items };
+}

@@ -1,0 +1,156 @@
+import {
+  MODES,
+  BUILT_IN,
+  checkRunReferences,
+  migratedRun,
+  parseRun,
+  parseRunOf,
+  resolveScenario,
+  cachedJson,
+} from '../../engine/index.ts';
+import type { Intervention, Run, Scenario } from '../../engine/index.ts';
+import { packInterventions, unpackInterventions } from './interventions.ts';
+import { linkFailure, refusedRun } from './problem.ts';
+import type { LinkResult } from './problem.ts';
+
+/** A run as encoded in a share link. The fields are typed `unknown` because decoded input is untrusted. */
+export interface PackedRun {
+  /** An index into the built-in scenarios, or an inline scenario. */
+  readonly scenario: unknown;
+  /** Index into `MODES` plus one; 0 means the scenario's own mode. */
+  readonly mode: unknown;
+  /** The run's settings as [path, value] pairs, or the number 0 if it has none. */
+  readonly settings: unknown;
+  readonly seed: unknown;
+  /** The interventions as a flat list of integers (see interventions.ts), or the number 0 if the run has none. */
+  readonly interventions: unknown;
+  readonly engineRevision: unknown;
+}
+
+/** Cache of resolved scenarios, keyed by content because runs from the worker are new objects each time. */
+const resolved = new Map<string, Scenario>();
+/** Maximum number of cached resolved scenarios. It exceeds the number of runs that one share link can hold. */
+const RESOLVED_MAX = 32;
+
+function scenarioOf(run: Run): LinkResult<Scenario> {
+  const { scenario, mode, settings } = run;
+  const named = typeof scenario === 'string' ? scenario : cachedJson(scenario);
+  const system = `${mode} ${cachedJson(settings)} ${named}`;
+  let value = resolved.get(system);
+  if (!value) {
+    const anew = resolveScenario({ ...run, interventions: [] });
+    if (!anew.ok) return refusedRun(anew.problem);
+    ({ value } = anew);
+    if (resolved.size >= RESOLVED_MAX) resolved.clear();
+    resolved.set(system, value);
+  }
+  const unknown = checkRunReferences(run, value);
+  return unknown ? refusedRun(unknown.problem) : { ok: true, value };
+}
+
+/** Every (service, key) pair of the run that the UI can display, in scenario order. */
+export function focusableKeys(run: Run): readonly NonNullable<Scenario['shown']>[] {
+  const scenario = scenarioOf(run);
+  const services = scenario.ok ? Object.entries(scenario.value.services) : [];
+  return services.flatMap(([service, { initial }]) =>
+    Object.keys(initial).map((key) => ({ service, key })),
+  );
+}
+
+/** Packs a run for a share link, omitting its first `skip` interventions. Fails if the run is invalid. */
+export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
+  const scenario = scenarioOf(run);
+  if (!scenario.ok) return scenario;
+  const hands = packInterventions(run.interventions.slice(skip), scenario.value);
+  const value: PackedRun = {
+    scenario: scenarioField(run.scenario),
+    mode: run.mode === undefined ? 0 : MODES.indexOf(run.mode) + 1,
+    settings: run.settings.length > 0 ? run.settings.map(({ path, value }) => [path, value]) : 0,
+    seed: run.seed,
+    interventions: hands.length > 0 ? hands : 0,
+    engineRevision: run.engineRevision,
+  };
+  return { ok: true, value };
+}
+
+/** Encodes a built-in scenario as its index; a custom one stays inline. */
+function scenarioField(scenario: Run['scenario']): number | Scenario {
+  if (typeof scenario !== 'string') return scenario;
+  return BUILT_IN.findIndex(({ name }) => name === scenario);
+}
+
+/** Decodes a run and prepends `prefix` to its interventions. `validated` is the run's scenario, if already parsed. */
+export function readRun(
+  packed: PackedRun,
+  onMigrated: () => void,
+  prefix: readonly Intervention[] = [],
+  validated?: Run['scenario'],
+): LinkResult<Run> {
+  const bare = readBare(packed, onMigrated, validated);
+  if (!bare.ok) return bare;
+  const scenario = scenarioOf(bare.value);
+  if (!scenario.ok) return scenario;
+  const numbers = packed.interventions;
+  if (numbers === 0 && prefix.length === 0) return bare;
+  if (numbers !== 0 && !areIntegers(numbers)) {
+    return linkFailure('wrong-type', 'interventions', { expected: 'Array' });
+  }
+  const hands = unpackInterventions(numbers === 0 ? [] : numbers, scenario.value);
+  if (hands === null) return linkFailure('damaged', 'interventions');
+  return checked({ ...bare.value, interventions: [...prefix, ...hands] });
+}
+
+const areIntegers = (value: unknown): value is readonly number[] =>
+  Array.isArray(value) && value.every((number) => Number.isSafeInteger(number));
+
+function checked({ scenario, ...rest }: Run): LinkResult<Run> {
+  const run = parseRunOf(scenario, rest);
+  if (!run.ok) return refusedRun(run.problem);
+  const resolves = scenarioOf(run.value);
+  return resolves.ok ? run : resolves;
+}
+
+/** Decodes a share link's run except for its interventions. Decoding those needs the resolved scenario. */
+function readBare(
+  packed: PackedRun,
+  onMigrated: () => void,
+  validated?: Run['scenario'],
+): LinkResult<Run> {
+  let { scenario } = packed;
+  if (typeof scenario === 'number') {
+    const id = scenario;
+    scenario = BUILT_IN[id]?.name;
+    if (scenario === undefined)
+      return linkFailure('unknown-reference', 'scenario', { what: 'scenario', id });
+  } else if (typeof scenario !== 'object') {
+    return linkFailure('wrong-type', 'scenario', { expected: 'Object' });
+  }
+  const settings = readSettings(packed.settings);
+  if (settings === null) return linkFailure('wrong-type', 'settings', { expected: 'Array' });
+  const code = packed.mode;
+  const mode = typeof code === 'number' && code !== 0 ? MODES[code - 1] : undefined;
+  if (code !== 0 && mode === undefined)
+    return linkFailure('unknown-reference', 'mode', { what: 'mode' });
+  const written = {
+    scenario,
+    ...(mode === undefined ? {} : { mode }),
+    settings,
+    seed: packed.seed,
+    interventions: [],
+    engineRevision: packed.engineRevision,
+  };
+  const whole = migratedRun(written);
+  if (whole !== written) onMigrated();
+  const { scenario: _, ...rest } = whole;
+  const run = validated === undefined ? parseRun(whole) : parseRunOf(validated, rest);
+  return run.ok ? run : refusedRun(run.problem);
+}
+
+function readSettings(field: unknown): { path: unknown; value: unknown }[] | null {
+  if (field === 0) return [];
+  if (!Array.isArray(field)) return null;
+  const pairs = field as unknown[];
+  if (!pairs.every((pair): pair is unknown[] => Array.isArray(pair) && pair.length === 2))
+    return null;
+  return pairs.map(([path, value]) => ({ path, value }));
+}

@@ -1,0 +1,126 @@
+/** Exports the results of a consistency-level comparison (a `Decision`) as JSON and CSV. */
+import { ENGINE_REVISION } from '../../../engine/index.ts';
+import { yearCostsOf } from '../../../engine/internal.ts';
+import type {
+  CellSummary,
+  Estimate,
+  ExtraSite,
+  GridPlan,
+  Percentiles,
+  Standing,
+} from '../../../engine/internal.ts';
+import { csvOf } from '../csv.ts';
+import { siteLossWarnings } from './site-loss.ts';
+import type { MeasuredGrid, WordedNote } from './text.ts';
+
+/** Converts an infinite latency (an unanswered request) to null, since JSON has no Infinity. */
+const finite = (ms: number | null): number | null => (ms === Infinity ? null : ms);
+const times = ({ p50, p99 }: Percentiles) => ({ p50: finite(p50), p99: finite(p99) });
+
+const rangeOf = ({ low, high }: Estimate) => [low, high];
+
+function levelData(
+  { decision, columns }: GridPlan,
+  standing: Standing,
+  row: readonly CellSummary[],
+) {
+  const { level, struck, downHours, cityHours, writeP99, capacity, soleHolders } = standing;
+  return {
+    level,
+    struck,
+    unansweredHours: downHours.value,
+    unansweredHoursRange: rangeOf(downHours),
+    cityHours: cityHours.map((hours, i) => ({ site: decision.sites[i]!.id, hours })),
+    writeP99Ms: finite(writeP99),
+    ceiling: { requests: capacity, writes: capacity / 2 },
+    siteLoss: row.flatMap(({ recovery, destroyedWrites }, i) => {
+      if (!recovery) return [];
+      const site = columns[i]!.sites[0]!;
+      return {
+        site: decision.sites[site]!.id,
+        durable: !soleHolders.includes(site),
+        destroyedWrites,
+        rpoMs: recovery.rpoMs,
+        rtoMs: finite(recovery.rtoMs),
+      };
+    }),
+  };
+}
+
+const extraSiteData = ({ plan, row, standing, cost, saving }: ExtraSite) => ({
+  site: plan.decision.sites.at(-1),
+  roundTripsMs: plan.decision.roundTripsMs.at(-1),
+  runs: row[0]!.runs,
+  cost,
+  saving: saving.value,
+  savingRange: rangeOf(saving),
+  ...levelData(plan, standing, row),
+});
+
+export function decisionData(outcome: MeasuredGrid, warnings: readonly WordedNote[]) {
+  const { plan, cells, recommendation, runs, extraSite } = outcome;
+  const years = yearCostsOf(
+    plan,
+    cells,
+    (recommendation.chosen ?? recommendation.nearest[0]!).level,
+  );
+  const { decision, rows, columns, leaderSite } = plan;
+  return {
+    sites: decision.sites,
+    roundTripsMs: decision.roundTripsMs,
+    data: decision.data,
+    deadlineMs: decision.deadline / 1000,
+    runs,
+    engineRevision: ENGINE_REVISION,
+    warnings: [...warnings, ...siteLossWarnings(outcome)].map(({ kind, parameters }) => ({
+      kind,
+      parameters,
+    })),
+    leader: decision.sites[leaderSite]!.id,
+    recommended: recommendation.chosen?.level ?? null,
+    nearest: recommendation.nearest.map(({ level }) => level),
+    levels: recommendation.standings.map((one, row) => levelData(plan, one, cells[row]!)),
+    rupees: years.map((year) => ({
+      ...year,
+      refused: year.refused.value,
+      lost: year.lost.value,
+      late: year.late.value,
+      total: year.total.value,
+      totalRange: rangeOf(year.total),
+    })),
+    extraSite: extraSite ? extraSiteData(extraSite) : null,
+    cells: rows.flatMap(({ level }, row) =>
+      columns.flatMap(({ id: failure }, column) =>
+        cells[row]![column]!.sites.map((site, i) => ({
+          level,
+          failure,
+          site: decision.sites[i]!.id,
+          availability: site.availability,
+          readMs: times(site.readMs),
+          writeMs: times(site.writeMs),
+          lostWrites: site.lostWrites,
+          doubledWrites: site.doubledWrites,
+          staleReads: site.staleReads,
+          longestOutageMs: site.outageMs,
+          readAvailability: site.readAvailability,
+          writeAvailability: site.writeAvailability,
+        })),
+      ),
+    ),
+  };
+}
+
+export function decisionCsv(outcome: MeasuredGrid): string {
+  const rows = decisionData(outcome, []).cells.map(
+    ({ readMs, writeMs, readAvailability, writeAvailability, ...others }) => ({
+      ...others,
+      readP50Ms: readMs.p50,
+      readP99Ms: readMs.p99,
+      writeP50Ms: writeMs.p50,
+      writeP99Ms: writeMs.p99,
+      readAvailability,
+      writeAvailability,
+    }),
+  );
+  return csvOf([Object.keys(rows[0]!), ...rows.map((row) => Object.values(row))]);
+}

@@ -1,0 +1,131 @@
+/** The tables of the consistency-level comparison, shared by the Decide panel and its printed report. */
+import { DEFAULT_PRICES, ceilingOf, totalOf, yearCostsOf } from '../../../engine/internal.ts';
+import type { DecisionInput, GridPlan, LoadPoint, Prices } from '../../../engine/internal.ts';
+import type { DecideMessages } from '../../../i18n/decide/en.ts';
+import { count } from '../../../i18n/format.ts';
+import { el, table } from '../report.ts';
+import type { ReportElement } from '../report.ts';
+import { rough, roughRupees, rupeeEstimate } from './rounding.ts';
+import { latencyText, decisionLevelName, flooredPercent, siteName } from './text.ts';
+import { stepRows } from './verdict.ts';
+import type { MeasuredGrid } from './text.ts';
+
+export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportElement {
+  const { level, safe, available, quick } = text.steps;
+  const { standings, chosen } = outcome.recommendation;
+  const rows = stepRows(text, outcome).map(([name, ...steps], i) => {
+    const { struck } = standings[i]!;
+    const isChosen = standings[i] === chosen;
+    const tag = struck ? 's' : isChosen ? 'b' : 'span';
+    const cells = steps.map((step, n) =>
+      el(
+        isChosen ? 'td.good' : struck && n === 0 ? 'td.bad' : 'td',
+        n > 0 && struck ? el('s', step) : step,
+      ),
+    );
+    return [el(tag, name), ...cells];
+  });
+  return table([level, safe, available, quick], rows);
+}
+
+/** Tabulates each consistency level's yearly cost, and compares it with the recommended level's. */
+export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }: MeasuredGrid) {
+  const { rupees } = text;
+  const { chosen, nearest, standings } = recommendation;
+  const years = yearCostsOf(plan, cells, (chosen ?? nearest[0]!).level);
+  const parts = ['refused', 'lost', 'late'] as const;
+  const comparisons = years.flatMap(({ level, ranking, breakEven }, i) => {
+    const name = decisionLevelName(text, level);
+    if (standings[i]!.shortfall) return rupees.understated({ level: name });
+    if (!chosen || level === chosen.level) return [];
+    return [
+      rupees[ranking ?? 'withinNoise']({
+        level: name,
+        than: decisionLevelName(text, chosen.level),
+      }),
+      breakEven &&
+        rupees.breakEven({
+          more: breakEven.more === (ranking === 'dearer'),
+          hours: text.hours({ hours: [...new Set(breakEven.range.map(rough))].join('–') }),
+        }),
+      standings[i]!.struck
+        ? rupees.struck({ level: name })
+        : ranking === 'cheaper' && rupees.notAStep,
+    ]
+      .filter(Boolean)
+      .join(' ');
+  });
+  return {
+    head: [
+      text.steps.level,
+      ...parts.map((part) => rupees[part]),
+      rupees.losses,
+      rupees.machines,
+      rupees.total,
+    ],
+    rows: years.map((year) => [
+      decisionLevelName(text, year.level),
+      ...parts.map((part) => roughRupees(year[part].value)),
+      rupeeEstimate(text, totalOf(year)),
+      roughRupees(year.machines),
+      roughRupees(year.total.value),
+    ]),
+    notes: [
+      ...comparisons,
+      rupees.weighted({
+        percent: String(
+          Number(
+            (plan.decision.prices.busyKeysPercent * Math.min(1, plan.keyRateRatio)).toPrecision(3),
+          ),
+        ),
+      }),
+    ],
+  };
+}
+
+/** Says how the runs' traffic relates to the user's. */
+export function trafficText(text: DecideMessages, { rate, keys, keyRateRatio }: GridPlan): string {
+  const sample = text.report.traffic({ rate: count(rate), keys, keyRate: rough(rate / keys) });
+  if (keyRateRatio === 1) return sample;
+  return `${sample} ${text.report.otherKeyRate({ keyRate: rough((keyRateRatio * rate) / keys), more: keyRateRatio > 1 })}`;
+}
+
+/** For each consistency level, the load test results measured so far. */
+export type LoadPoints = readonly (readonly LoadPoint[])[];
+
+export function loadLines(
+  text: DecideMessages,
+  { levels, sites }: DecisionInput,
+  points: LoadPoints,
+  isDone = true,
+) {
+  const { load: says } = text;
+  const rows = levels.map((level, i) => {
+    const { top, isReached } = ceilingOf(points[i] ?? []);
+    if (!top)
+      return [
+        decisionLevelName(text, level),
+        isReached ? says.none : isDone ? says.unmeasured : '…',
+        '–',
+        '–',
+      ];
+    const rate = count(top.offered);
+    return [
+      decisionLevelName(text, level),
+      isReached ? rate : isDone ? says.atLeast({ rate }) : `${rate}…`,
+      latencyText(text, top.p99),
+      `${siteName(text, sites[top.site]!.id)} ${top.replica} (${flooredPercent(Math.round(top.busy * 100) / 100)})`,
+    ];
+  });
+  return { head: [text.steps.level, says.ceiling, says.p99, says.busiest], rows };
+}
+
+export const priceSource = ({ rupees: says }: DecideMessages, name: string, isUsual: boolean) =>
+  name === 'latePenalty' && isUsual ? says.rbi : says.assumed;
+
+export const priceLines = (text: DecideMessages, { prices }: DecisionInput) =>
+  (Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => ({
+    label: text.rupees.prices[name],
+    value: prices[name] < 1000 ? String(prices[name]) : count(prices[name]),
+    source: priceSource(text, name, prices[name] === DEFAULT_PRICES[name]),
+  }));

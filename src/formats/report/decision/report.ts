@@ -1,0 +1,141 @@
+import { serviceMicrosOf } from '../../../engine/internal.ts';
+import type { GridPlan, Language } from '../../../engine/internal.ts';
+import type { DecideMessages } from '../../../i18n/decide/en.ts';
+import { exactTime } from '../../../i18n/problems.ts';
+import { bullets, el, section, table } from '../report.ts';
+import type { Report } from '../report.ts';
+import { loadLines, priceLines, rupeeLines, stepsTable, trafficText } from './parts.ts';
+import type { LoadPoints } from './parts.ts';
+import {
+  basisOf,
+  cellFigures,
+  columnName,
+  columnsIn,
+  gridKey,
+  gridNotes,
+  decisionLevelName,
+  decisionNoteText,
+} from './text.ts';
+import { isResidencyNote, provenanceOf, siteName, subtitleOf, toneOf } from './text.ts';
+import { extraSiteText } from './site-loss.ts';
+import { recommendationText, stepNotes } from './verdict.ts';
+import type { WordedNote, MeasuredGrid } from './text.ts';
+
+export interface ReportExtras {
+  readonly language: Language;
+  readonly date: Date;
+  readonly warnings: readonly WordedNote[];
+  /** The inputs of the consistency level comparison, encoded for a URL query parameter. */
+  readonly encoded: string;
+  readonly load: LoadPoints | null;
+}
+
+/** The results table. Consistency levels are the columns; failure cases, which may be many, are the rows. */
+function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid, isSiteLoss: boolean) {
+  const rows = columnsIn(plan, isSiteLoss).map((i) => [
+    columnName(text, plan.decision, plan.columns[i]!),
+    ...cells.map((row) => {
+      const [availability, p99, lost, stale] = cellFigures(text, plan, row[i]!);
+      return el(
+        `td.${toneOf(row[i]!)}`,
+        el('b', availability),
+        `\u00a0· ${p99.replaceAll(' ', '\u00a0')}`,
+        lost && [' ', el('b.finding', `✕\u00a0${lost}`)],
+        stale && ` · ${stale}`,
+      );
+    }),
+  ]);
+  return table(['', ...plan.rows.map(({ level }) => decisionLevelName(text, level))], rows);
+}
+
+function priceTables(text: DecideMessages, { decision }: GridPlan) {
+  const prices = priceLines(text, decision).map(({ label, value, source }) => [
+    [label, el('small', ` (${source})`)],
+    value,
+  ]);
+  return [prices.slice(0, 5), prices.slice(5)].map((some) =>
+    el('div', table([text.report.prices, ''], some)),
+  );
+}
+
+export function decisionReport(
+  text: DecideMessages,
+  outcome: MeasuredGrid,
+  extras: ReportExtras,
+): Report {
+  const { plan, runs } = outcome;
+  const { decision } = plan;
+  const { report: says, answers } = text;
+  const names = decision.sites.map(({ id }) => siteName(text, id));
+  const { headline, why, details } = recommendationText(text, outcome);
+  const year = rupeeLines(text, outcome);
+  const load = extras.load && loadLines(text, decision, extras.load);
+  const notes = (isResidency: boolean) =>
+    extras.warnings
+      .filter((one) => isResidencyNote(one) === isResidency)
+      .map((one) => decisionNoteText(text, one));
+  const first = [
+    el(
+      'div.lead',
+      el('small', `${basisOf(text, runs)} · ${provenanceOf(text, extras.date)}`),
+      el('p', el('strong', headline)),
+      el('p', `${text.never[decision.data]} ${why}`),
+      details.map(([label, detail]) => el('p', el('b', `${label}: `), detail)),
+      notes(true).map((note) => el('p', note)),
+    ),
+    section(text.steps.title, stepsTable(text, outcome), el('p.note', stepNotes(text, outcome))),
+    section(
+      text.grid.title,
+      el('p', text.grid.worstCity),
+      gridTable(text, outcome, false),
+      el('p.note', `${gridKey(text, plan)} ${gridNotes(text, plan, outcome.cells)}`),
+    ),
+    section(text.siteLoss.title, gridTable(text, outcome, true), el('p.note', text.siteLoss.key)),
+  ];
+  const extra = extraSiteText(text, outcome);
+  const second = [
+    extra && section(text.extra.title, el('p', extra.result, ' ', el('small', extra.note))),
+    section(
+      answers.title,
+      table(
+        [answers.site, answers.replicas, answers.rate, ...names.map((name) => `${name}, ms`)],
+        decision.sites.map(({ replicas, rate }, i) =>
+          [names[i], [replicas, rate, ...decision.roundTripsMs[i]!].map(String)].flat(),
+        ),
+      ),
+      el('p.note', [says.roundTrips, ...notes(false)].join(' ')),
+    ),
+    section(
+      text.rupees.title,
+      table(year.head, year.rows),
+      bullets(year.notes),
+      el('div.columns', priceTables(text, plan)),
+    ),
+    load &&
+      section(
+        text.load.title,
+        table(load.head, load.rows),
+        el('p.note', text.load.lead({ time: exactTime(serviceMicrosOf(decision)) })),
+      ),
+    el(
+      'div.columns',
+      section(says.assumptions, bullets([says.run, trafficText(text, plan), says.failures])),
+      section(says.leftOut, bullets(says.limits)),
+    ),
+    section(
+      says.repeat,
+      el(
+        'code',
+        `cap-local decide decide=${extras.encoded} --runs ${runs}${load ? ' --load' : ''} --html`,
+      ),
+    ),
+  ];
+  return {
+    language: extras.language,
+    title: says.title,
+    subtitle: subtitleOf(text, decision),
+    // Let the browser place page breaks, because the table's length varies with the number of data centres.
+    pages: [[el('div.dense', first, second)]],
+    footer: says.footer,
+  };
+}

@@ -1,0 +1,227 @@
+/** The recommendation in words, and the three steps that lead to it. */
+import { SERVED, TROUBLES, columnHoursOf, totalRateOf, twoFigures } from '../../../engine/internal.ts';
+import type { CellSummary, Standing } from '../../../engine/internal.ts';
+import type { DecideMessages } from '../../../i18n/decide/en.ts';
+import { count } from '../../../i18n/format.ts';
+import { hoursEstimate, rough, roughHours } from './rounding.ts';
+import { siteLossText, witnessPreventsLoss } from './site-loss.ts';
+import {
+  columnName,
+  decisionLevelName,
+  flooredPercent,
+  hoursText,
+  siteNames,
+  writeP99Text,
+} from './text.ts';
+import type { MeasuredGrid } from './text.ts';
+
+/** Above this share of a level's ceiling, queues add latency that the grid's runs do not have. */
+const NEAR_CEILING = 0.7;
+
+const sentences = (...all: readonly (string | false | null)[]): string =>
+  all.filter(Boolean).join(' ');
+
+const rowOf = ({ cells, recommendation }: MeasuredGrid, standing: Standing) =>
+  cells[recommendation.standings.indexOf(standing)]!;
+
+function shortfallText(text: DecideMessages, outcome: MeasuredGrid, standing: Standing): string {
+  const { plan } = outcome;
+  if (standing.shortfall === 'hot-keys') return text.steps['hot-keys'];
+  if (standing.shortfall === 'over-capacity')
+    return text.steps['over-capacity']({
+      // Rounding must not lift the ceiling above the rate that exceeds it.
+      ceiling:
+        twoFigures(standing.capacity) < totalRateOf(plan.decision)
+          ? rough(standing.capacity)
+          : count(Math.floor(standing.capacity)),
+      writes: rough(standing.capacity / 2),
+      rate: count(totalRateOf(plan.decision)),
+    });
+  const { sites, worstSite } = rowOf(outcome, standing)[0]!;
+  return text.steps['too-slow']({
+    name: siteNames(text, plan, [worstSite]),
+    reads: flooredPercent(sites[worstSite]!.readAvailability),
+    writes: flooredPercent(sites[worstSite]!.writeAvailability),
+  });
+}
+
+/** The result of step 1. */
+function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: Standing): string {
+  const { struck, runs, lostWrites, doubledWrites, soleHolders } = standing;
+  const found = {
+    n: runs,
+    lost: count(lostWrites),
+    doubled: count(doubledWrites),
+    names: siteNames(text, outcome.plan, soleHolders),
+  };
+  if (!struck)
+    return soleHolders.length > 0 ? text.steps.unlessLost(found) : text.steps.guaranteed(found);
+  // A level that answers too little to have conflicts earns no credit for having none.
+  if (struck === 'not-guaranteed' && standing.shortfall === 'too-slow')
+    return `${shortfallText(text, outcome, standing)}; ${text.steps.norGuaranteed}`;
+  if (struck === 'breaks' || struck === 'not-guaranteed' || struck === 'site-loss')
+    return text.steps[struck](found);
+  return shortfallText(text, outcome, standing);
+}
+
+function staleText(text: DecideMessages, { plan }: MeasuredGrid, row: readonly CellSummary[]) {
+  const shares = row.map(({ staleReads, answeredReads, recovery }) =>
+    recovery ? 0 : staleReads / (answeredReads || 1),
+  );
+  const worst = shares.indexOf(Math.max(...shares));
+  const figure = (i: number): string =>
+    text.verdict.staleShare({ stale: count(row[i]!.staleReads), of: count(row[i]!.answeredReads) });
+  const failure = columnName(text, plan.decision, plan.columns[worst]!);
+  return (
+    shares[worst]! > 0 && text.verdict.stale({ calm: figure(0), worst: figure(worst), failure })
+  );
+}
+
+export interface VerdictText {
+  readonly headline: string;
+  readonly why: string;
+  readonly details: readonly (readonly [label: string, text: string])[];
+}
+
+function noFitText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
+  const { nearest, standings } = outcome.recommendation;
+  const reasons = new Set(standings.map(({ struck }) => struck));
+  const wasContended = standings.some((one) => {
+    const { misses, contendedMisses } = rowOf(outcome, one)[0]!;
+    return one.struck === 'too-slow' && contendedMisses > misses / 2;
+  });
+  const remedies = sentences(
+    reasons.has('over-capacity') && text.verdict.tryMachines,
+    (wasContended || reasons.has('hot-keys')) && text.verdict.tryKeys,
+    reasons.has('too-slow') && text.verdict.tryDeadline,
+    !outcome.plan.decision.levels.includes('RAFT') && text.verdict.tryRaft,
+  );
+  const levels = nearest.map(({ level }) => decisionLevelName(text, level));
+  return {
+    headline: text.verdict.none,
+    why: text.verdict.nearest({ levels: levels.join(', ') }),
+    details: [
+      ...nearest.map((one, i) => [levels[i]!, fitText(text, outcome, one)] as const),
+      [text.verdict.changesLabel, remedies],
+    ],
+  };
+}
+
+export function recommendationText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
+  const { plan, recommendation } = outcome;
+  const { verdict } = text;
+  const { chosen, standings, tied, rival, forgone } = recommendation;
+  const { data, hours } = plan.decision;
+  if (!chosen) return noFitText(text, outcome);
+  const row = rowOf(outcome, chosen);
+  const figures = ({ level, downHours, writeP99 }: Standing) => ({
+    level: decisionLevelName(text, level),
+    hours: hoursText(text, downHours.value),
+    p99: writeP99Text(text, plan, writeP99),
+  });
+  const changes = sentences(
+    rival &&
+      verdict.rival({
+        level: decisionLevelName(text, rival.level),
+        failure: text.troubles[rival.kind],
+        more: rival.more,
+        hours: roughHours(text, rival.hours),
+        assumed: hoursText(text, hours[rival.kind]),
+      }),
+    data === 'merges' &&
+      chosen.level !== 'RAFT' &&
+      chosen.level !== 'SERIAL' &&
+      verdict.ifNotMerged,
+    data !== 'merges' &&
+      forgone &&
+      forgone.level !== 'LOCAL_SERIAL' &&
+      verdict.ifMerged(figures(forgone)),
+  );
+  const utilisation = totalRateOf(plan.decision) / chosen.capacity;
+  const costs = sentences(
+    verdict.costs(figures(chosen)),
+    forgone && verdict.forgone(figures(forgone)),
+    row[0]!.availability < 0.99 &&
+      verdict.missesAlways({ share: flooredPercent(row[0]!.availability) }),
+    staleText(text, outcome, row),
+    utilisation > NEAR_CEILING && verdict.nearCeiling({ percent: rough(100 * utilisation) }),
+  );
+  const isOnly = standings.filter(({ struck }) => !struck).length === 1;
+  const levels = tied.map(({ level }) => decisionLevelName(text, level)).join(', ');
+  const isQuickest = tied.every((one) => figures(one).p99 !== figures(chosen).p99);
+  const tie = (isQuickest ? verdict.quickest : verdict.asQuick)({ levels });
+  const durable = standings.filter(
+    ({ struck, soleHolders }) => !struck && soleHolders.length === 0,
+  );
+  const siteLoss = sentences(
+    siteLossText(text, plan, chosen, row),
+    witnessPreventsLoss(outcome) &&
+      !outcome.extraSite?.standing.shortfall &&
+      text.siteLoss.witnessKeeps,
+    chosen.soleHolders.length > 0 &&
+      durable.length > 0 &&
+      text.siteLoss.others({
+        levels: durable.map(({ level }) => decisionLevelName(text, level)).join(', '),
+      }),
+  );
+  return {
+    headline: verdict.choose(figures(chosen)),
+    why: isOnly ? verdict.only : tied.length > 0 ? tie : verdict.mostAvailable,
+    details: [
+      [verdict.costsLabel, costs],
+      [text.siteLoss.title, siteLoss],
+      [verdict.changesLabel, changes || (isOnly ? verdict.noRival : verdict.nothing)],
+    ],
+  };
+}
+
+/** One table row per consistency level: whether it meets the requirements, its downtime and its write latency. */
+export const stepRows = (text: DecideMessages, outcome: MeasuredGrid): string[][] =>
+  outcome.recommendation.standings.map((one) => [
+    decisionLevelName(text, one.level),
+    `${one.struck ? '✕' : one.soleHolders.length > 0 ? '!' : '✓'} ${fitText(text, outcome, one)}`,
+    hoursEstimate(text, one.downHours),
+    writeP99Text(text, outcome.plan, one.writeP99),
+  ]);
+
+/** What a reader needs to redo the steps from the grid: the assumed hours, each city's sum, and the ceilings. */
+export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
+  const { plan, cells } = outcome;
+  const { standings, chosen } = outcome.recommendation;
+  const { hours, machine } = plan.decision;
+  const assumed = TROUBLES.map((kind) => `${text.troubles[kind]}: ${hoursText(text, hours[kind])}`);
+  const calm = standings.flatMap(({ level, struck }, row) => {
+    const { sites, worstSite } = cells[row]![0]!;
+    const { requests, misses } = sites[worstSite]!;
+    if (struck || misses === 0) return [];
+    return text.steps.calm({
+      level: decisionLevelName(text, level),
+      name: siteNames(text, plan, [worstSite]),
+      missed: count(misses),
+      of: count(requests),
+      hours: hoursText(text, (misses / requests) * columnHoursOf(plan)[0]!),
+    });
+  });
+  const cities = (chosen?.cityHours ?? []).flatMap((own, i) =>
+    own === null ? [] : `${siteNames(text, plan, [i])} ${hoursText(text, own)}`,
+  );
+  // A level that does not finish its requests has no meaningful count of messages for one.
+  const ceilings = standings
+    .filter((_, row) => cells[row]![0]!.availability >= SERVED)
+    .map(({ level, capacity }) => `${decisionLevelName(text, level)} ${rough(capacity)}`);
+  return sentences(
+    text.steps.hours({ hours: assumed.join('; ') }),
+    chosen &&
+      text.steps.byCity({
+        level: decisionLevelName(text, chosen.level),
+        cities: cities.join(', '),
+      }),
+    ...calm,
+    ceilings.length > 0 &&
+      text.steps.ceilings({
+        ceilings: ceilings.join('; '),
+        rate: count(machine.rate),
+        busy: String(machine.busyPercent),
+      }),
+  );
+}

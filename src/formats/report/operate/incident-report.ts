@@ -1,0 +1,272 @@
+/** The incident report: what went wrong, why, which clients were affected, and when. */
+import {
+  INCIDENT_CLASSES,
+  KPIS,
+  NO_COUNTS,
+  beginsFault,
+  meetsTarget,
+} from '../../../engine/internal.ts';
+import type { Advice, Alert, Cause, Incident, KpiName, Targets } from '../../../engine/internal.ts';
+import { count, duration, moment } from '../../../i18n/format.ts';
+import { availabilityNotes, outcomeSum, windowName } from '../outcomes.ts';
+import { bullets, el, section, table } from '../report.ts';
+import type { Report, ReportElement } from '../report.ts';
+import {
+  adviceText,
+  eventOf,
+  guaranteeLines,
+  hasImpact,
+  kpiText,
+  namesOf,
+  noAdviceText,
+  someOf,
+  splitBrainLines,
+} from './wording.ts';
+import type { Wording } from './wording.ts';
+
+const unbroken = (text: string): string => text.replaceAll(' ', '\u00a0');
+
+/** What happened, most important first. The first sentence is the headline. */
+function findingsOf(w: Wording, incident: Incident): string[] {
+  const { report } = w.says;
+  const { requests, wrong, overdue, late, stalls, kpis, recoveryPoint } = incident;
+  if (!hasImpact(incident))
+    return [requests > 0 ? report.fine({ n: requests }) : report.noRequests];
+  const stalled = [...new Set(stalls.map(({ site }) => site))];
+  const longest = Math.max(0, ...stalls.map(({ since, until }) => until - since));
+  const lines = [
+    wrong > 0 && report.wrong({ n: wrong, of: requests }),
+    longest > 0 && report.outage({ where: namesOf(w, 'place', stalled), time: duration(longest) }),
+    ...splitBrainLines(w, incident),
+    incident.splitBrains.length > 0 &&
+      recoveryPoint > 0 &&
+      report.recoveryPoint({ time: duration(recoveryPoint) }),
+    overdue > 0 && report.overdue({ n: overdue }),
+    late > 0 && report.late({ n: late }),
+  ].filter((line) => line !== false);
+  return lines.length > 0 ? lines : [report.slow({ time: duration(kpis.longestOutage!) })];
+}
+
+/** A line for each window, with the counts that the dashboard shows for it. */
+function windowLines(
+  { says }: Wording,
+  { outcomes: { wholeRun, latestFault, named }, at }: Incident,
+) {
+  return [wholeRun, named ?? latestFault].map((one) => {
+    if (!one || one.requests + one.overdue === 0) return null;
+    const parts = [
+      outcomeSum(says, one),
+      says.outcomes.answered(one.availability),
+      ...availabilityNotes(says, one),
+    ];
+    return el('p', el('b', windowName(says, one.window, at, true)), ` · ${parts.join(' · ')}`);
+  });
+}
+
+export function summaryOf(w: Wording, incident: Incident): ReportElement {
+  const { report, classes } = w.says;
+  const { classes: sizes, causes } = incident;
+  const [largest] = INCIDENT_CLASSES.toSorted((a, b) => sizes[b] - sizes[a]);
+  const { name, means } = classes[largest!];
+  const [headline, ...findings] = findingsOf(w, incident);
+  return el(
+    'div.lead',
+    el('p', el('strong', headline)),
+    findings.map((line) => el('p', line)),
+    causes.length > 0 && el('p', report.mostly({ kind: name, means })),
+    windowLines(w, incident),
+    guaranteeLines(w, incident).map((line) => el('p', line)),
+  );
+}
+
+const counted = (
+  operations: readonly number[],
+  text = count(operations.length),
+): ReportElement => ({
+  ...el('span', text),
+  counts: operations,
+});
+
+export function causesOf(w: Wording, incident: Incident): ReportElement {
+  const { report, classes, reasons } = w.says;
+  const { causes, classes: sizes, inconsistent } = incident;
+  const { anomalies } = incident.outcomes.wholeRun;
+  // Only a count of operations can open them, and a request that was never sent is none.
+  const sumOf = (some: readonly Cause[]) => {
+    const sent = some.flatMap(({ operations }) => operations);
+    const unsent = some.reduce((sum, { notSent }) => sum + notSent, 0);
+    return unsent > 0 ? count(sent.length + unsent) : counted(sent);
+  };
+  const rows = INCIDENT_CLASSES.filter((kind) => sizes[kind] > 0).map((kind) => {
+    const own = causes.filter((cause) => cause.class === kind);
+    const evidence = own.map(({ reason, operations, notSent, first, last, sites }) => {
+      const span = report.span({ from: moment(first), to: moment(last) });
+      const where = el('small', ` ${namesOf(w, 'place', sites)}; ${span}`);
+      return el(
+        'div',
+        `${reasons[reason]} `,
+        operations.length > 0 && counted(operations, `(${count(operations.length)})`),
+        notSent > 0 &&
+          `${operations.length > 0 ? ' + ' : ''}(${w.says.outcomes.count.notSent({ n: notSent })})`,
+        where,
+      );
+    });
+    return [el('b', classes[kind].name), sumOf(own), evidence];
+  });
+  const total = [el('b', report.total), sumOf(causes), report.harm(incident)];
+  return section(
+    report.why,
+    table(report.whyHeads, [...rows, total]),
+    inconsistent > anomalies && el('p.note', report.audited({ n: inconsistent - anomalies })),
+  );
+}
+
+export function impactOf(w: Wording, { sites }: Incident): ReportElement {
+  const cell = (ids: readonly number[], n = 0) =>
+    el(
+      ids.length + n > 0 ? 'td.bad' : 'td',
+      counted(ids),
+      n > 0 && el('small', ` + ${w.says.outcomes.count.notSent({ n })}`),
+    );
+  const rows = sites.map(({ site, requests, unanswered, notSent, inconsistent, longestOutage }) => [
+    [w.name('place', site), el('small', ` ${unbroken(w.says.report.requests({ n: requests }))}`)],
+    cell(unanswered, notSent),
+    cell(inconsistent),
+    longestOutage > 0 ? duration(longestOutage) : '—',
+  ]);
+  return section(w.says.report.who, table(w.says.report.whoHeads, rows));
+}
+
+/** The most rows in an incident's timeline. Alerts are dropped first, as a lossy network raises dozens. */
+const ROWS_MAX = 30;
+const urgencyOf = ({ name }: Alert): number => Number(name === 'outage' || name === 'splitBrain');
+
+export function timelineOf(w: Wording, { events, alerts, causes }: Incident): ReportElement {
+  const { report, reasons, alerts: alertNames } = w.says;
+  // Group simultaneous interventions of the same kind into one row.
+  const groups = new Map<string, { at: number; label: string; to: string[]; note: string }>();
+  for (const { what, noticedAt } of events) {
+    const [label, to] = eventOf(w, what);
+    const noticed = noticedAt
+      ? report.noticed({ after: duration(noticedAt - what.at) })
+      : report.unnoticed;
+    const group = groups.get(`${what.at} ${label}`) ?? { at: what.at, label, to: [], note: '' };
+    groups.set(`${what.at} ${label}`, {
+      ...group,
+      to: [...group.to, ...to],
+      note: beginsFault(what) ? noticed : '',
+    });
+  }
+  const row = (at: number, text: ReportElement | string, note: string) => ({ at, text, note });
+  const all = [
+    ...[...groups.values()].map(({ at, label, to, note }) =>
+      row(at, el('b', to.length > 0 ? `${label}: ${someOf(w, to)}` : label), note),
+    ),
+    ...causes.map(({ first, reason, client }) =>
+      row(first, reasons[reason], report.firstOf({ who: w.name('person', client) })),
+    ),
+    ...alerts
+      .toSorted((a, b) => urgencyOf(b) - urgencyOf(a))
+      .map(({ name, raised, cleared, isTrue }) => {
+        const end =
+          cleared === null ? report.stillRaised : report.clearedAt({ at: moment(cleared) });
+        const note = isTrue ? end : `${report.falseAlarm}; ${end}`;
+        return row(raised, report.alert({ name: alertNames[name] }), note);
+      }),
+  ];
+  const rows = all
+    .slice(0, ROWS_MAX)
+    .sort((a, b) => a.at - b.at)
+    .map(({ at, text, note }) => [moment(at), [text, note && el('small', ` (${note})`)]]);
+  return section(
+    report.timeline,
+    table(report.timelineHeads, rows),
+    all.length > ROWS_MAX && el('p.note', w.says.more({ n: all.length - ROWS_MAX })),
+  );
+}
+
+/** A table cell with a KPI's value, plus a symbol and a word saying whether it meets its target. */
+export function kpiCell({ says }: Wording, name: KpiName, incident: Incident, targets: Targets) {
+  const value = incident.kpis[name];
+  if (value === null) return el('td', el('small', says.kpis.none));
+  const { down, overdue } = name === 'availability' ? incident.outcomes.wholeRun : NO_COUNTS;
+  const isMet = meetsTarget(name, value, targets);
+  const verdict = isMet ? `✓ ${says.kpis.met}` : `✕ ${says.kpis.missed}`;
+  const notes = [
+    down > 0 && says.kpis.withDown({ n: down }),
+    name === 'availability' &&
+      incident.stalled > 0 &&
+      says.kpis.withStalled({ n: incident.stalled }),
+    overdue > 0 && says.outcomes.count.overdue({ n: overdue }),
+  ].filter(Boolean);
+  return el(
+    isMet ? 'td.good' : 'td.bad',
+    el('b', kpiText(name, value)),
+    el('small', ` ${unbroken(verdict)}`),
+    notes.length > 0 && el('small', ` (${notes.join(', ')})`),
+  );
+}
+
+export const KPI_NAMES = Object.keys(KPIS) as KpiName[];
+
+/** Maximum length of the share link in a printed report. A longer URL would take more paper than the report. */
+const LINK_MAX = 600;
+
+export interface IncidentFacts {
+  readonly language: string;
+  readonly system: string;
+  /** The name of the run's mode or settings preset. */
+  readonly setup: string;
+  readonly seed: number;
+  readonly incident: Incident;
+  readonly targets: Targets;
+  /** The run's share link; null if the run is too large for one. */
+  readonly link: string | null;
+  /**
+   * Suggested setting changes, or null. `reruns` is the number of simulations run to find them, and `before` is the
+   * incident under the original settings.
+   */
+  readonly advice: { list: readonly Advice[]; reruns: number; before: Incident } | null;
+}
+
+export function incidentReport(w: Wording, facts: IncidentFacts): Report {
+  const { report, kpis, advice: says } = w.says;
+  const { incident, targets, advice } = facts;
+  const kpiRows = KPI_NAMES.map((name) => [
+    kpis.names[name],
+    kpiCell(w, name, incident, targets),
+    `${KPIS[name] === 'share' ? '≥' : '≤'}\u00a0${kpiText(name, targets[name])}`,
+  ]);
+  const advised = advice?.list
+    .map((one) => adviceText(w, advice.before, one))
+    .map(({ title, text }) => [el('b', title), `: ${text}`]);
+  return {
+    language: facts.language,
+    title: report.title,
+    subtitle: report.subtitle({ ...facts, at: moment(incident.at) }),
+    pages: [
+      [
+        summaryOf(w, incident),
+        incident.wrong > 0 && causesOf(w, incident),
+        advice &&
+          section(
+            says.title,
+            advice.reruns > 0 &&
+              el('p.note', `${says.lead} ${says.asOf({ at: moment(advice.before.at) })}`),
+            advised?.length ? bullets(advised) : el('p', noAdviceText(w, advice.reruns)),
+          ),
+        el(
+          'div.columns.dense',
+          hasImpact(incident) && impactOf(w, incident),
+          section(kpis.title, table(kpis.heads, kpiRows)),
+        ),
+        incident.events.length + incident.alerts.length + incident.wrong > 0 &&
+          timelineOf(w, incident),
+        facts.link !== null &&
+          facts.link.length <= LINK_MAX &&
+          section(report.repeat, el('p', el('code', facts.link))),
+      ],
+    ],
+    footer: report.footer,
+  };
+}

@@ -1,0 +1,269 @@
+/** Text about incidents, fault test suites and fault searches, shared by the UI and the CLI. */
+import { parseSetPath } from '../../../engine/index.ts';
+import type { Intervention } from '../../../engine/index.ts';
+import {
+  KPIS,
+  isAboutSafety,
+  liveShareOf,
+  repairsFault,
+  whyUntested,
+  worstSiteOf,
+} from '../../../engine/internal.ts';
+import type { Advice, BatteryPlan, BatteryRun, BreakProgress } from '../../../engine/internal.ts';
+import type { ChecklistAnswer, BreakGoal, HostSuspicion } from '../../../engine/internal.ts';
+import type { Incident, KpiName, Targets } from '../../../engine/internal.ts';
+import { count, duration, list, moment } from '../../../i18n/format.ts';
+import { nameOrId } from '../../../i18n/names.ts';
+import type { OperateMessages } from '../../../i18n/operate/en.ts';
+
+export interface Wording {
+  readonly says: OperateMessages;
+  /** Returns the display name for an id. The kind `place` covers sites, hosts and regions. */
+  readonly name: (kind: 'place' | 'link' | 'person' | 'mode' | 'strategy', id: string) => string;
+}
+
+/** Formats a fraction as a percentage, rounding down so that only exactly 1 shows as 100 %. */
+export const percent = (share: number): string =>
+  `${Math.floor(share * 10_000 + 1e-7) / 100}\u00a0%`;
+
+const FORMATS = { share: percent, time: duration, count };
+export const kpiText = (name: KpiName, value: number): string => FORMATS[KPIS[name]](value);
+
+const LISTED = 4;
+
+export function someOf({ says }: Wording, items: readonly string[]): string {
+  if (items.length <= LISTED + 1) return list(items, says.and);
+  return `${items.slice(0, LISTED).join(', ')} ${says.more({ n: items.length - LISTED })}`;
+}
+
+export const namesOf = (w: Wording, kind: Parameters<Wording['name']>[0], ids: readonly string[]) =>
+  someOf(
+    w,
+    ids.map((id) => w.name(kind, id)),
+  );
+
+/** Describes an intervention: its label, and the names of what it affected. */
+export function eventOf({ says, name }: Wording, one: Intervention): [string, string[]] {
+  const set = one.kind === 'set' ? parseSetPath(one.path) : null;
+  if (set) {
+    const label = says.events[repairsFault(one) ? 'normal' : set.what];
+    return [label, set.id ? [name(set.what === 'disk' ? 'place' : 'link', set.id)] : []];
+  }
+  const label = nameOrId(says.events, one.kind);
+  if ('fibres' in one) return [label, one.fibres.map((id) => name('link', id))];
+  if ('pairs' in one)
+    return [label, one.pairs.map((pair) => pair.map((id) => name('place', id)).join(' → '))];
+  if ('client' in one) return [label, [name('person', one.client)]];
+  if ('host' in one) return [label, [name('place', one.host)]];
+  if ('hosts' in one) return [label, one.hosts.map((id) => name('place', id))];
+  return [label, 'mode' in one ? [name('mode', one.mode)] : []];
+}
+
+export function suspicionText(w: Wording, { by: host, of }: HostSuspicion): string {
+  const { monitor } = w.says;
+  const by = w.name('place', host);
+  return of.length === 0
+    ? monitor.noMajority({ by })
+    : monitor.suspects({ by, of: namesOf(w, 'place', of) });
+}
+
+/**
+ * Describes an incident's violations in up to two sentences. The first lists the guarantees that the system broke. The
+ * second lists violated invariants that it never promised to keep.
+ */
+export function guaranteeLines(w: Wording, { broken, breached }: Incident): string[] {
+  const { report, guarantees, and } = w.says;
+  const others = breached.map(({ name }) => name).filter((name) => !broken.includes(name));
+  const named = (ids: readonly string[]) => ({
+    names: list(
+      ids.map((id) => nameOrId(guarantees, id)),
+      and,
+    ),
+  });
+  return [
+    ...(broken.length > 0 ? [report.broken(named(broken))] : []),
+    ...(others.length > 0 ? [report.notPromised(named(others))] : []),
+  ];
+}
+
+/** The longest split brain, and the total time if there were more. */
+export function splitBrainLines(w: Wording, { splitBrains, at }: Incident): string[] {
+  const periods = splitBrains.map((one) => ({ ...one, length: (one.until ?? at) - one.since }));
+  const [longest, ...others] = periods.sort((a, b) => b.length - a.length);
+  if (!longest) return [];
+  const { report } = w.says;
+  const { hosts, since, length } = longest;
+  const total = periods.reduce((sum, one) => sum + one.length, 0);
+  return [
+    report.splitBrain({
+      hosts: namesOf(w, 'place', hosts),
+      from: moment(since),
+      time: duration(length),
+    }),
+    ...(others.length > 0 ? [report.splitBrainTotal({ time: duration(total) })] : []),
+  ];
+}
+
+/** True if a request failed or was late, a site stalled, or a service had several primaries. */
+export const hasImpact = ({ wrong, late, overdue, kpis, splitBrains }: Incident): boolean =>
+  wrong + late + overdue + kpis.longestOutage! + splitBrains.length > 0;
+
+export const noAdviceText = ({ says: { advice } }: Wording, reruns: number): string =>
+  reruns > 0 ? advice.none({ n: reruns }) : advice.noAlternative;
+
+export function adviceText({ says, name }: Wording, before: Incident, advice: Advice) {
+  const { kind, id, helps } = advice;
+  const other = helps === 'unanswered' ? 'inconsistent' : 'unanswered';
+  const change = (harm: typeof helps) =>
+    says.advice[harm]({ from: before[harm], to: advice[harm] });
+  const joint = advice[other] > before[other] ? `, ${says.advice.but} ` : ', ';
+  return {
+    title:
+      kind === 'no-bug' || kind === 'no-takeover'
+        ? says.advice.without[kind]
+        : kind === 'level'
+          ? id
+          : name(kind, id),
+    text: `${change(helps)}${joint}${change(other)}`,
+  };
+}
+
+const waitingIn = ({ says }: Wording, { waiting: n }: Incident): string[] =>
+  n > 0 ? [says.battery.waiting({ n })] : [];
+
+export function batteryRunText(w: Wording, one: BatteryRun) {
+  const { test, about, incident, verdict } = one;
+  const { battery, report } = w.says;
+  const places = about.map((id) => w.name('place', id));
+  const joint = { 'one-way': ' → ', 'partial-partition': ' ↔ ' }[test as string];
+  const { requests: n, stalled, longestLiveOutage, outcomes } = incident;
+  const [share, { down }] = [liveShareOf(incident), outcomes.wholeRun];
+  const cost = hasImpact(incident)
+    ? [
+        battery.cost({ n, harm: report.harm(incident) }),
+        stalled > 0 && report.late({ n: stalled }),
+        share !== null &&
+          (share < 1 || longestLiveOutage + down > 0) &&
+          battery.served({ share: percent(share), outage: duration(longestLiveOutage) }),
+        share !== null && down > 0 && battery.withoutDown({ n: down }),
+      ]
+    : [n > 0 && incident.breached.length === 0 && report.fine({ n })];
+  const untested = verdict === 'untested' && whyUntested(one, incident);
+  // Whether the text names the violation. A broken guarantee is always named. An invariant that was never guaranteed is
+  // named only if there are no inconsistent replies to report instead.
+  const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
+  return {
+    title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,
+    text: [
+      ...guaranteeLines(w, incident).slice(0, isNamed ? 1 : 0),
+      ...splitBrainLines(w, incident),
+      ...cost,
+      ...waitingIn(w, incident),
+      untested && battery.whyUntested[untested],
+    ]
+      .filter(Boolean)
+      .join(' '),
+  };
+}
+
+export const availabilityLegend = ({ says }: Wording, targets: Targets): string =>
+  says.battery.availabilityLegend({
+    share: percent(targets.availability),
+    outage: duration(targets.longestOutage),
+  });
+
+/** Names a run by its failure and what that hit. */
+function runName(w: Wording, one: BatteryRun): string {
+  const { tests, otherRuns } = w.says.battery;
+  const name = { ...tests, ...otherRuns }[one.test];
+  return one.about.length > 0 && one.test !== 'load'
+    ? `${name}, ${batteryRunText(w, one).title}`
+    : name;
+}
+
+const CHECKED: Readonly<Record<ChecklistAnswer['name'], (value: number) => string>> = {
+  choice: percent,
+  consensus: duration,
+  quorum: duration,
+  detection: duration,
+  conflicts: count,
+  capacity: percent,
+  recovery: count,
+  safety: count,
+};
+
+/** The answer to a readiness checklist question: the measured value, or why there is none. */
+export function answerText(
+  w: Wording,
+  { name, run, value, limit }: ChecklistAnswer,
+  plan: BatteryPlan,
+  all: readonly BatteryRun[],
+): string {
+  const { checklist: says, battery } = w.says;
+  if (!run && name === 'capacity') return plan.hasQueues ? says.noLoad : says.noQueues;
+  if (!run && name === 'recovery') return battery.whyUntested['no-writes'];
+  if (!run) return name === 'consensus' ? says.noLeader : battery.untested;
+  if (run.verdict === 'broken' && isAboutSafety(name)) return guaranteeLines(w, run.incident)[0]!;
+  const isOfSeveralTests = name === 'quorum' || name === 'detection' || name === 'conflicts';
+  const source = isOfSeveralTests && value !== 0 ? [says.worstRun({ name: runName(w, run) })] : [];
+  if (value === null)
+    return [name === 'detection' ? says.neverNoticed : says.neverConverged, ...source].join(' ');
+  const worst = name === 'choice' && worstSiteOf(run.incident)?.site;
+  const site = worst ? `${w.name('place', worst)}, ` : '';
+  const loads = all
+    .filter(({ test }) => test === 'load' && name === 'capacity')
+    .map(({ about, incident }) =>
+      says.load({
+        times: about[0]!,
+        share: percent(incident.kpis.availability ?? 0),
+        p99: incident.p99 === null ? '—' : duration(incident.p99),
+      }),
+    );
+  const target = says.target({ limit: CHECKED[name](limit) });
+  const waiting = name === 'choice' || name === 'capacity' ? waitingIn(w, run.incident) : [];
+  const measured = `${says.measured[name]}: ${site}${CHECKED[name](value)} (${target})`;
+  return [[measured, ...source].join(' · '), ...loads, ...waiting].join('; ');
+}
+
+export const worstAnswerOf = (answers: readonly ChecklistAnswer[]): ChecklistAnswer['answer'] =>
+  (['no', 'unknown'] as const).find((is) => answers.some(({ answer }) => answer === is)) ?? 'yes';
+
+/** The result so far of a search for harmful faults: a headline, the faults found, and their effect. */
+export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgress) {
+  const { tried, found, isOver, isUntested } = progress;
+  const { break: says, events, report } = w.says;
+  if (!found && isUntested) return [w.says.battery.untested];
+  if (!found) return [(isOver ? says.none : says.searching)({ n: tried })];
+  const { faults, incident } = found;
+  const { firstViolation, causes, sites, kpis, broken } = incident;
+  const loser = causes.find(({ reason }) => reason === 'lost-write');
+  const silenced = sites.filter(({ longestOutage }) => longestOutage === kpis.longestOutage);
+  const effects = {
+    violation: firstViolation
+      ? (firstViolation.isRace ? says.race : says.disagree)({
+          who: namesOf(w, 'person', firstViolation.clients),
+        })
+      : guaranteeLines(w, incident).at(-1),
+    'lost-write': loser && says.lost({ who: w.name('person', loser.client) }),
+    outage: says.silenced({
+      time: duration(kpis.longestOutage!),
+      where: namesOf(
+        w,
+        'place',
+        silenced.map(({ site }) => site),
+      ),
+    }),
+  };
+  const promise =
+    broken.length > 0 ? guaranteeLines(w, incident)[0] : goal !== 'outage' && says.allowed;
+  const lines = [
+    faults.length === 0 ? says.noFault : says.faults({ n: faults.length, runs: tried }),
+    ...faults.map(({ kind, target, from, to }) => {
+      const what = `${kind === 'block' ? says.deaf : events[kind]}: ${w.name(kind === 'cut' ? 'link' : 'place', target)}`;
+      return `${what}, ${report.span({ from: moment(from), to: moment(to) })}`;
+    }),
+    effects[goal],
+    promise,
+  ];
+  return [...new Set(lines.filter((line) => typeof line === 'string'))];
+}

@@ -1,0 +1,70 @@
+/** The outcomes of a window in words, for the page, its exports and the command line. */
+import type { Micros } from '../../engine/index.ts';
+import { ANOMALY_OUTCOMES, UNANSWERED_OUTCOMES } from '../../engine/internal.ts';
+import type { OutcomeCounts, OutcomeWindow, Outcomes } from '../../engine/internal.ts';
+import { wholeSeconds } from '../../i18n/format.ts';
+import type { OutcomeMessages } from '../../i18n/page/outcomes/en.ts';
+
+export function windowName(
+  { outcomes: { window: text } }: OutcomeMessages,
+  { kind, since, until, faults }: OutcomeWindow,
+  now: Micros,
+  isWholeRun = false,
+): string {
+  if (kind === 'run') return isWholeRun ? text.wholeRun : text.soFar;
+  if (kind === 'named' && since === 0 && until === null) return text.soFar;
+  if (kind === 'named')
+    return until === null ? text.since({ since }) : text.between({ since, until });
+  // Links that are cut one by one are a single fault, but a partition for only a part of the window.
+  const kinds = faults.includes('cut') ? faults.filter((fault) => fault !== 'partition') : faults;
+  const names: Partial<Record<string, string>> = text.during;
+  const name = kinds.length > 1 ? text.during.several : (names[kinds[0]!] ?? text.during.one);
+  return `${name} · ${until === null ? wholeSeconds(now - since) : text.ended({ length: until - since })}`;
+}
+
+/** The kinds of anomaly that occurred. Their counts add up to `anomalies`. */
+export const anomalyParts = ({ outcomes: { count } }: OutcomeMessages, outcomes: OutcomeCounts) =>
+  ANOMALY_OUTCOMES.filter((figure) => outcomes[figure] > 0).map((figure) => ({
+    figure,
+    text: count[figure]({ n: outcomes[figure] }),
+  }));
+
+/** "96 anomalies = 90 stale reads + 6 lost writes". */
+export function anomalySum(words: OutcomeMessages, outcomes: OutcomeCounts): string {
+  const parts = anomalyParts(words, outcomes).map(({ text }) => text);
+  const sum = words.outcomes.count.anomalies({ n: outcomes.anomalies });
+  return parts.length === 0 ? sum : `${sum} = ${parts.join(' + ')}`;
+}
+
+const nonZero = (
+  words: OutcomeMessages,
+  outcomes: OutcomeCounts,
+  figures: readonly (keyof OutcomeCounts)[],
+): string[] =>
+  figures.flatMap((figure) =>
+    outcomes[figure] > 0 ? words.outcomes.count[figure]({ n: outcomes[figure] }) : [],
+  );
+
+/** The settled requests and their outcomes, which add up. */
+export function outcomeSum(words: OutcomeMessages, outcomes: OutcomeCounts): string {
+  const aside = (figure: keyof OutcomeCounts): string =>
+    nonZero(words, outcomes, [figure])
+      .map((text) => ` (${text})`)
+      .join('');
+  const parts = [
+    ...nonZero(words, outcomes, ['correct']).map((text) => text + aside('overwritten')),
+    ...nonZero(words, outcomes, ['unchecked', ...UNANSWERED_OUTCOMES]),
+    ...(outcomes.anomalies > 0 ? [anomalySum(words, outcomes) + aside('later')] : []),
+  ];
+  const sum = words.outcomes.count.requests({ n: outcomes.requests });
+  return parts.length === 0 ? sum : `${sum}: ${parts.join(', ')}`;
+}
+
+/** What stands beside availability, because the share alone would hide it. */
+export const availabilityNotes = (
+  words: OutcomeMessages,
+  outcomes: OutcomeCounts & Pick<Outcomes, 'firstTry'>,
+): string[] => [
+  ...(outcomes.firstTry ? [words.outcomes.count.firstTry({ n: outcomes.firstTry.answered })] : []),
+  ...nonZero(words, outcomes, ['down', 'overdue']),
+];

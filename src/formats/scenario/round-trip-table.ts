@@ -1,0 +1,139 @@
+/** Reads a table of round-trip times in any of the forms that table/README.md lists. */
+import { LIMITS } from '../../engine/index.ts';
+import { DECISION_LIMITS, foldedName } from '../../engine/internal.ts';
+import { failed } from './decision-notes.ts';
+import type { DecisionNote, Noted } from './decision-notes.ts';
+import { TOO_LONG } from './json.ts';
+import { timeIn } from './table/cell.ts';
+import type { Entries, Entry } from './table/entries.ts';
+import { readGrid } from './table/grid.ts';
+import { isJson, jsonRows } from './table/json-rows.ts';
+import { readPairs } from './table/pairs.ts';
+import { rowsOf } from './table/rows.ts';
+import { mismatchAmong, searchSites, sitesNamed, sitesOf } from './table/sites.ts';
+import type { TableSite } from './table/sites.ts';
+
+export interface RoundTripTable extends Pick<Entries, 'skipped' | 'notes' | 'isGrid'> {
+  readonly sites: readonly TableSite[];
+  readonly names: readonly string[];
+}
+
+const JSON_SYNTAX = /["'] ?:|[[{] ?["']|^[ \t]*[\]}]|\d ?[\]}],/m;
+
+export function readRoundTripTable(written: string): Noted<RoundTripTable> {
+  if (written.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
+  const text = written.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
+  if (!isJson(text)) return tableOf(rowsOf(text));
+  const json = tableOf(jsonRows(text));
+  if (json.ok || json.problem.kind !== 'not-json') return json;
+  // The bracket may only open a title, as in `{draft}`, unless JSON goes on below it.
+  if (JSON_SYNTAX.test(text.trimStart().replace(/.*/, ''))) return json;
+  const titled = tableOf(rowsOf(text));
+  return titled.ok ? titled : json;
+}
+
+function tableOf(split: ReturnType<typeof jsonRows | typeof rowsOf>): Noted<RoundTripTable> {
+  if (!split.ok) return split;
+  const { rows, notes } = Array.isArray(split.value)
+    ? { rows: split.value, notes: [] }
+    : split.value;
+  const read = readPairs(rows) ?? readGrid(rows);
+  if (!read.ok) return read;
+  const { entries, skipped, isGrid } = read.value;
+  const unclear = entries.find(({ scale }) => scale.direction === 'unclear');
+  if (unclear) return failed('which-direction', { line: unclear.at.line });
+  const sites = sitesOf(read.value);
+  if (!sites.ok) return sites;
+  const names = sites.value.map(({ name }) => name);
+  if (names.length < 2) return failed('no-table');
+  return {
+    ok: true,
+    value: { sites: sites.value, names, skipped, isGrid, notes: [...notes, ...read.value.notes] },
+  };
+}
+
+function chosenSites(table: RoundTripTable, chosen: readonly string[]): Noted<TableSite[]> {
+  const limit = DECISION_LIMITS.sites;
+  if (chosen.length > limit) return failed('too-many-sites', { n: chosen.length, limit });
+  const listed = (all: readonly TableSite[]): string =>
+    searchSites(all, '').slice(0, 60).join(', ');
+  const sites: TableSite[] = [];
+  for (const name of chosen) {
+    const found = sitesNamed(table.sites, name);
+    if (found.length === 0) return failed('unknown-site', { name, names: listed(table.sites) });
+    if (found.length > 1) return failed('ambiguous-site', { name, names: listed(found) });
+    sites.push(found[0]!);
+  }
+  const problem = mismatchAmong(sites, table.sites, table.isGrid);
+  return problem ? { ok: false, problem } : { ok: true, value: sites };
+}
+
+/** Reports the names that were matched, unless one contains the other. */
+const aliasNotes = ({ name: a, aliases }: TableSite): DecisionNote[] =>
+  aliases
+    .filter((b) => !foldedName(a).includes(foldedName(b)) && !foldedName(b).includes(foldedName(a)))
+    .map((b) => ({ kind: 'same-site', parameters: { a, b } }));
+
+export interface RoundTrips {
+  /** The sites' names as the table spells them. */
+  readonly names: readonly string[];
+  /** In ms; null where nothing was measured. */
+  readonly matrix: (number | null)[][];
+  /** What was left out, matched or converted. */
+  readonly notes: readonly DecisionNote[];
+}
+
+export function roundTripsAmong(
+  table: RoundTripTable,
+  chosen: readonly string[],
+): Noted<RoundTrips> {
+  const found = chosenSites(table, chosen);
+  if (!found.ok) return found;
+  const sites = found.value;
+  let problem: DecisionNote | undefined;
+  /** The first example of each conversion. */
+  const conversions = new Map<DecisionNote['kind'], DecisionNote>();
+  const cell = (from: TableSite, to: TableSite): number | null => {
+    const about = ({ at, text }: Entry) => ({
+      line: at.line,
+      from: from.name,
+      to: to.name,
+      text: text.slice(0, 40),
+    });
+    let ms: number | null = null;
+    for (const entry of from.entries.get(to) ?? []) {
+      const time = timeIn(entry.text, entry.scale);
+      if (typeof time === 'string') problem ??= { kind: time, parameters: about(entry) };
+      // Treat 0 as missing: cloud providers' tables use it for "not measured".
+      if (typeof time === 'string' || !time?.ms) continue;
+      ms ??= time.ms;
+      if (ms !== time.ms) problem ??= { kind: 'cell-twice', parameters: about(entry) };
+      for (const kind of [
+        time.isOneWay && 'one-way',
+        time.form && (`cell-${time.form}` as const),
+      ] as const) {
+        if (kind && !conversions.has(kind))
+          conversions.set(kind, { kind, parameters: { ...about(entry), ms } });
+      }
+    }
+    return ms;
+  };
+  const matrix = sites.map((from) => sites.map((to) => cell(from, to)));
+  if (problem) return { ok: false, problem };
+  const notes = [
+    ...table.skipped.map((name) => ({ kind: 'skipped' as const, parameters: { name } })),
+    ...table.notes,
+    ...sites.flatMap(aliasNotes),
+    ...conversions.values(),
+  ];
+  return { ok: true, value: { names: sites.map(({ name }) => name), matrix, notes } };
+}
+
+/** The warnings about how the `chosen` sites' times were read; none if they cannot be read. */
+export function tableNotes(
+  table: RoundTripTable,
+  chosen: readonly string[],
+): readonly DecisionNote[] {
+  const read = roundTripsAmong(table, chosen);
+  return read.ok ? read.value.notes : [];
+}

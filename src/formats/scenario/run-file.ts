@@ -1,0 +1,179 @@
+/** Parses scenario, case study and saved-run files for both the app and the CLI. Every error has a line number. */
+import {
+  ENGINE_REVISION,
+  LIMITS,
+  migratedRun,
+  parseRun,
+  parseScenario,
+  resolveScenario,
+  respelledRun,
+  respelledScenario,
+  scenarioProblems,
+  unfitSetting,
+  withPlainTimes,
+} from '../../engine/index.ts';
+import type { Micros, Problem, Run } from '../../engine/index.ts';
+import {
+  builtInSystem,
+  BUILT_IN_SYSTEMS,
+  fileOf,
+  isSystem,
+  judgeSystem,
+  respelledSystem,
+  scenarioCarrying,
+  withoutVariant,
+} from '../../engine/internal.ts';
+import { readJson, TOO_LONG } from './json.ts';
+import type { ParsedJson } from './json.ts';
+import { overlongList } from './overlong.ts';
+
+export interface RunFile {
+  readonly run: Run;
+  /** The playhead position when the run was saved, or null if the file has none. */
+  readonly playhead: Micros | null;
+  /** The file's JSON, with spellings normalized. */
+  readonly json: ParsedJson;
+  /** Set if the run was migrated from an earlier engine revision. */
+  readonly migrated?: true;
+}
+
+export type ReadRunFile =
+  | { readonly ok: true; readonly file: RunFile }
+  /** `data` is the parsed file, or undefined if it is not valid JSON. */
+  | {
+      readonly ok: false;
+      readonly problem: Problem;
+      /** Any other problems that validation found in the scenario, besides `problem`. */
+      readonly others?: readonly Problem[];
+      readonly data?: unknown;
+    };
+
+/** Maximum file size in bytes: enough for the longest allowed text in UTF-16, plus a BOM. */
+export const BYTES_MAX = 2 * LIMITS.text + 2;
+
+export function readRunFile(text: string): ReadRunFile {
+  if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
+  const overlong = overlongList(text);
+  if (overlong) return { ok: false, problem: overlong };
+  const read = readJson(text);
+  if (!read.ok) return read;
+  // Drop `$schema`, which only code editors use.
+  const whole = without('$schema', read.value.value);
+  if (isSystem(whole)) return readSystem({ ...read.value, value: respelledSystem(whole) });
+  const playhead = playheadOf(whole);
+  const { json, run } = parseLeniently({
+    ...read.value,
+    value: playhead === null ? whole : without('playhead', whole),
+  });
+  if (run.ok) {
+    const carried = carriedProblems(run.value, isRun(json) ? 'scenario.system' : 'system');
+    if (carried.length > 0) return refusal(json, carried);
+    const file: RunFile = { run: withPlainTimes(run.value), playhead, json };
+    const isMigrated = migratedRun(json.value) !== json.value;
+    return { ok: true, file: isMigrated ? { ...file, migrated: true } : file };
+  }
+  const others = problemsIn(json).filter(({ path }) => path !== run.problem.path);
+  return refusal(json, [run.problem, ...others]);
+}
+
+function refusal(json: ParsedJson, problems: readonly Problem[]): ReadRunFile {
+  const [problem, ...others] = problems.map((one) => ({
+    ...one,
+    parameters: { ...one.parameters, line: json.lineOf(one.path) },
+  }));
+  return { ok: false, problem: problem!, others, data: json.value };
+}
+
+function readSystem(json: ParsedJson): ReadRunFile {
+  const { system, problems } = judgeSystem(json.value);
+  if (!system) return refusal(json, problems);
+  return { ok: true, file: { run: firstRun(scenarioCarrying(system)), playhead: null, json } };
+}
+
+/** Validates the case study embedded in the run's scenario, reporting problems under `path`. */
+function carriedProblems(run: Run, path: string): readonly Problem[] {
+  const scenario = withoutVariant(run.scenario);
+  if (typeof scenario === 'string' || scenario.system === undefined) return [];
+  const { system } = scenario;
+  if (typeof system === 'object') {
+    const { problems } = judgeSystem(fileOf(scenario, system));
+    return problems.map((one) => ({
+      ...one,
+      path: [path, one.path.replace(/^scenario\./, '')].filter(Boolean).join('.'),
+    }));
+  }
+  if (builtInSystem(system)) return [];
+  const choices = BUILT_IN_SYSTEMS.map((one) => one.scenario.name).join(', ');
+  return [{ kind: 'unknown-reference', path, parameters: { what: 'system', id: system, choices } }];
+}
+
+export const firstRun = (scenario: Run['scenario']): Run => ({
+  scenario,
+  settings: [],
+  seed: 1,
+  interventions: [],
+  engineRevision: ENGINE_REVISION,
+});
+
+/** Parses the file strictly. If that fails, normalizes its spellings and tries again. */
+function parseLeniently(written: ParsedJson) {
+  const parse = (json: ParsedJson) =>
+    isRun(json) ? parseRun(migratedRun(json.value)) : freshRun(json);
+  const run = parse(written);
+  if (run.ok && isResolvable(run.value)) return { json: written, run };
+  const value = (isRun(written) ? respelledRun : respelledScenario)(written.value);
+  if (JSON.stringify(value) === JSON.stringify(written.value)) return { json: written, run };
+  const json = { ...written, value };
+  return { json, run: parse(json) };
+}
+
+/**
+ * True if the run's scenario exists and its settings can be applied. An inline scenario with no settings needs no
+ * check, because the parser has already validated it.
+ */
+const isResolvable = (run: Run): boolean =>
+  (typeof run.scenario !== 'string' && run.settings.length === 0) || resolveScenario(run).ok;
+
+/** All problems in the file's scenario, with paths relative to the file. Other fields are not checked. */
+function problemsIn(json: ParsedJson): readonly Problem[] {
+  if (!isRun(json)) return isGroup(json.value) ? scenarioProblems(json.value) : [];
+  const { scenario } = migratedRun(json.value) as { readonly scenario: unknown };
+  if (!isGroup(scenario)) return [];
+  return scenarioProblems(scenario).map((problem) => ({
+    ...problem,
+    path: `scenario.${problem.path}`,
+  }));
+}
+
+function without(name: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || !Object.hasOwn(value, name)) return value;
+  return Object.fromEntries(Object.entries(value).filter(([field]) => field !== name));
+}
+
+/** Returns a saved run's playhead in microseconds, or null if it is missing or invalid. */
+function playheadOf(value: unknown): Micros | null {
+  if (typeof value !== 'object' || value === null || !('scenario' in value)) return null;
+  const { playhead } = value as { readonly playhead?: unknown };
+  return Number.isSafeInteger(playhead) && Number(playhead) >= 0 ? Number(playhead) : null;
+}
+
+const isGroup = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const isRun = ({ value }: ParsedJson): boolean =>
+  typeof value === 'object' && value !== null && 'scenario' in value;
+
+function freshRun({ value }: ParsedJson): ReturnType<typeof parseRun> {
+  const scenario = parseScenario(value);
+  return scenario.ok ? { ok: true, value: firstRun(scenario.value) } : scenario;
+}
+
+/** The file line to report for a problem at `path` in `run`, or null if that field did not come from the file. */
+export function lineOfField({ run: own, json }: RunFile, run: Run, path: string): number | null {
+  const setting = unfitSetting(run);
+  if (setting !== null) {
+    return setting < own.settings.length ? json.lineOf(`settings.${setting}`) : null;
+  }
+  if (!isRun(json) || path.startsWith('interventions.')) return json.lineOf(path);
+  return typeof own.scenario === 'string' ? null : json.lineOf(`scenario.${path}`);
+}

@@ -1,0 +1,144 @@
+/** Warnings about a case study file's text: unused keys, and `$name` placeholders that are never filled in. */
+import { MODES } from '../../engine/index.ts';
+import type { Run, Scenario } from '../../engine/index.ts';
+import { KINDS, expandCrowd, isSystem, systemOf, valueKindOfKey } from '../../engine/internal.ts';
+import type { SystemRecord } from '../../engine/internal.ts';
+import type { ParsedJson } from './json.ts';
+import { adjustableFields } from './unused-fields.ts';
+import type { ScenarioWarning } from './warnings.ts';
+
+const idsOf = (all: readonly { readonly id?: string }[] = []): string[] =>
+  all.flatMap(({ id }) => id ?? []);
+
+/** Builds the text keys `prefix.ID` and `prefix.ID.suffix` for each id and suffix. */
+const keysOf = (prefix: string, ids: readonly string[], ...suffixes: string[]): string[] =>
+  ids.flatMap((id) => [`${prefix}.${id}`, ...suffixes.map((one) => `${prefix}.${id}.${one}`)]);
+
+/** Returns each id plus its generic form with `#` for the trailing number: `fan-1` and `fan-#`. */
+const numbered = (ids: readonly string[]): string[] =>
+  ids.flatMap((id) => [id, id.replace(/\d+$/, '#')]);
+
+function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
+  const { sites, hosts, clients, fibres, cuts, services, strategies = {} } = expandCrowd(scenario);
+  const sides = cuts.flatMap(({ groups }) => groups.map(({ name }) => name));
+  const data = Object.entries(services).flatMap(([id, { initial }]) =>
+    keysOf(id, Object.keys(initial)),
+  );
+  const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
+  // Collect the state machines (`flow`) of the services' keys. Add those of every built-in data type, since a preset
+  // may select any of them.
+  const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
+  const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
+  const rules = Object.values(services).flatMap(({ policy }) => policy?.rules ?? []);
+  const entries: Scenario['timeline'] = [scenario, ...Object.values(variants)].flatMap(
+    ({ timeline = [] }) => timeline,
+  );
+  return [
+    ...keysOf('place', numbered([...idsOf(sites), ...idsOf(hosts), ...sides]), 'short'),
+    ...keysOf('person', numbered([...idsOf(clients), ...keys]), 'initial'),
+    ...keysOf('service', numbered(Object.keys(services)), 'idle', 'partition'),
+    ...keysOf('cut', numbered(idsOf(cuts))),
+    ...keysOf('cable', numbered(idsOf(fibres))),
+    ...['value', 'write', 'read', 'noun'].flatMap((part) => keysOf(part, data)),
+    ...keysOf('value', Object.keys(services)),
+    ...keysOf('view', data, 'gloss'),
+    ...flows.flatMap(({ stages }) => keysOf('stage', Object.keys(stages), 'phone', 'reply')),
+    ...flows.flatMap(({ calls }) => keysOf('call', Object.keys(calls))),
+    ...keysOf('choice', [...Object.keys(strategies), ...MODES, 'default'], 'gloss'),
+    ...keysOf('policy', idsOf(rules)),
+    ...keysOf('decision', idsOf(entries), 'seen'),
+    ...entries.flatMap(({ by }) => (by === undefined ? [] : `by.${by}`)),
+  ];
+}
+
+function keysOfRecord(record: SystemRecord): string[] {
+  const { tries = [], views = [], variants, claims, readings } = record;
+  const sliders = [record, ...views].flatMap((one) => one.sliders ?? []);
+  const sayings = [
+    ...tries.flatMap(({ steps }) => steps),
+    ...[record, ...tries].flatMap(({ endings = [] }) => endings),
+  ];
+  return [
+    ...sayings.flatMap(({ say }) => say ?? []),
+    ...keysOf('try', idsOf(tries), 'see'),
+    ...keysOf('slider', idsOf(sliders)),
+    ...sliders.flatMap(({ id, steps }) => keysOf(`slider.${id}`, idsOf(steps), 'gloss')),
+    ...keysOf('variant', Object.keys(variants)),
+    ...keysOf('claim', idsOf(claims)),
+    ...keysOf('reading', Object.keys(readings), 'gloss'),
+  ];
+}
+
+/** The keys of the texts that would word a sum of money. The page has its own words for money. */
+function moneyKeys(record: SystemRecord): string[] {
+  const adjustable = adjustableFields(record);
+  if (adjustable.has('kind') || adjustable.has('unit')) return [];
+  return Object.entries(record.scenario.services).flatMap(([id, service]) =>
+    Object.keys(service.initial)
+      .filter((key) => valueKindOfKey(service, key) === 'rupees')
+      .flatMap((key) => ['value', 'write', 'read', 'noun'].map((part) => `${part}.${id}.${key}`)),
+  );
+}
+
+/** Maps the key of each text that is shown only beside another part of the file to that part, if it is absent. */
+function missingParts(record: SystemRecord): ReadonlyMap<string, string> {
+  const { views = [], grid, scenario, text = {} } = record;
+  const written = new Set(Object.values(text).flatMap((sentences) => Object.keys(sentences)));
+  const offered = [record, ...views].flatMap(({ choices = [] }) => choices);
+  const demonstrated = (record.tries ?? [])
+    .flatMap(({ steps }) => steps)
+    .flatMap(({ action }) => {
+      if (action?.kind === 'strategy') return [action.name];
+      return action?.kind === 'compare' ? action.strategy : [];
+    });
+  const claimed = (record.claims ?? []).flatMap(({ strategy }) => strategy ?? []);
+  const named = new Set([...offered, ...demonstrated, ...claimed, ...(grid?.rows ?? []), ...MODES]);
+  return new Map([
+    ...Object.keys(scenario.strategies ?? {})
+      .filter((id) => !named.has(id))
+      .flatMap((id) =>
+        keysOf('choice', [id], 'gloss').map((key) => [key, `choices: ["${id}"]`] as const),
+      ),
+    ...[...written]
+      .map((key) => [key, key.replace(/^measured\./, 'said.')] as const)
+      .filter(([, partner]) => !written.has(partner)),
+  ]);
+}
+
+const ALWAYS_USED = /^(name|about|why|summary|choices|(said|measured)\.\d+)$/;
+
+/** Returns the placeholders, such as `$payer`, that may appear in the case study text with this key. */
+function namesFor(key: string): readonly string[] {
+  const settings = ['$limit', '$batch'];
+  if (key.startsWith('stage.'))
+    return ['$payer', '$payee', '$amount', '$source', '$target', ...settings];
+  return /^(service\..*\.(idle|partition)|view\..*\.gloss)$/.test(key) ? settings : [];
+}
+
+/** Warns of unused translations and unknown placeholders in a case study file. Other files get no warnings. */
+export function textWarnings({ scenario }: Run, json: ParsedJson): readonly ScenarioWarning[] {
+  const record = isSystem(json.value) ? systemOf(scenario)?.record : undefined;
+  if (!record) return [];
+  const used = new Set([...keysOfScenario(record), ...keysOfRecord(record)]);
+  const [money, missing] = [new Set(moneyKeys(record)), missingParts(record)];
+  return Object.entries(record.text ?? {}).flatMap(([language, sentences]) =>
+    Object.entries(sentences).flatMap(([key, sentence]) => {
+      const path = `text.${language}.${key}`;
+      const warning = (
+        kind: ScenarioWarning['kind'],
+        name: string,
+        more = {},
+      ): ScenarioWarning => ({
+        kind,
+        path,
+        parameters: { name, line: json.lineOf(path), ...more },
+      });
+      if (!used.has(key) && !ALWAYS_USED.test(key)) return warning('unused-text', key);
+      if (money.has(key)) return warning('money-text', key);
+      if (missing.has(key)) return warning('needs-setting', key, { setting: missing.get(key) });
+      return (sentence.match(/\$[a-z]+/gi) ?? [])
+        .filter((name) => !namesFor(key).includes(name))
+        .map((name) => warning('unknown-name', name));
+    }),
+  );
+}

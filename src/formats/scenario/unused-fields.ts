@@ -1,0 +1,178 @@
+/** Warnings about fields that are valid, but have no effect beside the scenario's other settings. */
+import { AS_SHIPPED, MODES, modePreset, writtenScenario } from '../../engine/index.ts';
+import type { Run, Scenario } from '../../engine/index.ts';
+import { isSerial, SERVICE_MODES, systemOf } from '../../engine/internal.ts';
+import type { ScenarioWarning } from './warnings.ts';
+
+type Service = Scenario['services'][string];
+
+/** If `applies`, the `fields` have no effect because of `setting`, which is written as `name` or `name: value`. */
+type Rule = readonly [
+  applies: boolean,
+  fields: readonly string[],
+  kind: 'needs-setting' | 'overridden',
+  setting: string,
+];
+
+const check = (
+  path: string,
+  group: object | undefined,
+  rules: readonly Rule[],
+): ScenarioWarning[] =>
+  rules.flatMap(([applies, fields, kind, setting]) =>
+    fields
+      .filter((name) => applies && group !== undefined && Boolean(Reflect.get(group, name)))
+      .map((name) => ({ kind, path: path + name, parameters: { name, setting } })),
+  );
+
+/** A protocol's settings count only if the service can come to run that protocol. */
+function protocolRules(id: string, service: Service, acts: Run['interventions']): Rule[] {
+  const switches = acts.flatMap((act) =>
+    act.kind === 'switch' && act.service === id ? act.mode : [],
+  );
+  const reachable = [service.mode, ...(service.switchable ? MODES : []), ...switches];
+  return [...new Set(SERVICE_MODES.map((mode) => modePreset(mode).protocol))].map((protocol) => {
+    const modes = SERVICE_MODES.filter((mode) => modePreset(mode).protocol === protocol);
+    const hasLevels = modes.some((mode) => modePreset(mode).numbers !== 'none');
+    const fields = [protocol, ...(hasLevels ? ['read', 'write', 'quorum', 'readRepair'] : [])];
+    return [
+      !modes.some((mode) => reachable.includes(mode)),
+      fields,
+      'needs-setting',
+      `mode: ${modes.join(' / ')}`,
+    ];
+  });
+}
+
+function inService(id: string, service: Service, acts: Run['interventions']): ScenarioWarning[] {
+  const { raft = {}, dynamo = {}, tendermint = {}, read, write } = service;
+  const path = `services.${id}.`;
+  const changesVoters =
+    service.policy !== undefined || acts.some((act) => 'service' in act && act.service === id);
+  return [
+    ...check(path, service, protocolRules(id, service, acts)),
+    ...check(`${path}raft.`, raft, [
+      [raft.reads !== 'lease', ['driftBound'], 'needs-setting', 'reads: lease'],
+      [raft.checkQuorum === false, ['stickyLeader'], 'overridden', 'checkQuorum: false'],
+      [!raft.maxAge && !raft.session, ['whenStale'], 'needs-setting', 'maxAge / session'],
+      [!raft.members && !changesVoters, ['shipEvery'], 'needs-setting', 'members'],
+    ]),
+    ...check(`${path}dynamo.`, dynamo, [
+      [
+        dynamo.hintedHandoff === false,
+        ['hintInterval', 'handOffAt', 'hintWindow'],
+        'overridden',
+        'hintedHandoff: false',
+      ],
+      [
+        dynamo.commitLog !== 'periodic',
+        ['commitLogInterval'],
+        'needs-setting',
+        'commitLog: periodic',
+      ],
+      [
+        dynamo.commitLog === 'periodic' && Boolean(dynamo.age || dynamo.darkAfter),
+        ['commitLog'],
+        'overridden',
+        'age / darkAfter',
+      ],
+      [
+        !isSerial(write),
+        ['contentionBackoff', 'contentionTimeout', 'partialAccept'],
+        'needs-setting',
+        'write: SERIAL / LOCAL_SERIAL',
+      ],
+      [isSerial(write), ['stamp', 'bareClock', 'writeFanout'], 'overridden', `write: ${write}`],
+      [
+        isSerial(read),
+        ['readTimeout', 'readFanout', 'speculativeRetry'],
+        'overridden',
+        `read: ${read}`,
+      ],
+    ]),
+    ...check(`${path}tendermint.`, tendermint, [
+      [!tendermint.byzantine?.length, ['equivocation'], 'needs-setting', 'byzantine'],
+    ]),
+  ];
+}
+
+function inHosts({ hosts, services }: Scenario): ScenarioWarning[] {
+  return hosts.flatMap((host, i): ScenarioWarning[] => {
+    const running = Object.values(services).filter((service) => service.hosts.includes(host.id));
+    if (running.length === 0)
+      return [
+        {
+          kind: 'unused-host',
+          path: `hosts.${i}`,
+          parameters: { name: host.id, setting: 'hosts' },
+        },
+      ];
+    const isInstant = [host, ...running].every(({ serviceMicros }) => !serviceMicros);
+    return check(`hosts.${i}.`, host, [
+      [isInstant, ['queue', 'queueCounts'], 'needs-setting', 'serviceMicros'],
+    ]);
+  });
+}
+
+function inClients({ clients, services, duration }: Scenario): ScenarioWarning[] {
+  return clients.flatMap((client, i) => {
+    const { workload, retries, service } = client;
+    const path = `clients.${i}.`;
+    const warnings = [
+      ...check(path, client, [
+        [!retries, ['retryAfter'], 'needs-setting', 'retries'],
+        [
+          services[service]!.raft?.reads !== 'local',
+          ['linearizableReads'],
+          'needs-setting',
+          'reads: local',
+        ],
+      ]),
+      ...check(`${path}workload.`, workload, [
+        [!workload?.blind, ['removeShare'], 'needs-setting', 'blind: true'],
+        [workload?.blind === true, ['change'], 'overridden', 'blind: true'],
+        [workload?.readShare === 1, ['blind', 'payees'], 'overridden', 'readShare: 1'],
+      ]),
+    ];
+    if (workload && workload.start >= duration)
+      warnings.push({
+        kind: 'starts-late',
+        path: `${path}workload.start`,
+        parameters: { given: workload.start, setting: 'start / duration' },
+      });
+    return warnings;
+  });
+}
+
+/** The names of the fields that a strategy, or a system's sliders, variants and tries, can set. */
+export function adjustableFields(data: unknown, found = new Set<string>()): ReadonlySet<string> {
+  if (typeof data !== 'object' || data === null) return found;
+  if ('path' in data && typeof data.path === 'string') found.add(data.path.split('.').at(-1)!);
+  if ('kind' in data && data.kind === 'switch') found.add('mode');
+  for (const part of Object.values(data)) adjustableFields(part, found);
+  return found;
+}
+
+/** Leaves out a field if one of the scenario's own choices can change the setting that it depends on. */
+export function unusedFieldWarnings(run: Run): readonly ScenarioWarning[] {
+  // `asShipped` fills in the settings of all protocols, which the user never wrote.
+  const written = writtenScenario({
+    ...run,
+    settings: run.settings.filter(({ path }) => path !== AS_SHIPPED),
+  });
+  if (!written.ok) return [];
+  const scenario = written.value;
+  const acts = [...scenario.timeline, ...run.interventions];
+  const regions = new Set(scenario.sites.map(({ region }) => region));
+  const warnings = [
+    ...check('', scenario, [[regions.size === 1, ['remoteExtra'], 'needs-setting', 'region']]),
+    ...inHosts(scenario),
+    ...Object.entries(scenario.services).flatMap(([id, service]) => inService(id, service, acts)),
+    ...inClients(scenario),
+  ];
+  if (warnings.length === 0) return [];
+  const adjustable = adjustableFields([scenario.strategies, systemOf(run.scenario)?.record]);
+  const dependsOn = ({ parameters }: ScenarioWarning): string[] =>
+    String(parameters['setting']).split(':')[0]!.split(' / ');
+  return warnings.filter((warning) => !dependsOn(warning).some((name) => adjustable.has(name)));
+}
