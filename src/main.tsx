@@ -6,16 +6,16 @@ import type { State } from './store/state/state.ts';
 import { listenForFileDrops } from './ui/panels/consistency/file-drop-listener.ts';
 import { enterPresenterOnPageDown } from './ui/panels/presenter/presenter.ts';
 import { LiveMap } from './ui/page/map/map-wiring.tsx';
-import { AppShell } from './ui/shell/app-shell.tsx';
+import { AppShell } from './shell/app-shell.tsx';
 import { fetchPanels } from './ui/page/panels.tsx';
 import { createScreen } from './ui/base/screen.ts';
-import { attachSounds } from './ui/shell/sound/attach-sounds.ts';
+import { attachSounds } from './shell/sound/attach-sounds.ts';
 import { fontsLoaded } from './ui/base/fonts.ts';
 import { applyEarlyPresses } from './ui/page/top/early-presses.ts';
 import { loadWords } from './i18n/load.ts';
 import { keepOffline } from './worker/base/trusted.ts';
-import { watchForNewerBuild } from './app/newer-build.ts';
-import { retryStylesheets } from './app/stylesheets.ts';
+import { watchForNewerBuild } from './shell/newer-build.ts';
+import { retryStylesheets } from './shell/stylesheets.ts';
 
 const container = document.getElementById('root');
 if (!container) throw new Error('the page has no #root');
@@ -51,7 +51,7 @@ document.addEventListener('keydown', holdKey);
 /** Lazy-loads the key handler without blocking rendering. On failure, retries at the next key press. */
 async function loadKeyHandler(): Promise<void> {
   try {
-    const { attachKeys } = await import('./ui/shell/keys/attach-keys.ts');
+    const { attachKeys } = await import('./shell/keys/attach-keys.ts');
     document.removeEventListener('keydown', holdKey);
     attachKeys(app, screen, earlyKeys);
   } catch {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sharePaths } from '../../src/ui/shell/shared-paths.ts';
+import { sharePaths } from '../../src/shell/shared-paths.ts';
 
 const LONG = `M0 0${'L1.5 2.5'.repeat(20)}Z`;
 

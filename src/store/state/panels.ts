@@ -12,7 +12,7 @@ export interface PanelDescriptor {
 
 const INSPECT_VIEW = { ofOneRun: true, modeless: true, viewOf: 'inspect' } as const;
 
-/** Every page, sheet and tab. `app/views.ts` gives each its component. */
+/** Every page, sheet and tab. `shell/views.ts` gives each its component. */
 export const PANELS = {
   // Pages, and the header's sheets
   learn: {},

@@ -22,14 +22,14 @@ const loads = new Map<PanelId, Load<ComponentType>>();
 /** Returns a panel's cached loader. Most panels are in one chunk, because users tend to open several. */
 export function loadOf(id: PanelId): Load<ComponentType> {
   const load =
-    loads.get(id) ?? (async () => (await import('../../app/views.ts')).loadPanelComponent(id));
+    loads.get(id) ?? (async () => (await import('../../shell/views.ts')).loadPanelComponent(id));
   loads.set(id, load);
   return load;
 }
 
 export async function fetchPanels(language: Language): Promise<void> {
   const [{ BUNDLED_PANELS, SHARED_CATALOGUES }] = await Promise.all([
-    import('../../app/views.ts'),
+    import('../../shell/views.ts'),
     drawnPlates.load(),
     verdictBoard.load(),
   ]);

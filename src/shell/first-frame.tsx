@@ -1,18 +1,18 @@
 /** Prerenders the guided intro's first frame at build time, using the app's own components. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { createStore } from 'zustand/vanilla';
-import type { App } from '../../store/state/app.ts';
-import { initialState } from '../../store/run/initial.ts';
-import { NOTHING_SAVED, NO_STORAGE } from '../../store/persistence/saved.ts';
-import type { Actions, State } from '../../store/state/state.ts';
-import { en } from '../../i18n/en.ts';
-import { mapModel } from '../page/map/map-model.ts';
-import { MapStage } from '../map/map-stage.tsx';
+import type { App } from '../store/state/app.ts';
+import { initialState } from '../store/run/initial.ts';
+import { NOTHING_SAVED, NO_STORAGE } from '../store/persistence/saved.ts';
+import type { Actions, State } from '../store/state/state.ts';
+import { en } from '../i18n/en.ts';
+import { mapModel } from '../ui/page/map/map-model.ts';
+import { MapStage } from '../ui/map/map-stage.tsx';
 import { AppShell } from './app-shell.tsx';
-import type { ShellContext } from '../base/context.ts';
-import { createScreen } from '../base/screen.ts';
+import type { ShellContext } from '../ui/base/context.ts';
+import { createScreen } from '../ui/base/screen.ts';
 import { sharePaths } from './shared-paths.ts';
-import { createWorkLibrary } from '../../store/my-work/library.ts';
+import { createWorkLibrary } from '../store/my-work/library.ts';
 
 /**
  * The sizes at which the map is prerendered, for viewports of 1280x720, 1440x900, 390x844 and 360x640. shell.css shows
@@ -43,7 +43,7 @@ function stillShell(): ShellContext {
   return { app, words: en, language: 'en', screen: createScreen(), still: true };
 }
 
-export { outlines } from '../base/icons/devanagari.ts';
+export { outlines } from '../ui/base/icons/devanagari.ts';
 
 export function firstFrame(): string {
   const shell = stillShell();

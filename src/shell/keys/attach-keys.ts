@@ -1,9 +1,9 @@
 /** The page's single keyboard listener. Single-key shortcuts are ignored while typing or if disabled. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { App } from '../../../store/state/app.ts';
-import type { State } from '../../../store/state/state.ts';
-import { PANEL_KEYS, runShortcut } from '../../base/commands.ts';
-import type { Screen } from '../../base/screen.ts';
+import type { App } from '../../store/state/app.ts';
+import type { State } from '../../store/state/state.ts';
+import { PANEL_KEYS, runShortcut } from '../../ui/base/commands.ts';
+import type { Screen } from '../../ui/base/screen.ts';
 import { watchPointerFocus } from './pointer-focus.ts';
 
 /** True once a run is shown. Until then, a key press would act on a placeholder that is about to be replaced. */

@@ -2,37 +2,37 @@ import { createElement, useCallback, useEffect, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
-import { Bar } from '../page/bar/bar.tsx';
-import { Caption } from '../page/caption/caption.tsx';
-import { DashboardPlace } from '../page/dashboard/dashboard-place.tsx';
-import { loadComparisonView } from '../page/compare/load-comparison.ts';
-import { Live } from '../page/live/live.tsx';
-import { Header } from '../../app/header/header.tsx';
-import { PageHost } from '../../app/page-host.tsx';
-import { ModeRow } from '../page/mode/mode.tsx';
-import { MapSwitch } from '../page/navigation/map-switch.tsx';
-import { PanelHost } from '../page/panels.tsx';
-import { Phones } from '../page/phones/phones.tsx';
-import { Toast } from '../page/toast/toast.tsx';
-import { LanguageCorner, Top } from '../page/top/top.tsx';
-import { Trouble } from '../page/trouble/trouble.tsx';
-import { VerdictPlace } from '../page/verdict/verdict-place.tsx';
-import { useFocusedShell } from '../base/about.ts';
-import { Shell, useActions, useApp, useScreen, useShell, useMessages } from '../base/context.ts';
-import type { ShellContext } from '../base/context.ts';
-import { useWithSystem } from '../base/with-system.ts';
-import { useLazy } from '../base/lazy.ts';
-import { useNames } from '../base/names.ts';
-import { TrackPlace } from '../page/track/track-place.tsx';
-import { TrailPlace } from '../page/trail/trail-place.tsx';
-import type { Load } from '../base/lazy.ts';
-import { enabledBugs } from '../../store/run/fault-status.ts';
-import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
-import { focusOf } from '../../store/run/focus.ts';
-import { isAsShipped } from '../../engine/index.ts';
-import { isModeless } from '../../store/state/panels.ts';
-import type { OpeningStepId, State } from '../../store/state/state.ts';
-import { AppAlerts } from '../../app/alerts.tsx';
+import { Bar } from '../ui/page/bar/bar.tsx';
+import { Caption } from '../ui/page/caption/caption.tsx';
+import { DashboardPlace } from '../ui/page/dashboard/dashboard-place.tsx';
+import { loadComparisonView } from '../ui/page/compare/load-comparison.ts';
+import { Live } from '../ui/page/live/live.tsx';
+import { Header } from './header/header.tsx';
+import { PageHost } from './page-host.tsx';
+import { ModeRow } from '../ui/page/mode/mode.tsx';
+import { MapSwitch } from '../ui/page/navigation/map-switch.tsx';
+import { PanelHost } from '../ui/page/panels.tsx';
+import { Phones } from '../ui/page/phones/phones.tsx';
+import { Toast } from '../ui/page/toast/toast.tsx';
+import { LanguageCorner, Top } from '../ui/page/top/top.tsx';
+import { Trouble } from '../ui/page/trouble/trouble.tsx';
+import { VerdictPlace } from '../ui/page/verdict/verdict-place.tsx';
+import { useFocusedShell } from '../ui/base/about.ts';
+import { Shell, useActions, useApp, useScreen, useShell, useMessages } from '../ui/base/context.ts';
+import type { ShellContext } from '../ui/base/context.ts';
+import { useWithSystem } from '../ui/base/with-system.ts';
+import { useLazy } from '../ui/base/lazy.ts';
+import { useNames } from '../ui/base/names.ts';
+import { TrackPlace } from '../ui/page/track/track-place.tsx';
+import { TrailPlace } from '../ui/page/trail/trail-place.tsx';
+import type { Load } from '../ui/base/lazy.ts';
+import { enabledBugs } from '../store/run/fault-status.ts';
+import { OPENING_SCENARIO } from '../store/run/first-run.ts';
+import { focusOf } from '../store/run/focus.ts';
+import { isAsShipped } from '../engine/index.ts';
+import { isModeless } from '../store/state/panels.ts';
+import type { OpeningStepId, State } from '../store/state/state.ts';
+import { AppAlerts } from './alerts.tsx';
 import './shell.css';
 import './live-column.css';
 import './landscape.css';
@@ -58,7 +58,7 @@ export function AppShell(props: { readonly shell: ShellContext; readonly map: Re
 }
 
 const loadTerm = async (language: ShellContext['language']) =>
-  (await import('../panels/glossary/term-dialog.tsx')).loadTermDialog(language);
+  (await import('../ui/panels/glossary/term-dialog.tsx')).loadTermDialog(language);
 
 /** Lazy-loads the glossary dialog when a term is clicked. */
 function TermPlace() {
@@ -73,7 +73,7 @@ function TermPlace() {
 }
 
 const loadBugBanner: Load<ComponentType> = async () =>
-  (await import('../page/bug-banner/bug-banner.tsx')).BugBanner;
+  (await import('../ui/page/bug-banner/bug-banner.tsx')).BugBanner;
 
 /** Lazy-loads the injected-bug banner if this run has such a bug, or if a side-by-side run might. */
 function BugBannerSlot() {
@@ -85,7 +85,7 @@ function BugBannerSlot() {
 }
 
 const loadSharedLink: Load<ComponentType> = async (language) =>
-  (await import('../page/shared-link/shared-link-banner.tsx')).loadSharedLinkBanner(language);
+  (await import('../ui/page/shared-link/shared-link-banner.tsx')).loadSharedLinkBanner(language);
 
 function SharedLinkSlot() {
   const hasLine = useApp(
@@ -102,7 +102,7 @@ function SharedLinkSlot() {
   return hasLine && !failed && <div className="lent-awaited" />;
 }
 
-const loadEnd: Load<ComponentType> = async () => (await import('../page/end/end-card.tsx')).EndCard;
+const loadEnd: Load<ComponentType> = async () => (await import('../ui/page/end/end-card.tsx')).EndCard;
 
 /**
  * Renders the guided intro's closing screen, and preloads it a few steps earlier. If loading fails, the intro just ends
@@ -125,7 +125,7 @@ function EndPlace() {
 }
 
 const loadPlate: Load<ComponentType> = async () =>
-  (await import('../page/system/story.tsx')).StoryCard;
+  (await import('../ui/page/system/story.tsx')).StoryCard;
 
 function SystemPlace() {
   const wanted = useApp(
@@ -136,7 +136,7 @@ function SystemPlace() {
 }
 
 const loadScoreboard: Load<ComponentType> = async () =>
-  (await import('../page/scoreboard/scoreboard.tsx')).Scoreboard;
+  (await import('../ui/page/scoreboard/scoreboard.tsx')).Scoreboard;
 
 /** The scoreboard is hidden during a lesson, which shows its own metrics. */
 function ScoreboardPlace() {
@@ -148,7 +148,7 @@ function ScoreboardPlace() {
   return wanted && Scoreboard && createElement(Scoreboard);
 }
 
-const loadLesson = () => import('../page/lesson/lesson.tsx');
+const loadLesson = () => import('../ui/page/lesson/lesson.tsx');
 
 /** Lazy-loads the open lesson's components. `awaited` is true while they load. */
 function useLesson() {
