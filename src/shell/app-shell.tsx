@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/shallow';
 import { Bar } from '../ui/page/bar/bar.tsx';
 import { Caption } from '../ui/page/caption/caption.tsx';
 import { DashboardPlace } from '../ui/page/dashboard/dashboard-place.tsx';
-import { loadComparisonView } from '../ui/page/compare/load-comparison.ts';
+import { loadComparisonView } from '../features/compare/load-comparison.ts';
 import { Live } from '../ui/page/live/live.tsx';
 import { Header } from './header/header.tsx';
 import { PageHost } from './page-host.tsx';

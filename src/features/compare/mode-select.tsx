@@ -1,6 +1,6 @@
-import type { CompareMessages } from '../../../i18n/compare/en.ts';
-import { useComparedChoices } from '../../base/controls.ts';
-import { OptionSelect } from '../../base/option-select.tsx';
+import type { CompareMessages } from './text/en.ts';
+import { useComparedChoices } from '../../ui/base/controls.ts';
+import { OptionSelect } from '../../ui/base/option-select.tsx';
 
 export function ComparisonModeSelect({
   says: text,

@@ -1,7 +1,7 @@
-import type { CompareMessages } from '../../../i18n/compare/en.ts';
-import { useApp } from '../../base/context.ts';
-import { useRunName } from '../../base/controls.ts';
-import { Scoreboard } from '../scoreboard/scoreboard.tsx';
+import type { CompareMessages } from './text/en.ts';
+import { useApp } from '../../ui/base/context.ts';
+import { useRunName } from '../../ui/base/controls.ts';
+import { Scoreboard } from '../../ui/page/scoreboard/scoreboard.tsx';
 import { ComparisonRows } from './rows.tsx';
 import { ComparisonProgress } from './progress.tsx';
 

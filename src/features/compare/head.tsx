@@ -1,19 +1,19 @@
 import type { ReactNode } from 'react';
-import { optionInForce } from '../../../store/run/choices.ts';
-import type { App } from '../../../store/state/app.ts';
-import type { ComparedDifferences, CompareMessages } from '../../../i18n/compare/en.ts';
-import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
-import { runUnder } from '../../base/compare-modes.ts';
-import { useComparedChoices } from '../../base/controls.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { useLazy } from '../../base/lazy.ts';
-import { useEverySystem } from '../../base/systems.ts';
+import { optionInForce } from '../../store/run/choices.ts';
+import type { App } from '../../store/state/app.ts';
+import type { ComparedDifferences, CompareMessages } from './text/en.ts';
+import { useActions, useApp, useScreen, useShell } from '../../ui/base/context.ts';
+import { runUnder } from '../../ui/base/compare-modes.ts';
+import { useComparedChoices } from '../../ui/base/controls.ts';
+import { ToolIcon } from '../../ui/base/icons/icons.tsx';
+import { useLazy } from '../../ui/base/lazy.ts';
+import { useEverySystem } from '../../ui/base/systems.ts';
 import { headlineOf, systemNames } from './headline.ts';
 
 /** Maximum number of side-by-side runs, including the main one. */
 const MAX_SYSTEMS = 3;
 
-const loadTryBar = () => import('../system/try-bar.tsx');
+const loadTryBar = () => import('../../ui/page/system/try-bar.tsx');
 
 const statesOf = (apps: readonly App[]) => apps.map(({ store }) => store.getState());
 

@@ -1,11 +1,11 @@
-import type { Run } from '../../../engine/index.ts';
-import { divergenceTime } from '../../../store/run/branch-tree.ts';
-import type { State } from '../../../store/state/state.ts';
-import type { ComparedDifferences, CompareMessages } from '../../../i18n/compare/en.ts';
-import { useLazy } from '../../base/lazy.ts';
-import { loadCatalogues, useCreateTimelineText } from '../../text/time-kit.ts';
-import type { Catalogues } from '../../text/time-kit.ts';
-import { branchDisplayName } from '../../text/time-phrases.ts';
+import type { Run } from '../../engine/index.ts';
+import { divergenceTime } from '../../store/run/branch-tree.ts';
+import type { State } from '../../store/state/state.ts';
+import type { ComparedDifferences, CompareMessages } from './text/en.ts';
+import { useLazy } from '../../ui/base/lazy.ts';
+import { loadCatalogues, useCreateTimelineText } from '../../ui/text/time-kit.ts';
+import type { Catalogues } from '../../ui/text/time-kit.ts';
+import { branchDisplayName } from '../../ui/text/time-phrases.ts';
 
 export function runDifferences(runs: readonly Run[]): ComparedDifferences {
   const differ = (part: (run: Run) => unknown): boolean =>

@@ -1,13 +1,13 @@
-import type { Availability, Micros } from '../../../engine/index.ts';
-import { latestPartition } from '../../../engine/index.ts';
-import { enabledBugs } from '../../../store/run/fault-status.ts';
-import { focusOf } from '../../../store/run/focus.ts';
-import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
-import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
-import type { State } from '../../../store/state/state.ts';
-import { shortTime } from '../../../i18n/format.ts';
-import type { Messages } from '../../../i18n/en.ts';
-import { outcomeGrade, gradedVerdict } from '../../text/outcomes.ts';
+import type { Availability, Micros } from '../../engine/index.ts';
+import { latestPartition } from '../../engine/index.ts';
+import { enabledBugs } from '../../store/run/fault-status.ts';
+import { focusOf } from '../../store/run/focus.ts';
+import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
+import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
+import type { State } from '../../store/state/state.ts';
+import { shortTime } from '../../i18n/format.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { outcomeGrade, gradedVerdict } from '../../ui/text/outcomes.ts';
 
 export type ComparedSystem = Pick<
   State,

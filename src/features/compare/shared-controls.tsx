@@ -1,10 +1,10 @@
-import { useApp, useScreen, useShell } from '../../base/context.ts';
-import { shownPhones } from '../../base/screen.ts';
-import { PhoneButtons } from '../phones/phone-buttons.tsx';
-import { Owner } from '../phones/phone-row.tsx';
-import { hasFlows } from '../trail/trail-place.tsx';
-import { personInitial, personName } from '../../../i18n/names.ts';
-import type { CompareMessages } from '../../../i18n/compare/en.ts';
+import { useApp, useScreen, useShell } from '../../ui/base/context.ts';
+import { shownPhones } from '../../ui/base/screen.ts';
+import { PhoneButtons } from '../../ui/page/phones/phone-buttons.tsx';
+import { Owner } from '../../ui/page/phones/phone-row.tsx';
+import { hasFlows } from '../../ui/page/trail/trail-place.tsx';
+import { personInitial, personName } from '../../i18n/names.ts';
+import type { CompareMessages } from './text/en.ts';
 
 export function SharedPhoneControls({ says: text }: { readonly says: CompareMessages }) {
   const { words } = useShell();

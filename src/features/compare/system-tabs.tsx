@@ -1,8 +1,8 @@
-import type { App } from '../../../store/state/app.ts';
-import type { CompareMessages } from '../../../i18n/compare/en.ts';
-import { Shell, useShell } from '../../base/context.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { SettingsButton } from '../mode/mode.tsx';
+import type { App } from '../../store/state/app.ts';
+import type { CompareMessages } from './text/en.ts';
+import { Shell, useShell } from '../../ui/base/context.ts';
+import { ToolIcon } from '../../ui/base/icons/icons.tsx';
+import { SettingsButton } from '../../ui/page/mode/mode.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName } from './mode-name.tsx';
 

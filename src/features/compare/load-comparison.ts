@@ -1,6 +1,6 @@
-import { loadCompareMessages } from '../../../i18n/compare/load.ts';
-import type { CompareMessages } from '../../../i18n/compare/en.ts';
-import type { Load } from '../../base/lazy.ts';
+import { loadCompareMessages } from './text/load.ts';
+import type { CompareMessages } from './text/en.ts';
+import type { Load } from '../../ui/base/lazy.ts';
 
 type Kit = { readonly says: CompareMessages } & typeof import('./comparison-view.tsx');
 

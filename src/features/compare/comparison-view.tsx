@@ -1,11 +1,11 @@
 /** Shows several runs side by side with a shared playhead. A phone shows one at a time. */
 import { useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { App } from '../../../store/state/app.ts';
-import type { CompareMessages } from '../../../i18n/compare/en.ts';
-import { PanelHost } from '../panels.tsx';
-import { Shell, useApp, useShell } from '../../base/context.ts';
-import { useChoiceKey, useComparedChoices } from '../../base/controls.ts';
+import type { App } from '../../store/state/app.ts';
+import type { CompareMessages } from './text/en.ts';
+import { PanelHost } from '../../ui/page/panels.tsx';
+import { Shell, useApp, useShell } from '../../ui/base/context.ts';
+import { useChoiceKey, useComparedChoices } from '../../ui/base/controls.ts';
 import { ComparisonResult } from './result.tsx';
 import { ComparisonHeader } from './head.tsx';
 import { SharedPhoneControls } from './shared-controls.tsx';
