@@ -39,7 +39,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   },
   teach: { fetch: async () => (await import('../features/teach/teach-page.tsx')).TeachPage },
   tools: ToolsPage,
-  decide: { fetch: async () => (await import('../ui/panels/decide/decide-panel.tsx')).DecidePanel },
+  decide: { fetch: async () => (await import('../features/decide/decide-panel.tsx')).DecidePanel },
   operate: {
     fetch: async () =>
       withPanelWords((await import('../features/tools/operate-page.tsx')).OperatePage),

@@ -3,7 +3,7 @@ import { LESSONS } from '../../src/engine/index.ts';
 import { openPastedLink } from '../../src/features/my-work/open.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { editorOf } from '../../src/store/editor/editing.ts';
-import { draft as decisionDraft } from '../../src/ui/panels/decide/jobs.ts';
+import { draft as decisionDraft } from '../../src/features/decide/jobs.ts';
 import { demoOf, readDemo } from '../../src/store/lesson/draft-storage.ts';
 import { Finished } from '../../src/store/lesson/finished.ts';
 import { isShown, openAppHarness } from '../worker/app-harness.ts';

@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { en } from '../../src/i18n/decide/en.ts';
-import { DecisionField } from '../../src/ui/panels/decide/number-field.tsx';
+import { DecisionField } from '../../src/features/decide/number-field.tsx';
 import { change } from './user.ts';
 
 function type(value: string, props = {}) {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_DECISION, planGrid, startPool } from '../../src/engine/internal.ts';
 import type { DecisionFile, OpenTaskWorker, TaskQuestion } from '../../src/engine/internal.ts';
 import { resolveDecision } from '../../src/formats/scenario/decision-file.ts';
-import { createGridRuns } from '../../src/store/jobs/decision-runs.ts';
+import { createGridRuns } from '../../src/features/decide/state/decision-runs.ts';
 
 const SITE = {
   readMs: [1],

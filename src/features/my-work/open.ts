@@ -2,7 +2,7 @@
 import { ENGINE_REVISION } from '../../engine/index.ts';
 import { smallDraft, unfinishedDraft } from '../../store/editor/draft.ts';
 import { editItem, editorOf } from '../../store/editor/editing.ts';
-import { decisionStorageOf, readDecisionContent } from '../../store/jobs/decision-storage.ts';
+import { decisionStorageOf, readDecisionContent } from '../decide/state/decision-storage.ts';
 import { operateOf } from '../../store/jobs/operate.ts';
 import { openDemo, readDemo } from '../../store/lesson/draft-storage.ts';
 import { openText, textOfFile } from '../../store/persistence/documents.ts';
@@ -11,7 +11,7 @@ import type { PanelId } from '../../store/state/panels.ts';
 import type { WorkContent, WorkItem, WorkKind } from '../../store/state/work.ts';
 import { scenarioContent } from '../../store/my-work/scenario-content.ts';
 import { readTargets } from '../../store/my-work/targets.ts';
-import { draft as decisionDraft } from '../../ui/panels/decide/jobs.ts';
+import { draft as decisionDraft } from '../decide/jobs.ts';
 
 export type OpenProblem = 'unreadable' | 'noRun';
 type FormKind = Exclude<WorkKind, 'demo'>;

@@ -27,8 +27,8 @@ const plain: Load<Reader> = async () => (app) => {
 /** Each page's code is imported on demand, so that sharing a run does not load it. */
 const READERS: Partial<Record<PagePanel, Load<Reader>>> = {
   decide: async () => {
-    const { draft } = await import('../../ui/panels/decide/jobs.ts');
-    const { decisionText, encodeDecision } = await import('../../store/jobs/decision-draft.ts');
+    const { draft } = await import('../decide/jobs.ts');
+    const { decisionText, encodeDecision } = await import('../decide/state/decision-draft.ts');
     return () => {
       const { file } = draft.store.getState();
       return {

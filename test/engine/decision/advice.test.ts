@@ -19,7 +19,7 @@ import {
 } from '../../../src/formats/report/decision/text.ts';
 import type { MeasuredGrid } from '../../../src/formats/report/decision/text.ts';
 import { recommendationText, stepRows } from '../../../src/formats/report/decision/verdict.ts';
-import { createDraft } from '../../../src/store/jobs/decision-draft.ts';
+import { createDraft } from '../../../src/features/decide/state/decision-draft.ts';
 import { fileOf, measured, planOf, resolved } from './measured.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

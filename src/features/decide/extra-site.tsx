@@ -1,12 +1,12 @@
 /** Measures the recommended level with one more data centre, and offers to add it. */
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { EXTRA_SITE_RUNS, extraSiteOf, planExtraSite } from '../../../engine/internal.ts';
-import type { GridCells } from '../../../engine/internal.ts';
-import type { DecideMessages } from '../../../i18n/decide/en.ts';
-import { extraSiteText } from '../../../formats/report/decision/site-loss.ts';
-import type { MeasuredGrid } from '../../../formats/report/decision/text.ts';
-import { QuietButton } from '../../base/buttons.tsx';
+import { EXTRA_SITE_RUNS, extraSiteOf, planExtraSite } from '../../engine/internal.ts';
+import type { GridCells } from '../../engine/internal.ts';
+import type { DecideMessages } from '../../i18n/decide/en.ts';
+import { extraSiteText } from '../../formats/report/decision/site-loss.ts';
+import type { MeasuredGrid } from '../../formats/report/decision/text.ts';
+import { QuietButton } from '../../ui/base/buttons.tsx';
 import { draft, extraSiteRuns, gridRuns } from './jobs.ts';
 
 /** Returns `grid`, with its extra site once that is measured. Those runs stop and resume with the grid's. */

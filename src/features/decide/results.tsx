@@ -1,32 +1,32 @@
 /** The grid of results per consistency level and failure scenario, with the selected cell's details below. */
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
-import { FAILURE_SPAN, SECOND, hourCostOf, totalOf } from '../../../engine/internal.ts';
-import type { CellSummary, GridPlan, Percentiles } from '../../../engine/internal.ts';
-import type { DecideMessages } from '../../../i18n/decide/en.ts';
-import { count, duration } from '../../../i18n/format.ts';
-import type { GridMessages } from '../../../i18n/grid/en.ts';
-import { trafficText } from '../../../formats/report/decision/parts.ts';
-import { rupeeEstimate } from '../../../formats/report/decision/rounding.ts';
+import { FAILURE_SPAN, SECOND, hourCostOf, totalOf } from '../../engine/internal.ts';
+import type { CellSummary, GridPlan, Percentiles } from '../../engine/internal.ts';
+import type { DecideMessages } from '../../i18n/decide/en.ts';
+import { count, duration } from '../../i18n/format.ts';
+import type { GridMessages } from '../../i18n/grid/en.ts';
+import { trafficText } from '../../formats/report/decision/parts.ts';
+import { rupeeEstimate } from '../../formats/report/decision/rounding.ts';
 import {
   cellFigures,
   columnName,
   columnsIn,
   gridNotes,
   latencyText,
-} from '../../../formats/report/decision/text.ts';
+} from '../../formats/report/decision/text.ts';
 import {
   decisionLevelName,
   flooredPercent,
   siteName,
   toneOf,
-} from '../../../formats/report/decision/text.ts';
-import { table } from '../../../formats/report/report.ts';
-import type { GridState } from '../../../store/jobs/decision-runs.ts';
-import { useActions } from '../../base/context.ts';
-import { rendered } from '../../base/report.tsx';
-import { Button } from '../../base/buttons.tsx';
-import { Grid } from '../grid/grid.tsx';
+} from '../../formats/report/decision/text.ts';
+import { table } from '../../formats/report/report.ts';
+import type { GridState } from './state/decision-runs.ts';
+import { useActions } from '../../ui/base/context.ts';
+import { rendered } from '../../ui/base/report.tsx';
+import { Button } from '../../ui/base/buttons.tsx';
+import { Grid } from '../../ui/panels/grid/grid.tsx';
 
 const COLUMNS_MAX = 9;
 

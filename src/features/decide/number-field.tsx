@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
-import type { DecideMessages } from '../../../i18n/decide/en.ts';
-import { count } from '../../../i18n/format.ts';
+import type { DecideMessages } from '../../i18n/decide/en.ts';
+import { count } from '../../i18n/format.ts';
 
 /** Parses a typed number. Accepts Devanagari digits, grouping commas (25,000 or 1,00,000) and a decimal comma. */
 function numberIn(typed: string): number {

@@ -1,9 +1,9 @@
-import { createDraft } from '../../../store/jobs/decision-draft.ts';
+import { createDraft } from './state/decision-draft.ts';
 import {
   createExtraSiteRuns,
   createGridRuns,
   createLoadRuns,
-} from '../../../store/jobs/decision-runs.ts';
+} from './state/decision-runs.ts';
 
 /** Module-level, so that the form's inputs and results survive closing the panel. */
 export const draft = createDraft();

@@ -1,10 +1,10 @@
 import { useStore } from 'zustand';
-import { DECISION_LIMITS } from '../../../engine/internal.ts';
-import { loadWork } from '../../../i18n/my-work/load.ts';
-import { decisionStorageOf } from '../../../store/jobs/decision-storage.ts';
-import { LinkButton } from '../../base/buttons.tsx';
-import { useShell } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
+import { DECISION_LIMITS } from '../../engine/internal.ts';
+import { loadWork } from '../../i18n/my-work/load.ts';
+import { decisionStorageOf } from './state/decision-storage.ts';
+import { LinkButton } from '../../ui/base/buttons.tsx';
+import { useShell } from '../../ui/base/context.ts';
+import { useLazy } from '../../ui/base/lazy.ts';
 import { draft } from './jobs.ts';
 
 /** Older removals appear as the later ones are brought back. */

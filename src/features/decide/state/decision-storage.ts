@@ -1,11 +1,11 @@
 /** Keeps Decide's form in the user's work, and remembers the sites that were taken out of it. */
 import { createStore } from 'zustand/vanilla';
-import { DEFAULT_DECISION } from '../../engine/internal.ts';
-import type { DecisionFile } from '../../engine/internal.ts';
-import { decisionText, readDecisionFile } from '../../formats/scenario/decision-file.ts';
-import { perApp } from '../state/per-app.ts';
-import type { WorkContent, WorkItem } from '../state/work.ts';
-import { resumedItem, setResumed } from '../my-work/resume.ts';
+import { DEFAULT_DECISION } from '../../../engine/internal.ts';
+import type { DecisionFile } from '../../../engine/internal.ts';
+import { decisionText, readDecisionFile } from '../../../formats/scenario/decision-file.ts';
+import { perApp } from '../../../store/state/per-app.ts';
+import type { WorkContent, WorkItem } from '../../../store/state/work.ts';
+import { resumedItem, setResumed } from '../../../store/my-work/resume.ts';
 import type { Draft, createDraft } from './decision-draft.ts';
 
 export interface RemovedSite {

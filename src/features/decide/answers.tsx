@@ -1,16 +1,16 @@
 /** The consistency-level advisor's form: data centres, traffic, round-trip times, kind of data and deadline. */
 import { useState } from 'react';
-import { CITY_NAMES, DECISION_DATA, DECISION_LEVELS } from '../../../engine/internal.ts';
-import { DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../../../engine/internal.ts';
-import { LOCAL_ROUND_TRIP_MS, TROUBLES } from '../../../engine/internal.ts';
-import type { DecisionFile, DecisionSite } from '../../../engine/internal.ts';
-import type { DecideMessages } from '../../../i18n/decide/en.ts';
-import { decisionLevelName, siteName } from '../../../formats/report/decision/text.ts';
-import { estimatedRoundTrip, roundTripIn } from '../../../store/jobs/decision-draft.ts';
-import { shownRoundTrip } from '../../../store/jobs/decision-draft.ts';
-import type { Draft } from '../../../store/jobs/decision-draft.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { Checkbox, Radio } from '../../base/inputs.tsx';
+import { CITY_NAMES, DECISION_DATA, DECISION_LEVELS } from '../../engine/internal.ts';
+import { DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../../engine/internal.ts';
+import { LOCAL_ROUND_TRIP_MS, TROUBLES } from '../../engine/internal.ts';
+import type { DecisionFile, DecisionSite } from '../../engine/internal.ts';
+import type { DecideMessages } from '../../i18n/decide/en.ts';
+import { decisionLevelName, siteName } from '../../formats/report/decision/text.ts';
+import { estimatedRoundTrip, roundTripIn } from './state/decision-draft.ts';
+import { shownRoundTrip } from './state/decision-draft.ts';
+import type { Draft } from './state/decision-draft.ts';
+import { ToolIcon } from '../../ui/base/icons/icons.tsx';
+import { Checkbox, Radio } from '../../ui/base/inputs.tsx';
 import { draft } from './jobs.ts';
 import { DecisionField } from './number-field.tsx';
 import { RemovedSites } from './removed-sites.tsx';

@@ -1,13 +1,13 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { DEFAULT_DECISION, planGrid, recommend } from '../../../engine/internal.ts';
-import type { DecisionFile, GridCells } from '../../../engine/internal.ts';
-import type { MeasuredGrid } from '../../../formats/report/decision/text.ts';
-import { encodeDecision, resolveDecision } from '../../../store/jobs/decision-draft.ts';
-import type { Draft } from '../../../store/jobs/decision-draft.ts';
-import { decisionStorageOf } from '../../../store/jobs/decision-storage.ts';
-import type { App } from '../../../store/state/app.ts';
-import { PAGES } from '../../../store/state/destinations.ts';
+import { DEFAULT_DECISION, planGrid, recommend } from '../../engine/internal.ts';
+import type { DecisionFile, GridCells } from '../../engine/internal.ts';
+import type { MeasuredGrid } from '../../formats/report/decision/text.ts';
+import { encodeDecision, resolveDecision } from './state/decision-draft.ts';
+import type { Draft } from './state/decision-draft.ts';
+import { decisionStorageOf } from './state/decision-storage.ts';
+import type { App } from '../../store/state/app.ts';
+import { PAGES } from '../../store/state/destinations.ts';
 import { useExtraSite } from './extra-site.tsx';
 import { draft, gridRuns } from './jobs.ts';
 

@@ -1,26 +1,26 @@
 /** Form state of the Decide panel, which compares consistency levels for the user's data centres. */
 import { createStore } from 'zustand/vanilla';
-import { LIMITS } from '../../engine/index.ts';
-import type { Problem } from '../../engine/index.ts';
-import { DEFAULT_DECISION, DEFAULT_SITE, cityNamed } from '../../engine/internal.ts';
-import type { DecisionFile, DecisionInput } from '../../engine/internal.ts';
-import { decoded } from '../../formats/scenario/decode.ts';
-import { isDecisionText, readDecisionFile, withTable } from '../../formats/scenario/decision-file.ts';
-import { failed } from '../../formats/scenario/decision-notes.ts';
-import type { DecisionNote, Noted } from '../../formats/scenario/decision-notes.ts';
-import { readRoundTripTable } from '../../formats/scenario/round-trip-table.ts';
-import type { RoundTripTable } from '../../formats/scenario/round-trip-table.ts';
-import { decodeDecision } from '../../formats/link/decision.ts';
+import { LIMITS } from '../../../engine/index.ts';
+import type { Problem } from '../../../engine/index.ts';
+import { DEFAULT_DECISION, DEFAULT_SITE, cityNamed } from '../../../engine/internal.ts';
+import type { DecisionFile, DecisionInput } from '../../../engine/internal.ts';
+import { decoded } from '../../../formats/scenario/decode.ts';
+import { isDecisionText, readDecisionFile, withTable } from '../../../formats/scenario/decision-file.ts';
+import { failed } from '../../../formats/scenario/decision-notes.ts';
+import type { DecisionNote, Noted } from '../../../formats/scenario/decision-notes.ts';
+import { readRoundTripTable } from '../../../formats/scenario/round-trip-table.ts';
+import type { RoundTripTable } from '../../../formats/scenario/round-trip-table.ts';
+import { decodeDecision } from '../../../formats/link/decision.ts';
 
 export {
   decisionText,
   estimatedRoundTrip,
   resolveDecision,
-} from '../../formats/scenario/decision-file.ts';
-export { tableNotes } from '../../formats/scenario/round-trip-table.ts';
-export { roundTripIn } from '../../formats/scenario/table/cell.ts';
-export { searchSites } from '../../formats/scenario/table/sites.ts';
-export { encodeDecision } from '../../formats/link/decision.ts';
+} from '../../../formats/scenario/decision-file.ts';
+export { tableNotes } from '../../../formats/scenario/round-trip-table.ts';
+export { roundTripIn } from '../../../formats/scenario/table/cell.ts';
+export { searchSites } from '../../../formats/scenario/table/sites.ts';
+export { encodeDecision } from '../../../formats/link/decision.ts';
 
 /** A pasted table with up to this many sites is imported whole; otherwise the user picks the sites. */
 export const TAKEN_WHOLE = 6;

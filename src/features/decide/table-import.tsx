@@ -1,9 +1,9 @@
 /** Takes a pasted or opened table of round trips, and lets the user pick sites from a long one. */
 import { useMemo, useState } from 'react';
-import type { DecideMessages } from '../../../i18n/decide/en.ts';
-import { TAKEN_WHOLE, searchSites } from '../../../store/jobs/decision-draft.ts';
-import type { Draft } from '../../../store/jobs/decision-draft.ts';
-import { Checkbox } from '../../base/inputs.tsx';
+import type { DecideMessages } from '../../i18n/decide/en.ts';
+import { TAKEN_WHOLE, searchSites } from './state/decision-draft.ts';
+import type { Draft } from './state/decision-draft.ts';
+import { Checkbox } from '../../ui/base/inputs.tsx';
 import { draft } from './jobs.ts';
 
 interface Props extends Pick<Draft, 'table' | 'ticked'> {

@@ -6,10 +6,10 @@ import {
   FIRST_LOOK_RUNS,
   gridTask,
   summariseCell,
-} from '../../engine/internal.ts';
-import type { CellSummary, DecisionInput, GridPlan, LoadPoint } from '../../engine/internal.ts';
-import type { RunFigures, TaskPool } from '../../engine/internal.ts';
-import { startTasks } from '../../worker/batch/client.ts';
+} from '../../../engine/internal.ts';
+import type { CellSummary, DecisionInput, GridPlan, LoadPoint } from '../../../engine/internal.ts';
+import type { RunFigures, TaskPool } from '../../../engine/internal.ts';
+import { startTasks } from '../../../worker/batch/client.ts';
 
 export type RunsStatus = 'running' | 'stopped' | 'done' | 'failed';
 
