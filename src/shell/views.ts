@@ -44,7 +44,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
     fetch: async () =>
       withPanelWords((await import('../features/tools/operate-page.tsx')).OperatePage),
   },
-  editor: { fetch: async () => (await import('../ui/panels/editor/editor-panel.tsx')).EditorPanel },
+  editor: { fetch: async () => (await import('../features/editor/editor-panel.tsx')).EditorPanel },
   histories: {
     fetch: async () => (await import('../ui/panels/consistency/all.ts')).HistoriesPanel,
   },

@@ -11,7 +11,7 @@ import {
   withWalletName,
   withoutService,
   withoutWallet,
-} from '../../src/store/editor/services.ts';
+} from '../../src/features/editor/state/services.ts';
 
 const trains = builtIn('trains')!;
 const merging = builtIn('merging')!;

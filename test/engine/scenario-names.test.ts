@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { builtIn, nameProblem, parseScenario } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { problemsOf, runOfDraft } from '../../src/store/editor/draft.ts';
-import { withName } from '../../src/store/editor/names.ts';
+import { withName } from '../../src/features/editor/state/names.ts';
 import { simulated } from './runs.ts';
 
 test.each(['Head Office', 'मुंबई सेंट्रल', 'Café 2', 'bkc', 'worli-2_a', 'क्\u200dष'])(

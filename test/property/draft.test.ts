@@ -19,8 +19,8 @@ import {
 import { cutSides, newCut, syncCutSides, withSideName } from '../../src/store/editor/cuts.ts';
 import { LISTS, renameEntity, withValue, removeEntity } from '../../src/store/editor/edits.ts';
 import type { EntityKind } from '../../src/store/editor/edits.ts';
-import { withName } from '../../src/store/editor/names.ts';
-import { LATENCY_KINDS, latencyAs } from '../../src/store/editor/latency.ts';
+import { withName } from '../../src/features/editor/state/names.ts';
+import { LATENCY_KINDS, latencyAs } from '../../src/features/editor/state/latency.ts';
 import {
   withHosts,
   withServiceName,
@@ -28,7 +28,7 @@ import {
   withWalletName,
   withoutService,
   withoutWallet,
-} from '../../src/store/editor/services.ts';
+} from '../../src/features/editor/state/services.ts';
 import { syncStrategyPaths } from '../../src/store/editor/strategies.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';

@@ -15,7 +15,7 @@ import { gridRun } from '../../src/store/run/grid-runs.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
 import { draftLink, draftFromRun, draftText, reducedIn } from '../../src/store/editor/draft.ts';
 import { removeEntity } from '../../src/store/editor/edits.ts';
-import { withName } from '../../src/store/editor/names.ts';
+import { withName } from '../../src/features/editor/state/names.ts';
 import { openFragment, openText, runFileText } from '../../src/store/persistence/documents.ts';
 import type { OpenResult } from '../../src/store/persistence/documents.ts';
 import { simulated } from '../engine/runs.ts';

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
 import { openPastedLink } from '../../src/features/my-work/open.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
-import { editorOf } from '../../src/store/editor/editing.ts';
+import { editorOf } from '../../src/features/editor/state/editing.ts';
 import { draft as decisionDraft } from '../../src/features/decide/jobs.ts';
 import { demoOf, readDemo } from '../../src/store/lesson/draft-storage.ts';
 import { Finished } from '../../src/store/lesson/finished.ts';

@@ -2,7 +2,7 @@ import { act } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import type { Scenario } from '../../src/engine/index.ts';
 import { unfinishedDraft } from '../../src/store/editor/draft.ts';
-import { editorOf } from '../../src/store/editor/editing.ts';
+import { editorOf } from '../../src/features/editor/state/editing.ts';
 import type { Storage } from '../../src/store/state/storage.ts';
 import { en } from '../../src/i18n/editor/en.ts';
 import { RICH } from '../links/rich.ts';

@@ -1,6 +1,6 @@
 import { act, fireEvent, within } from '@testing-library/react';
 import type { Scenario } from '../../src/engine/index.ts';
-import { editorOf } from '../../src/store/editor/editing.ts';
+import { editorOf } from '../../src/features/editor/state/editing.ts';
 import { en } from '../../src/i18n/editor/en.ts';
 import type { RenderedApp } from './render-app.tsx';
 import { renderApp } from './render-app.tsx';

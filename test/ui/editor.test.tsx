@@ -7,8 +7,8 @@ import {
   EDITOR_INTERVENTION_KINDS,
   defaultIntervention,
   suggestIntervention,
-} from '../../src/ui/panels/editor/new-intervention.ts';
-import { frameAround, placeAt, pointOf, shows } from '../../src/ui/panels/editor/map-frame.ts';
+} from '../../src/features/editor/new-intervention.ts';
+import { frameAround, placeAt, pointOf, shows } from '../../src/features/editor/map-frame.ts';
 import { en } from '../../src/i18n/editor/en.ts';
 import { merging as MERGING } from '../../src/engine/systems/merging/scenario.ts';
 import { RICH } from '../links/rich.ts';

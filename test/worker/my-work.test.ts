@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { TARGETS } from '../../src/engine/internal.ts';
 import { citiesDraft, draftText } from '../../src/store/editor/draft.ts';
-import { editorOf } from '../../src/store/editor/editing.ts';
+import { editorOf } from '../../src/features/editor/state/editing.ts';
 import { createDraft, decisionText } from '../../src/features/decide/state/decision-draft.ts';
 import { decisionStorageOf } from '../../src/features/decide/state/decision-storage.ts';
 import { operateOf } from '../../src/store/jobs/operate.ts';

@@ -1,7 +1,7 @@
 /** Takes each kind of work to the form that edits it. */
 import { ENGINE_REVISION } from '../../engine/index.ts';
 import { smallDraft, unfinishedDraft } from '../../store/editor/draft.ts';
-import { editItem, editorOf } from '../../store/editor/editing.ts';
+import { editItem, editorOf } from '../editor/state/editing.ts';
 import { decisionStorageOf, readDecisionContent } from '../decide/state/decision-storage.ts';
 import { operateOf } from '../../store/jobs/operate.ts';
 import { openDemo, readDemo } from '../../store/lesson/draft-storage.ts';

@@ -39,7 +39,7 @@ const READERS: Partial<Record<PagePanel, Load<Reader>>> = {
     };
   },
   editor: async () => {
-    const { editorOf, editorProblems } = await import('../../store/editor/editing.ts');
+    const { editorOf, editorProblems } = await import('../editor/state/editing.ts');
     const { draftLink, draftText } = await import('../../store/editor/draft.ts');
     return (app) => {
       const editing = editorOf(app).store.getState();

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../engine/index.ts';
+import type { Scenario } from '../../engine/index.ts';
 
 export interface GeoBounds {
   readonly west: number;

@@ -1,18 +1,18 @@
 import { useState } from 'react';
-import type { Scenario } from '../../../engine/index.ts';
+import type { Scenario } from '../../engine/index.ts';
 import {
   builtInDraft,
   citiesDraft,
   draftFromRun,
   smallDraft,
-} from '../../../store/editor/draft.ts';
-import { BUILT_IN_NAMES } from '../../../store/run/systems.ts';
-import { useShell } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import { loadTexts } from '../../base/load-system.ts';
-import { QuietButton } from '../../base/buttons.tsx';
-import { Select } from '../../base/inputs.tsx';
-import type { Option } from '../../base/inputs.tsx';
+} from '../../store/editor/draft.ts';
+import { BUILT_IN_NAMES } from '../../store/run/systems.ts';
+import { useShell } from '../../ui/base/context.ts';
+import { useLazy } from '../../ui/base/lazy.ts';
+import { loadTexts } from '../../ui/base/load-system.ts';
+import { QuietButton } from '../../ui/base/buttons.tsx';
+import { Select } from '../../ui/base/inputs.tsx';
+import type { Option } from '../../ui/base/inputs.tsx';
 import { useEditor } from './context.ts';
 
 export function DraftTemplatePicker() {

@@ -1,5 +1,5 @@
 /** Pure functions that edit a draft scenario's services and reassign clients that lose a host or wallet. */
-import { keyActForms, checkChange } from '../../engine/index.ts';
+import { keyActForms, checkChange } from '../../../engine/index.ts';
 import type {
   ClientRequest,
   ClientSettings,
@@ -7,12 +7,12 @@ import type {
   Scenario,
   ServiceSettings,
   Workload,
-} from '../../engine/index.ts';
-import { follower } from './edits.ts';
+} from '../../../engine/index.ts';
+import { follower } from '../../../store/editor/edits.ts';
 import { keepersOf, limitsNaming, withCalls, withPayees } from './addresses.ts';
-import { renameHostsInService } from './service-hosts.ts';
-import { fitStrategiesToHosts } from './strategy-hosts.ts';
-import { longestPrefix, renameInStrategies, renameKeyInStrategies } from './strategies.ts';
+import { renameHostsInService } from '../../../store/editor/service-hosts.ts';
+import { fitStrategiesToHosts } from '../../../store/editor/strategy-hosts.ts';
+import { longestPrefix, renameInStrategies, renameKeyInStrategies } from '../../../store/editor/strategies.ts';
 
 export type DraftActionForm = ReturnType<typeof keyActForms>[number];
 type DatatypeAction = Extract<

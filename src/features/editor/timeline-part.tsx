@@ -1,15 +1,15 @@
-import { SECOND } from '../../../engine/internal.ts';
-import type { Intervention, SetWhat } from '../../../engine/index.ts';
-import { withValue } from '../../../store/editor/edits.ts';
-import { parseSetPath, setPath, MODES } from '../../../engine/index.ts';
-import type { Messages } from '../../../i18n/en.ts';
-import { moment } from '../../../i18n/format.ts';
-import type { EditorMessages } from '../../../i18n/editor/en.ts';
-import { fibreName, personName, placeName } from '../../../i18n/names.ts';
-import { useMessages } from '../../base/context.ts';
-import { wordsAt } from '../../text/words-at.ts';
-import { LinkButton } from '../../base/buttons.tsx';
-import type { Option } from '../../base/inputs.tsx';
+import { SECOND } from '../../engine/internal.ts';
+import type { Intervention, SetWhat } from '../../engine/index.ts';
+import { withValue } from '../../store/editor/edits.ts';
+import { parseSetPath, setPath, MODES } from '../../engine/index.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { moment } from '../../i18n/format.ts';
+import type { EditorMessages } from '../../i18n/editor/en.ts';
+import { fibreName, personName, placeName } from '../../i18n/names.ts';
+import { useMessages } from '../../ui/base/context.ts';
+import { wordsAt } from '../../ui/text/words-at.ts';
+import { LinkButton } from '../../ui/base/buttons.tsx';
+import type { Option } from '../../ui/base/inputs.tsx';
 import { useEditor } from './context.ts';
 import { CablesField } from './cuts-part.tsx';
 import {

@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
-import type { LatencySpec } from '../../../engine/index.ts';
-import { LATENCY_KINDS, latencyAs } from '../../../store/editor/latency.ts';
-import { typicalOf } from '../../../engine/index.ts';
-import { count } from '../../../i18n/format.ts';
+import type { LatencySpec } from '../../engine/index.ts';
+import { LATENCY_KINDS, latencyAs } from './state/latency.ts';
+import { typicalOf } from '../../engine/index.ts';
+import { count } from '../../i18n/format.ts';
 import { useEditor } from './context.ts';
 import { ChoiceField, NumberField, useSet, useValue } from './fields.tsx';
 import { AddButton } from './folds.tsx';
-import { shortTimes } from '../../text/units.ts';
-import { LinkButton } from '../../base/buttons.tsx';
-import { Checkbox } from '../../base/inputs.tsx';
+import { shortTimes } from '../../ui/text/units.ts';
+import { LinkButton } from '../../ui/base/buttons.tsx';
+import { Checkbox } from '../../ui/base/inputs.tsx';
 
 const NUMBERS = {
   constant: ['micros'],

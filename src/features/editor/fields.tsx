@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
-import { withValue } from '../../../store/editor/edits.ts';
-import { namePath, isSameEntity } from '../../../store/editor/names.ts';
-import type { DraftEntity } from '../../../store/editor/names.ts';
-import { placeName } from '../../../i18n/names.ts';
-import { useMessages, useShell } from '../../base/context.ts';
+import { withValue } from '../../store/editor/edits.ts';
+import { namePath, isSameEntity } from './state/names.ts';
+import type { DraftEntity } from './state/names.ts';
+import { placeName } from '../../i18n/names.ts';
+import { useMessages, useShell } from '../../ui/base/context.ts';
 import { useEditor, useEditing } from './context.ts';
-import { scenarioWarningText, draftProblemText } from '../../text/problem-text.ts';
-import { parseInUnit, shownIn } from '../../text/units.ts';
-import type { DisplayUnit } from '../../text/units.ts';
-import { Checkbox, Select } from '../../base/inputs.tsx';
-import type { Option } from '../../base/inputs.tsx';
+import { scenarioWarningText, draftProblemText } from '../../ui/text/problem-text.ts';
+import { parseInUnit, shownIn } from '../../ui/text/units.ts';
+import type { DisplayUnit } from '../../ui/text/units.ts';
+import { Checkbox, Select } from '../../ui/base/inputs.tsx';
+import type { Option } from '../../ui/base/inputs.tsx';
 
 export const fieldId = (path: string): string => `edit-${path}`;
 

@@ -1,16 +1,16 @@
-import type { Intervention, ServiceSettings } from '../../../engine/index.ts';
-import { withValue } from '../../../store/editor/edits.ts';
+import type { Intervention, ServiceSettings } from '../../engine/index.ts';
+import { withValue } from '../../store/editor/edits.ts';
 import {
   retargetRequest,
   supportedRequests,
   blankAction,
   repairServiceReferences,
   datatypeActions,
-} from '../../../store/editor/services.ts';
-import type { EditorMessages } from '../../../i18n/editor/en.ts';
-import { personName } from '../../../i18n/names.ts';
-import { requestVerb } from '../../text/phone-text.ts';
-import type { Option } from '../../base/inputs.tsx';
+} from './state/services.ts';
+import type { EditorMessages } from '../../i18n/editor/en.ts';
+import { personName } from '../../i18n/names.ts';
+import { requestVerb } from '../../ui/text/phone-text.ts';
+import type { Option } from '../../ui/base/inputs.tsx';
 import { useEditor, useMessagesAt } from './context.ts';
 import {
   ChoiceField,

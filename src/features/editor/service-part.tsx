@@ -1,12 +1,12 @@
-import type { ServiceSettings } from '../../../engine/index.ts';
-import { freshId, withValue } from '../../../store/editor/edits.ts';
-import { withHosts, withoutService, withoutWallet } from '../../../store/editor/services.ts';
-import { CONSISTENCY_LEVEL_NAMES } from '../../../engine/index.ts';
-import { SERVICE_MODES } from '../../../engine/internal.ts';
-import { hasLevels } from '../../../store/run/main-service.ts';
-import { useMessages } from '../../base/context.ts';
-import { LinkButton } from '../../base/buttons.tsx';
-import type { Option } from '../../base/inputs.tsx';
+import type { ServiceSettings } from '../../engine/index.ts';
+import { freshId, withValue } from '../../store/editor/edits.ts';
+import { withHosts, withoutService, withoutWallet } from './state/services.ts';
+import { CONSISTENCY_LEVEL_NAMES } from '../../engine/index.ts';
+import { SERVICE_MODES } from '../../engine/internal.ts';
+import { hasLevels } from '../../store/run/main-service.ts';
+import { useMessages } from '../../ui/base/context.ts';
+import { LinkButton } from '../../ui/base/buttons.tsx';
+import type { Option } from '../../ui/base/inputs.tsx';
 import { useEditor, useMessagesAt } from './context.ts';
 import {
   CheckField,

@@ -1,11 +1,11 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
-import type { Scenario, Problem } from '../../../engine/index.ts';
-import type { ScenarioWarning } from '../../../store/editor/draft.ts';
-import type { Editing, Editor } from '../../../store/editor/editing.ts';
-import type { EditorMessages } from '../../../i18n/editor/en.ts';
-import { wordsAt } from '../../text/words-at.ts';
-import type { ProblemTextContext } from '../../text/problem-text.ts';
+import type { Scenario, Problem } from '../../engine/index.ts';
+import type { ScenarioWarning } from '../../store/editor/draft.ts';
+import type { Editing, Editor } from './state/editing.ts';
+import type { EditorMessages } from '../../i18n/editor/en.ts';
+import { wordsAt } from '../../ui/text/words-at.ts';
+import type { ProblemTextContext } from '../../ui/text/problem-text.ts';
 
 export interface EditorContextValue {
   readonly editor: Editor;
