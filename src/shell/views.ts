@@ -75,7 +75,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   incident: inspect,
 
   // Changing the run
-  break: { fetch: async () => (await import('../ui/panels/faults/panel.tsx')).FaultsPanel },
+  break: { fetch: async () => (await import('../features/faults/panel.tsx')).FaultsPanel },
   tunable: protocolSettings,
   elections: protocolSettings,
   crowd: protocolSettings,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
 import type { MessageName } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { groupHostPairs } from '../../src/ui/panels/faults/group-pairs.ts';
+import { groupHostPairs } from '../../src/features/faults/group-pairs.ts';
 import { interventionStatusText } from '../../src/ui/text/intervention-text.ts';
 import { hostIsolation, linkStateBetween } from '../../src/ui/panels/faults/connectivity.ts';
 import { faultTextContext } from '../../src/ui/text/fault-text-context.ts';

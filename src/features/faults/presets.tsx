@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
-import { ToggleButton } from '../../base/buttons.tsx';
-import type { Option } from '../../base/inputs.tsx';
+import { ToggleButton } from '../../ui/base/buttons.tsx';
+import type { Option } from '../../ui/base/inputs.tsx';
 
 export function Presets(props: {
   readonly legend: string;

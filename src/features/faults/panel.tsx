@@ -1,21 +1,21 @@
 import { useEffect } from 'react';
-import { Panel } from '../../base/panel/panel.tsx';
-import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
-import type { FaultSelection } from '../../base/screen.ts';
-import type { FaultMessages } from '../../../i18n/faults/en.ts';
-import { Button, ToggleButton } from '../../base/buttons.tsx';
-import { WithPinnedFigures } from '../meters/pinned-figures.tsx';
+import { Panel } from '../../ui/base/panel/panel.tsx';
+import { useActions, useApp, useScreen, useShell } from '../../ui/base/context.ts';
+import type { FaultSelection } from '../../ui/base/screen.ts';
+import type { FaultMessages } from '../../i18n/faults/en.ts';
+import { Button, ToggleButton } from '../../ui/base/buttons.tsx';
+import { WithPinnedFigures } from '../../ui/panels/meters/pinned-figures.tsx';
 import { ActiveFaults } from './active-faults.tsx';
 import { LinkFaultsSection } from './link-section.tsx';
 import { ReplicaFaultsSection } from './replica-section.tsx';
 import { MessageFaultsSection } from './message-section.tsx';
 import { PairFaultsSection } from './pair-section.tsx';
 import { PhoneFaultsSection } from './phone-section.tsx';
-import { useFaultPanelContext } from './use-fault-panel-context.ts';
-import { useFaultKit } from './use-fault-kit.ts';
+import { useFaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
+import { useFaultKit } from '../../ui/panels/faults/use-fault-kit.ts';
 import { StormFaultsSection } from './storm-section.tsx';
-import { currentMode, isVoted } from '../../../store/run/main-service.ts';
-import '../../base/panel/inside.css';
+import { currentMode, isVoted } from '../../store/run/main-service.ts';
+import '../../ui/base/panel/inside.css';
 import './faults-panel.css';
 
 const SECTIONS = {

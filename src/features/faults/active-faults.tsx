@@ -1,14 +1,14 @@
-import { messageText } from '../../text/message-intervention-text.ts';
-import { setIntervention } from '../../../store/run/fault-settings.ts';
-import type { UntimedIntervention } from '../../../store/state/state.ts';
-import { fibreName, personName } from '../../../i18n/names.ts';
-import { capital } from '../../text/fault-text-context.ts';
-import type { FaultPanelContext } from './use-fault-panel-context.ts';
+import { messageText } from '../../ui/text/message-intervention-text.ts';
+import { setIntervention } from '../../store/run/fault-settings.ts';
+import type { UntimedIntervention } from '../../store/state/state.ts';
+import { fibreName, personName } from '../../i18n/names.ts';
+import { capital } from '../../ui/text/fault-text-context.ts';
+import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
 import { groupHostPairs } from './group-pairs.ts';
-import { describeHostPairs } from '../../text/host-pairs.ts';
-import type { DirectedHostPair } from '../../text/host-pairs.ts';
-import { useActions } from '../../base/context.ts';
-import { ToggleButton } from '../../base/buttons.tsx';
+import { describeHostPairs } from '../../ui/text/host-pairs.ts';
+import type { DirectedHostPair } from '../../ui/text/host-pairs.ts';
+import { useActions } from '../../ui/base/context.ts';
+import { ToggleButton } from '../../ui/base/buttons.tsx';
 
 interface ActiveFault {
   readonly key: string;

@@ -3,10 +3,10 @@ import { RadioTiles } from './radio-tiles.tsx';
 import { FaultButton } from './replica-section.tsx';
 import { ConnectivityGrid } from './connectivity-grid.tsx';
 import { LinkStateIcon } from './link-state-icon.tsx';
-import type { FaultPanelContext } from './use-fault-panel-context.ts';
-import { bothWays, isPair } from '../../text/host-pairs.ts';
-import type { DirectedHostPair } from '../../text/host-pairs.ts';
-import { Select } from '../../base/inputs.tsx';
+import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
+import { bothWays, isPair } from '../../ui/text/host-pairs.ts';
+import type { DirectedHostPair } from '../../ui/text/host-pairs.ts';
+import { Select } from '../../ui/base/inputs.tsx';
 
 export type PairFaultKind = 'block' | 'hold';
 

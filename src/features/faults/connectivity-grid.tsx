@@ -1,14 +1,14 @@
 /** A grid of senders (rows) and receivers (columns), in which each cell blocks or unblocks one direction. */
 import { useRef, useState } from 'react';
 import type { ComponentProps, KeyboardEvent } from 'react';
-import { shortPlaceName } from '../../../i18n/names.ts';
-import { linkStateBetween } from './connectivity.ts';
+import { shortPlaceName } from '../../i18n/names.ts';
+import { linkStateBetween } from '../../ui/panels/faults/connectivity.ts';
 import { LinkStateIcon } from './link-state-icon.tsx';
 import type { PairFaultKind } from './pair-section.tsx';
-import type { FaultTextContext } from '../../text/fault-text-context.ts';
-import type { FaultPanelContext } from './use-fault-panel-context.ts';
-import { allFrom, allTo, isPair } from '../../text/host-pairs.ts';
-import type { DirectedHostPair } from '../../text/host-pairs.ts';
+import type { FaultTextContext } from '../../ui/text/fault-text-context.ts';
+import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
+import { allFrom, allTo, isPair } from '../../ui/text/host-pairs.ts';
+import type { DirectedHostPair } from '../../ui/text/host-pairs.ts';
 
 type GridPosition = readonly [row: number, column: number];
 

@@ -1,13 +1,13 @@
 /** Lists the messages in flight, for keyboard and screen-reader users. */
 import { useState } from 'react';
-import { inFlightMessages } from '../../../store/run/in-flight.ts';
-import type { Frame } from '../../../store/state/app.ts';
-import { useShell } from '../../base/context.ts';
-import { LinkButton, ToggleButton } from '../../base/buttons.tsx';
+import { inFlightMessages } from '../../store/run/in-flight.ts';
+import type { Frame } from '../../store/state/app.ts';
+import { useShell } from '../../ui/base/context.ts';
+import { LinkButton, ToggleButton } from '../../ui/base/buttons.tsx';
 import { RadioTiles } from './radio-tiles.tsx';
-import { flightText, messageActions } from './message-actions.ts';
-import type { FaultPanelContext } from './use-fault-panel-context.ts';
-import { usePausedFrame } from './use-paused-frame.ts';
+import { flightText, messageActions } from '../../ui/panels/faults/message-actions.ts';
+import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
+import { usePausedFrame } from '../../ui/panels/faults/use-paused-frame.ts';
 
 /** Maximum messages listed; background traffic can have thousands in flight. */
 const MOST = 100;

@@ -1,14 +1,14 @@
 import { useState } from 'react';
-import { SECOND } from '../../../engine/internal.ts';
-import { LIMITS, modePreset } from '../../../engine/index.ts';
-import { focusOf } from '../../../store/run/focus.ts';
-import { setIntervention } from '../../../store/run/fault-settings.ts';
-import { amount } from '../../../i18n/faults/amounts.ts';
-import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
-import { LinkButton, QuietButton } from '../../base/buttons.tsx';
+import { SECOND } from '../../engine/internal.ts';
+import { LIMITS, modePreset } from '../../engine/index.ts';
+import { focusOf } from '../../store/run/focus.ts';
+import { setIntervention } from '../../store/run/fault-settings.ts';
+import { amount } from '../../i18n/faults/amounts.ts';
+import { useActions, useApp, useScreen, useShell } from '../../ui/base/context.ts';
+import { LinkButton, QuietButton } from '../../ui/base/buttons.tsx';
 import { RadioTiles } from './radio-tiles.tsx';
 import { Presets } from './presets.tsx';
-import type { FaultPanelContext, HostNow } from './use-fault-panel-context.ts';
+import type { FaultPanelContext, HostNow } from '../../ui/panels/faults/use-fault-panel-context.ts';
 
 const MILLI = 1000;
 /** Preset clock offsets: none, typical drift without NTP, a bad NTP reply (ahead or behind), one minute. */

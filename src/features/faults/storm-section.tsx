@@ -1,12 +1,12 @@
 import { useState } from 'react';
-import { SECOND } from '../../../engine/internal.ts';
-import { amount } from '../../../i18n/faults/amounts.ts';
-import { fibreName } from '../../../i18n/names.ts';
-import { useActions, useShell } from '../../base/context.ts';
+import { SECOND } from '../../engine/internal.ts';
+import { amount } from '../../i18n/faults/amounts.ts';
+import { fibreName } from '../../i18n/names.ts';
+import { useActions, useShell } from '../../ui/base/context.ts';
 import { RadioTiles } from './radio-tiles.tsx';
-import { capital } from '../../text/fault-text-context.ts';
-import { Button } from '../../base/buttons.tsx';
-import type { FaultPanelContext } from './use-fault-panel-context.ts';
+import { capital } from '../../ui/text/fault-text-context.ts';
+import { Button } from '../../ui/base/buttons.tsx';
+import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
 
 const LASTS = [5 * SECOND, 15 * SECOND, 60 * SECOND] as const;
 

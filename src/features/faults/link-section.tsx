@@ -1,15 +1,15 @@
-import { oneWayCutBlock, LIMITS } from '../../../engine/index.ts';
-import { crossingNow, losingNow, setIntervention } from '../../../store/run/fault-settings.ts';
-import { duration } from '../../../i18n/format.ts';
-import { amount, share } from '../../../i18n/faults/amounts.ts';
-import { cutName, fibreName, placeName } from '../../../i18n/names.ts';
-import { useActions, useScreen, useShell } from '../../base/context.ts';
+import { oneWayCutBlock, LIMITS } from '../../engine/index.ts';
+import { crossingNow, losingNow, setIntervention } from '../../store/run/fault-settings.ts';
+import { duration } from '../../i18n/format.ts';
+import { amount, share } from '../../i18n/faults/amounts.ts';
+import { cutName, fibreName, placeName } from '../../i18n/names.ts';
+import { useActions, useScreen, useShell } from '../../ui/base/context.ts';
 import { RadioTiles } from './radio-tiles.tsx';
 import { FaultButton } from './replica-section.tsx';
 import { Presets } from './presets.tsx';
-import { capital } from '../../text/fault-text-context.ts';
-import { LinkButton, ToggleButton } from '../../base/buttons.tsx';
-import type { FaultPanelContext } from './use-fault-panel-context.ts';
+import { capital } from '../../ui/text/fault-text-context.ts';
+import { LinkButton, ToggleButton } from '../../ui/base/buttons.tsx';
+import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
 
 const MILLI = 1000;
 /** Loss rates that the user can pick. A decent link loses at most 1%; at 50% a link is barely usable. */

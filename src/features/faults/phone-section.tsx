@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import { personName } from '../../../i18n/names.ts';
+import { personName } from '../../i18n/names.ts';
 import { RadioTiles } from './radio-tiles.tsx';
-import { standsAt } from '../../text/fault-text-context.ts';
-import { ToggleButton } from '../../base/buttons.tsx';
-import type { FaultPanelContext } from './use-fault-panel-context.ts';
+import { standsAt } from '../../ui/text/fault-text-context.ts';
+import { ToggleButton } from '../../ui/base/buttons.tsx';
+import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
 
 export function PhoneFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
   const { tongue: context, slice, act: intervene } = breaking;
