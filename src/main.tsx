@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client';
 import { createBrowserApp } from './store/app/browser.ts';
 import type { Language } from './engine/internal.ts';
 import type { State } from './store/state/state.ts';
-import { listenForFileDrops } from './ui/panels/consistency/file-drop-listener.ts';
+import { listenForFileDrops } from './features/histories/file-drop-listener.ts';
 import { enterPresenterOnPageDown } from './ui/panels/presenter/presenter.ts';
 import { LiveMap } from './ui/page/map/map-wiring.tsx';
 import { AppShell } from './shell/app-shell.tsx';

@@ -46,7 +46,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   },
   editor: { fetch: async () => (await import('../features/editor/editor-panel.tsx')).EditorPanel },
   histories: {
-    fetch: async () => (await import('../ui/panels/consistency/all.ts')).HistoriesPanel,
+    fetch: async () => (await import('../features/histories/all.ts')).HistoriesPanel,
   },
   laboratory: {
     fetch: async () =>

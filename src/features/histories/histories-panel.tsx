@@ -1,12 +1,12 @@
 /** The "Check a history" panel: checks an imported file without affecting the current run. */
 import { useStore } from 'zustand';
-import { openDroppedFile } from '../../../store/jobs/history-check.ts';
-import { useShell } from '../../base/context.ts';
-import { linkTerms } from '../../base/terms.tsx';
-import { LinkButton, QuietButton } from '../../base/buttons.tsx';
-import { FileButton } from '../../base/inputs.tsx';
-import { HistoryCheckPanel } from './history-check-panel.tsx';
-import { useHistoryCheck } from './history-check-context.ts';
+import { openDroppedFile } from '../../store/jobs/history-check.ts';
+import { useShell } from '../../ui/base/context.ts';
+import { linkTerms } from '../../ui/base/terms.tsx';
+import { LinkButton, QuietButton } from '../../ui/base/buttons.tsx';
+import { FileButton } from '../../ui/base/inputs.tsx';
+import { HistoryCheckPanel } from '../../ui/panels/consistency/history-check-panel.tsx';
+import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
 import { HistoryDetail } from './history.tsx';
 import { HistoryList } from './history-list.tsx';
 import { useLostFocus } from './use-lost-focus.ts';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { runFile } from '../../../store/jobs/run-file.ts';
-import { useApp, useShell } from '../../base/context.ts';
-import { QuietButton } from '../../base/buttons.tsx';
-import { useHistoryCheck } from './history-check-context.ts';
+import { runFile } from '../../store/jobs/run-file.ts';
+import { useApp, useShell } from '../../ui/base/context.ts';
+import { QuietButton } from '../../ui/base/buttons.tsx';
+import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
 
 export function ThisRun() {
   const { app } = useShell();

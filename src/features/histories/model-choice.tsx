@@ -1,8 +1,8 @@
 /** Lets the user override the data model, which was guessed from the history's operations. */
 import { useStore } from 'zustand';
-import type { JudgedHistory } from '../../../store/jobs/history-check.ts';
-import { Select } from '../../base/inputs.tsx';
-import { useHistoryCheck } from './history-check-context.ts';
+import type { JudgedHistory } from '../../store/jobs/history-check.ts';
+import { Select } from '../../ui/base/inputs.tsx';
+import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
 
 export function ModelChoice({ history }: { readonly history: JudgedHistory }) {
   const { judge, says: text } = useHistoryCheck();

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import type { HistoryFinding, JudgedHistory } from '../../../store/jobs/history-check.ts';
-import { recordProblemText } from '../../../i18n/history-io/problem-text.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { LinkButton, RowButton } from '../../base/buttons.tsx';
-import { useHistoryCheck } from './history-check-context.ts';
-import { FindingMark } from './marks.tsx';
+import type { HistoryFinding, JudgedHistory } from '../../store/jobs/history-check.ts';
+import { recordProblemText } from '../../i18n/history-io/problem-text.ts';
+import { ToolIcon } from '../../ui/base/icons/icons.tsx';
+import { LinkButton, RowButton } from '../../ui/base/buttons.tsx';
+import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
+import { FindingMark } from '../../ui/panels/consistency/marks.tsx';
 import { useLostFocus } from './use-lost-focus.ts';
 
 const ORDER = ['violated', 'broken', 'unknown', 'ok'] as const satisfies readonly HistoryFinding[];

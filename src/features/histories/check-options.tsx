@@ -1,10 +1,10 @@
 /** The page's counterparts of `check --consistency-models`, `--init` and a confirming `--model`. */
 import { useState } from 'react';
-import { ISOLATION_MODELS } from '../../../engine/internal.ts';
-import type { JudgedHistory } from '../../../store/jobs/history-check.ts';
-import { QuietButton } from '../../base/buttons.tsx';
-import { Select } from '../../base/inputs.tsx';
-import { useHistoryCheck } from './history-check-context.ts';
+import { ISOLATION_MODELS } from '../../engine/internal.ts';
+import type { JudgedHistory } from '../../store/jobs/history-check.ts';
+import { QuietButton } from '../../ui/base/buttons.tsx';
+import { Select } from '../../ui/base/inputs.tsx';
+import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
 
 export function CheckOptions({
   history: { judged, choices },

@@ -1,23 +1,23 @@
 import { useStore } from 'zustand';
-import type { JudgedHistory, JudgedRecord } from '../../../store/jobs/history-check.ts';
-import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
+import type { JudgedHistory, JudgedRecord } from '../../store/jobs/history-check.ts';
+import type { JudgeMessages } from '../../i18n/consistency/en.ts';
 import {
   isEventualModelName,
   isolationSentences,
   levelsText,
   placeText,
   verdictText,
-} from '../../../i18n/history-io/judged-text.ts';
-import { noteSentences, recordProblemText } from '../../../i18n/history-io/problem-text.ts';
-import { RecordPicture } from '../../proof/record-picture.tsx';
+} from '../../i18n/history-io/judged-text.ts';
+import { noteSentences, recordProblemText } from '../../i18n/history-io/problem-text.ts';
+import { RecordPicture } from '../../ui/proof/record-picture.tsx';
 import { CheckOptions } from './check-options.tsx';
-import { useHistoryCheck } from './history-check-context.ts';
-import type { HistoryCheckContextValue } from './history-check-context.ts';
-import { CheckingModels, ModelReportView } from './model-report.tsx';
-import { FindingMark } from './marks.tsx';
+import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
+import type { HistoryCheckContextValue } from '../../ui/panels/consistency/history-check-context.ts';
+import { CheckingModels, ModelReportView } from '../../ui/panels/consistency/model-report.tsx';
+import { FindingMark } from '../../ui/panels/consistency/marks.tsx';
 import { ModelChoice } from './model-choice.tsx';
-import { OperationSentences, Reasons } from './proof.tsx';
-import { InvariantResults } from './invariants.tsx';
+import { OperationSentences, Reasons } from '../../ui/panels/consistency/proof.tsx';
+import { InvariantResults } from '../../ui/panels/consistency/invariants.tsx';
 import { useLostFocus } from './use-lost-focus.ts';
 
 export function HistoryDetail({ history }: { readonly history: JudgedHistory }) {
