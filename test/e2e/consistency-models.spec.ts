@@ -16,7 +16,7 @@ import {
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 import { inspect } from './steps/inspect.ts';
-import { loadInspect } from '../../src/i18n/inspect/load.ts';
+import { loadInspect } from '../../src/features/inspect/text/load.ts';
 
 const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
   CONSISTENCY_MODELS.filter((model) => models.includes(model));

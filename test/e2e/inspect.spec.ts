@@ -1,4 +1,4 @@
-import { loadInspect } from '../../src/i18n/inspect/load.ts';
+import { loadInspect } from '../../src/features/inspect/text/load.ts';
 import { ISLAND_CITY, openRun, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
 import { inspect } from './steps/inspect.ts';

@@ -3,7 +3,7 @@ import { createSimulation } from '../../src/engine/index.ts';
 import type { Scenario } from '../../src/engine/index.ts';
 import { MERGING } from '../../src/engine/systems/merging/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
-import { diagramClients } from '../../src/store/jobs/diagram-store.ts';
+import { diagramClients } from '../../src/features/inspect/messages/space-time/diagram-store.ts';
 import { lifelinesOf } from '../../src/features/inspect/messages/space-time/lifelines.ts';
 import { logFocusFilter } from '../../src/ui/text/focus-filter.ts';
 import { slotsOf } from '../../src/ui/text/slots.ts';

@@ -5,7 +5,7 @@ import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { change, click, find, get, press, textsByRole, textsOf } from './user.ts';
 import { openSettings } from './protocol-settings.ts';
-import { loadInspect } from '../../src/i18n/inspect/load.ts';
+import { loadInspect } from '../../src/features/inspect/text/load.ts';
 import { inspect } from './inspect.ts';
 
 const lines = (panel: HTMLElement): string[] => textsOf(within(panel).queryAllByRole('listitem'));

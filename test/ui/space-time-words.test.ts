@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { DynamoMessage, Intervention, RaftMessage, Run } from '../../src/engine/index.ts';
 import { RunLog } from '../../src/formats/history/run-log.ts';
-import type { DiagramMessageDetails } from '../../src/store/jobs/diagram-store.ts';
+import type { DiagramMessageDetails } from '../../src/features/inspect/messages/space-time/diagram-store.ts';
 import { placesOf } from '../../src/ui/text/places.ts';
 import {
   contentsText,
@@ -10,7 +10,7 @@ import {
 } from '../../src/features/inspect/messages/space-time/message-text.ts';
 import type { DiagramTextContext } from '../../src/features/inspect/messages/space-time/text-context.ts';
 import { loadInside } from '../../src/i18n/inspector/load.ts';
-import { loadSpaceTime } from '../../src/i18n/space-time/load.ts';
+import { loadSpaceTime } from '../../src/features/inspect/messages/space-time/text/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { logViewAt } from '../../src/worker/space-time/known.ts';
 import { diagramMessageDetails } from '../../src/worker/space-time/message-details.ts';

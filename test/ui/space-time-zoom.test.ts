@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { DiagramStoreState } from '../../src/store/jobs/diagram-store.ts';
+import type { DiagramStoreState } from '../../src/features/inspect/messages/space-time/diagram-store.ts';
 import { zoomDiagramWindow } from '../../src/features/inspect/messages/space-time/zoom.ts';
 
 const LAST = 9_000_000;

@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { diagramStoreOf } from '../../src/store/jobs/diagram-store.ts';
+import { diagramStoreOf } from '../../src/features/inspect/messages/space-time/diagram-store.ts';
 import { openDiagramHarness } from '../worker/diagram-harness.ts';
 import type { DiagramHarness } from '../worker/diagram-harness.ts';
 import { renderFreePlay } from './render-app.tsx';

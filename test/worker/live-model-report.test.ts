@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { watchConsistency } from '../../src/store/jobs/run-consistency.ts';
-import type { RunConsistencyReport } from '../../src/store/jobs/run-consistency.ts';
+import { watchConsistency } from '../../src/features/inspect/why/run-consistency.ts';
+import type { RunConsistencyReport } from '../../src/features/inspect/why/run-consistency.ts';
 import type { ToJudge } from '../../src/worker/check/messages.ts';
 import type { OpenJudge } from '../../src/worker/check/client.ts';
 import { openCheckHarness } from './check-harness.ts';

@@ -1,6 +1,6 @@
 import { createElement, useEffect, useId, useState } from 'react';
 import { Tabs } from '../../kit/tabs.tsx';
-import { loadInspect } from '../../i18n/inspect/load.ts';
+import { loadInspect } from './text/load.ts';
 import { ToggleButton, ToolButton } from '../../ui/base/buttons.tsx';
 import { useShell } from '../../ui/base/context.ts';
 import { ToolIcon } from '../../ui/base/icons/icons.tsx';

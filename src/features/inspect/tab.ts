@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react';
-import type { InspectMessages } from '../../i18n/inspect/en.ts';
+import type { InspectMessages } from './text/en.ts';
 import type { PanelId, State } from '../../store/state/state.ts';
 import type { ShellContext } from '../../ui/base/context.ts';
 import type { Load } from '../../ui/base/lazy.ts';

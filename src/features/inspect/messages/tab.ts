@@ -1,4 +1,4 @@
-import { focusDiagramOn } from '../../../store/jobs/diagram-store.ts';
+import { focusDiagramOn } from './space-time/diagram-store.ts';
 import type { InspectTab } from '../tab.ts';
 
 export const messages: InspectTab = {

@@ -6,7 +6,7 @@ import { bandsOf } from '../../../ui/panels/charts/bands.ts';
 import { closedByColumn, columnsOf } from '../../../ui/panels/charts/buckets.ts';
 import { DivergenceChart, MessagesChart } from '../../../ui/panels/charts/charts.tsx';
 import type { SharedChartState } from '../../../ui/panels/charts/frame.tsx';
-import { FocusNote, AllServices } from '../../../ui/panels/focus-notes.tsx';
+import { FocusNote, AllServices } from '../focus-notes.tsx';
 import { DivergenceSection, ConvergenceSection, HintsSection } from './replicas.tsx';
 import { Availabilities, FreshnessSection } from './definitions.tsx';
 import { OversoldSection } from './sold.tsx';

@@ -7,7 +7,7 @@ import { focusOptions } from '../../../store/run/focus.ts';
 import { useApp } from '../../../ui/base/context.ts';
 import { RowTable } from '../../../ui/base/facts.tsx';
 import { operationsWithReplies } from '../../../ui/text/evidence.ts';
-import { AllServices } from '../../../ui/panels/focus-notes.tsx';
+import { AllServices } from '../focus-notes.tsx';
 import { OperationsLink } from '../../../ui/panels/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
 import { markedIds } from '../../../store/run/marked.ts';

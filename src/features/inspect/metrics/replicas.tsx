@@ -4,7 +4,7 @@ import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
 import { NumberButton } from '../../../ui/base/buttons.tsx';
-import { AllServices } from '../../../ui/panels/focus-notes.tsx';
+import { AllServices } from '../focus-notes.tsx';
 import { OperationsLink } from '../../../ui/panels/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
 import { convergenceAfterRepair } from '../../../ui/panels/meters/convergence.ts';

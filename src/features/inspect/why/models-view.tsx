@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { watchConsistency } from '../../../store/jobs/run-consistency.ts';
-import type { RunConsistencyReport as Judged } from '../../../store/jobs/run-consistency.ts';
+import { watchConsistency } from './run-consistency.ts';
+import type { RunConsistencyReport as Judged } from './run-consistency.ts';
 import { useApp, useShell } from '../../../ui/base/context.ts';
 import { HistoryCheckProvider } from '../../../ui/panels/consistency/history-check-panel.tsx';
 import { useHistoryCheck } from '../../../ui/panels/consistency/history-check-context.ts';

@@ -25,7 +25,7 @@ import { linkTerms } from '../../../ui/base/terms.tsx';
 import { MergedRun } from '../../../ui/proof/merged-run.tsx';
 import { Button, QuietButton } from '../../../ui/base/buttons.tsx';
 import { GoodRun } from './good-run.tsx';
-import { focusDiagramOn } from '../../../store/jobs/diagram-store.ts';
+import { focusDiagramOn } from '../messages/space-time/diagram-store.ts';
 import { anomalyParts, anomalyText } from '../../../ui/text/outcomes.ts';
 import { requestFinding } from '../request-text.ts';
 import type { ViewProps } from '../tab.ts';

@@ -6,7 +6,7 @@ import { count, fineMoment } from '../../../../i18n/format.ts';
 import type { InsideMessages } from '../../../../i18n/inspector/en/index.ts';
 import { useActions, useApp, useMessages } from '../../../../ui/base/context.ts';
 import { linkTerms } from '../../../../ui/base/terms.tsx';
-import { FocusNote } from '../../../../ui/panels/focus-notes.tsx';
+import { FocusNote } from '../../focus-notes.tsx';
 import { KindIcon } from './kind-icon.tsx';
 import { logFocusFilter } from '../../../../ui/text/focus-filter.ts';
 import { FEED_KINDS, concerns, feedKindOf, repeatsOf } from '../../../../ui/text/kinds.ts';

@@ -1,6 +1,6 @@
 /** Finds the diagram's conflicting operations, and the undelivered message that caused each conflict. */
 import type { FoundViolation, Micros, OperationRecord } from '../../../../engine/index.ts';
-import type { Diagram } from '../../../../store/jobs/diagram-store.ts';
+import type { Diagram } from './diagram-store.ts';
 import { BEFORE_LINE } from '../../../../render/space-time.ts';
 import type { Slant } from '../../../../render/space-time.ts';
 import { cutBetween } from './marks.ts';

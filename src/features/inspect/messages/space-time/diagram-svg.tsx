@@ -4,7 +4,7 @@
  */
 import { memo, useMemo } from 'react';
 import type { MessageClass } from '../../../../engine/index.ts';
-import type { Lit } from '../../../../store/jobs/diagram-store.ts';
+import type { Lit } from './diagram-store.ts';
 import { freePlace, slantPath } from '../../../../render/space-time.ts';
 import type { TimeScale } from '../../../../render/space-time.ts';
 import { textWidth } from '../../../../render/text-width.ts';

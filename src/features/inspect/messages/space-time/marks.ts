@@ -4,7 +4,7 @@ import type {
   Diagram,
   DiagramMessage,
   DiagramNote,
-} from '../../../../store/jobs/diagram-store.ts';
+} from './diagram-store.ts';
 import {
   distanceTo,
   layoutDiagramRows,

@@ -14,7 +14,7 @@ import type {
 import type {
   DiagramMessageDetails,
   DiagramMessage,
-} from '../../../../store/jobs/diagram-store.ts';
+} from './diagram-store.ts';
 import { list } from '../../../../i18n/format.ts';
 import { fibreName } from '../../../../i18n/names.ts';
 import { shortHash } from '../../../../ui/text/block-sentence.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { traceFile } from '../../../../store/jobs/trace-file.ts';
-import type { TraceFormat } from '../../../../store/jobs/diagram-store.ts';
+import { traceFile } from './trace-file.ts';
+import type { TraceFormat } from './diagram-store.ts';
 import { personName } from '../../../../i18n/names.ts';
 import { saveFile } from '../../../../ui/base/save-file.ts';
 import { useShell } from '../../../../ui/base/context.ts';

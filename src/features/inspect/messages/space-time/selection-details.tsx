@@ -7,7 +7,7 @@ import type {
   DiagramStore,
   Diagram,
   DiagramMessage,
-} from '../../../../store/jobs/diagram-store.ts';
+} from './diagram-store.ts';
 import { fineMoment } from '../../../../i18n/format.ts';
 import { personName } from '../../../../i18n/names.ts';
 import { useActions } from '../../../../ui/base/context.ts';

@@ -8,15 +8,15 @@ import {
   SPAN_MIN,
   lastScene,
   diagramStoreOf,
-} from '../../../../store/jobs/diagram-store.ts';
-import type { DiagramStore } from '../../../../store/jobs/diagram-store.ts';
+} from './diagram-store.ts';
+import type { DiagramStore } from './diagram-store.ts';
 import { loadInside } from '../../../../i18n/inspector/load.ts';
-import { loadSpaceTime } from '../../../../i18n/space-time/load.ts';
+import { loadSpaceTime } from './text/load.ts';
 import type { Language } from '../../../../i18n/load.ts';
 import { focusOf } from '../../../../store/run/focus.ts';
 import { placesOf } from '../../../../ui/text/places.ts';
 import { slotsOf } from '../../../../ui/text/slots.ts';
-import { FocusNote } from '../../../../ui/panels/focus-notes.tsx';
+import { FocusNote } from '../../focus-notes.tsx';
 import { useApp, useShell, useMessages } from '../../../../ui/base/context.ts';
 import { usePanelChunk } from '../../../../ui/base/lazy.ts';
 import { linkTerms } from '../../../../ui/base/terms.tsx';

@@ -1,8 +1,8 @@
 import type { OperationRecord } from '../../../../engine/index.ts';
 import { list } from '../../../../i18n/format.ts';
-import type { SpaceTimeMessages } from '../../../../i18n/space-time/en.ts';
+import type { SpaceTimeMessages } from './text/en.ts';
 import { personName, placeName, shortPlaceName } from '../../../../i18n/names.ts';
-import type { Diagram, DiagramStore } from '../../../../store/jobs/diagram-store.ts';
+import type { Diagram, DiagramStore } from './diagram-store.ts';
 import { operationName } from '../../../../ui/text/parts.ts';
 import type { TextContext as Feed } from '../../../../ui/text/parts.ts';
 

@@ -1,12 +1,12 @@
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { shownUntil } from '../../../../store/jobs/diagram-store.ts';
+import { shownUntil } from './diagram-store.ts';
 import type {
   DiagramSelection,
   DiagramStore,
   DiagramStoreState,
-} from '../../../../store/jobs/diagram-store.ts';
+} from './diagram-store.ts';
 import { bandsOf } from '../../../../ui/panels/charts/bands.ts';
 import { useApp, useShell } from '../../../../ui/base/context.ts';
 import { ConflictCaptions } from './conflict-parts.tsx';

@@ -1,9 +1,9 @@
-import { SPAN_MAX, SPAN_MIN } from '../../../../store/jobs/diagram-store.ts';
+import { SPAN_MAX, SPAN_MIN } from './diagram-store.ts';
 import type {
   DiagramSettings,
   MarkDetails,
   DiagramStoreState,
-} from '../../../../store/jobs/diagram-store.ts';
+} from './diagram-store.ts';
 import { timeScale } from '../../../../render/space-time.ts';
 
 const MIDDLE = 0.5;

@@ -1,8 +1,8 @@
-import { count, duration, fineMoment } from '../format.ts';
+import { count, duration, fineMoment } from '../../../../../i18n/format.ts';
 import type { SpaceTimeMessages } from './en.ts';
-import { valueNouns } from '../datatypes/hi.ts';
-import type { ValueKind } from '../datatypes/record.ts';
-import type { ValueNounsHi } from '../datatypes/hi.ts';
+import { valueNouns } from '../../../../../i18n/datatypes/hi.ts';
+import type { ValueKind } from '../../../../../i18n/datatypes/record.ts';
+import type { ValueNounsHi } from '../../../../../i18n/datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): SpaceTimeMessages => ({
   means: 'समय दाईं ओर चलता है। हर तिरछी लाइन एक मैसेज है: दबाइए, दिखेगा क्यों भेजा गया।',

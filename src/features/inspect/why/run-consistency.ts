@@ -1,19 +1,19 @@
 /** Periodically checks the current run against every consistency model, in a worker. */
-import { convergenceStatusOf } from '../../engine/index.ts';
+import { convergenceStatusOf } from '../../../engine/index.ts';
 import type {
   ReplicaConvergence,
   Micros,
   Mode,
   OperationRecord,
   Scenario,
-} from '../../engine/index.ts';
-import { openJudge } from '../../worker/check/client.ts';
-import type { OpenJudge } from '../../worker/check/client.ts';
-import type { HistoryReport } from '../../worker/check/messages.ts';
-import type { App } from '../state/app.ts';
-import { CheckerSlot } from './checker-slot.ts';
-import { mainServiceOf, currentMode } from '../run/main-service.ts';
-import { sendOperations } from './run-file.ts';
+} from '../../../engine/index.ts';
+import { openJudge } from '../../../worker/check/client.ts';
+import type { OpenJudge } from '../../../worker/check/client.ts';
+import type { HistoryReport } from '../../../worker/check/messages.ts';
+import type { App } from '../../../store/state/app.ts';
+import { CheckerSlot } from '../../../store/jobs/checker-slot.ts';
+import { mainServiceOf, currentMode } from '../../../store/run/main-service.ts';
+import { sendOperations } from '../../../store/jobs/run-file.ts';
 
 /** The pause between checks is `REST_TIMES` x the last check's duration, and at least `REST_MS`. */
 const REST_MS = 1000;

@@ -1,7 +1,7 @@
-import { count, duration, fineMoment } from '../format.ts';
-import { valueNouns } from '../datatypes/en.ts';
-import type { ValueKind } from '../datatypes/record.ts';
-import type { ValueNounsEn } from '../datatypes/en.ts';
+import { count, duration, fineMoment } from '../../../../../i18n/format.ts';
+import { valueNouns } from '../../../../../i18n/datatypes/en.ts';
+import type { ValueKind } from '../../../../../i18n/datatypes/record.ts';
+import type { ValueNounsEn } from '../../../../../i18n/datatypes/en.ts';
 
 interface Ends {
   readonly from: string;

@@ -8,24 +8,24 @@ import type {
   OperationId,
   Run,
   Scenario,
-} from '../../engine/index.ts';
-import { mainService } from '../../worker/shared/groups.ts';
-import { focusOf, focusOptions } from '../../worker/shared/focus.ts';
-import { openDiagramWorker } from '../../worker/space-time/client.ts';
-import type { OpenDiagramWorker, DiagramChannel } from '../../worker/space-time/client.ts';
+} from '../../../../engine/index.ts';
+import { mainService } from '../../../../worker/shared/groups.ts';
+import { focusOf, focusOptions } from '../../../../worker/shared/focus.ts';
+import { openDiagramWorker } from '../../../../worker/space-time/client.ts';
+import type { OpenDiagramWorker, DiagramChannel } from '../../../../worker/space-time/client.ts';
 import type {
   DiagramSelection,
   FromDiagramWorker,
   DiagramFilter,
   Diagram,
-} from '../../worker/space-time/messages.ts';
-import { REACH } from '../../worker/space-time/time.ts';
-import type { App } from '../state/app.ts';
-import { hasSameScenario } from '../compare/sync-run.ts';
-import type { State } from '../state/state.ts';
-import { perApp } from '../state/per-app.ts';
+} from '../../../../worker/space-time/messages.ts';
+import { REACH } from '../../../../worker/space-time/time.ts';
+import type { App } from '../../../../store/state/app.ts';
+import { hasSameScenario } from '../../../../store/compare/sync-run.ts';
+import type { State } from '../../../../store/state/state.ts';
+import { perApp } from '../../../../store/state/per-app.ts';
 
-export type * from '../../worker/space-time/messages.ts';
+export type * from '../../../../worker/space-time/messages.ts';
 
 /** The user's diagram settings, which persist while the panel is closed. */
 export interface DiagramSettings {
