@@ -50,7 +50,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   },
   laboratory: {
     fetch: async () =>
-      (await import('../ui/panels/laboratory/laboratory-panel.tsx')).LaboratoryPanel,
+      (await import('../features/laboratory/laboratory-panel.tsx')).LaboratoryPanel,
   },
   share: withPanelWords(SharePanel),
   settings: withPanelWords(SettingsPanel),

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { en as words } from '../../src/i18n/en.ts';
-import { en as lab } from '../../src/i18n/laboratory/en.ts';
+import { en as lab } from '../../src/features/laboratory/text/en.ts';
 import { en as says } from '../../src/i18n/bugs/en.ts';
 import { en as share } from '../../src/i18n/share/en.ts';
 import { openRun, readShareLink, reloadFreePlay, runOf } from './run-by-link.ts';

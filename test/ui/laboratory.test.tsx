@@ -1,12 +1,12 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { EXPERIMENTS, customExperiment } from '../../src/engine/index.ts';
-import { laboratoryOf } from '../../src/store/jobs/laboratory.ts';
-import { printedText, subjectText } from '../../src/ui/panels/laboratory/texts.ts';
+import { laboratoryOf } from '../../src/features/laboratory/state.ts';
+import { printedText, subjectText } from '../../src/features/laboratory/texts.ts';
 import { measureExperiment } from '../../src/worker/batch/measure.ts';
 import type { FromTrial, ToTrial } from '../../src/worker/batch/messages.ts';
-import { en as says } from '../../src/i18n/laboratory/en.ts';
-import { loadLaboratory } from '../../src/i18n/laboratory/load.ts';
+import { en as says } from '../../src/features/laboratory/text/en.ts';
+import { loadLaboratory } from '../../src/features/laboratory/text/load.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';

@@ -4,7 +4,7 @@
  */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createBugSearch } from '../../src/store/jobs/bug-search.ts';
-import { createLaboratory } from '../../src/store/jobs/laboratory.ts';
+import { createLaboratory } from '../../src/features/laboratory/state.ts';
 import { diagramStoreOf } from '../../src/features/inspect/messages/space-time/diagram-store.ts';
 import { openTrial } from '../../src/worker/batch/client.ts';
 import { openBrowser } from './browser.ts';

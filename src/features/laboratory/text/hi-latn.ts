@@ -1,4 +1,4 @@
-import { count } from '../format.ts';
+import { count } from '../../../i18n/format.ts';
 import type { LaboratoryMessages } from './en.ts';
 
 export const hiLatn: LaboratoryMessages = {

@@ -1,5 +1,5 @@
-import type { ExperimentRow } from '../../../engine/index.ts';
-import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
+import type { ExperimentRow } from '../../engine/index.ts';
+import type { LaboratoryMessages } from './text/en.ts';
 
 type Shown = Pick<ExperimentRow, 'unit' | 'subject'>;
 type Estimate = { readonly low: number; readonly high: number };

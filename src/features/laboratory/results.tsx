@@ -1,6 +1,6 @@
-import type { Measured, Published, ExperimentRow } from '../../../engine/index.ts';
-import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
-import { RowTable } from '../../base/facts.tsx';
+import type { Measured, Published, ExperimentRow } from '../../engine/index.ts';
+import type { LaboratoryMessages } from './text/en.ts';
+import { RowTable } from '../../ui/base/facts.tsx';
 import { Gauge } from './gauge.tsx';
 import { numberText, printedText, rangeText, subjectText } from './texts.ts';
 

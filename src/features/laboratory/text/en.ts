@@ -1,5 +1,5 @@
 /** Text for the panel that reproduces published experiments. Titles of papers and tables are not translated. */
-import { count } from '../format.ts';
+import { count } from '../../../i18n/format.ts';
 
 export interface ExperimentText {
   readonly title: string;

@@ -1,12 +1,12 @@
 /** An experiment with user-chosen N, R and W: how soon after a write do reads return it? */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { MAX_CUSTOM_REPLICAS, customExperiment } from '../../../engine/index.ts';
-import { CUSTOM_EXPERIMENT } from '../../../store/jobs/laboratory.ts';
-import type { CustomQuorumSystem } from '../../../engine/index.ts';
-import type { Laboratory } from '../../../store/jobs/laboratory.ts';
-import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
-import { Select } from '../../base/inputs.tsx';
+import { MAX_CUSTOM_REPLICAS, customExperiment } from '../../engine/index.ts';
+import { CUSTOM_EXPERIMENT } from './state.ts';
+import type { CustomQuorumSystem } from '../../engine/index.ts';
+import type { Laboratory } from './state.ts';
+import type { LaboratoryMessages } from './text/en.ts';
+import { Select } from '../../ui/base/inputs.tsx';
 import { FreshnessCurve } from './curve.tsx';
 import { Results } from './results.tsx';
 import { Running } from './running.tsx';

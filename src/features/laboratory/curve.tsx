@@ -1,12 +1,12 @@
 /** Chart of the share of reads that see a write, by time since the write. The table below has the same data. */
 import { useRef } from 'react';
-import type { Measured, ExperimentRow } from '../../../engine/index.ts';
-import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
-import { SeriesLines } from '../charts/lines.tsx';
-import { heightsOf, plotOf } from '../charts/plot.ts';
-import { Seconds } from '../charts/seconds.tsx';
-import { useViewportSize } from '../../map/use-viewport-size.ts';
-import '../charts/charts.css';
+import type { Measured, ExperimentRow } from '../../engine/index.ts';
+import type { LaboratoryMessages } from './text/en.ts';
+import { SeriesLines } from '../../ui/panels/charts/lines.tsx';
+import { heightsOf, plotOf } from '../../ui/panels/charts/plot.ts';
+import { Seconds } from '../../ui/panels/charts/seconds.tsx';
+import { useViewportSize } from '../../ui/map/use-viewport-size.ts';
+import '../../ui/panels/charts/charts.css';
 
 const HEIGHT = 130;
 const SIZE = { width: 340, height: 180 };
