@@ -58,7 +58,7 @@ export function AppShell(props: { readonly shell: ShellContext; readonly map: Re
 }
 
 const loadTerm = async (language: ShellContext['language']) =>
-  (await import('../ui/panels/glossary/term-dialog.tsx')).loadTermDialog(language);
+  (await import('../features/learn/glossary/term-dialog.tsx')).loadTermDialog(language);
 
 /** Lazy-loads the glossary dialog when a term is clicked. */
 function TermPlace() {
@@ -148,7 +148,7 @@ function ScoreboardPlace() {
   return wanted && Scoreboard && createElement(Scoreboard);
 }
 
-const loadLesson = () => import('../ui/page/lesson/lesson.tsx');
+const loadLesson = () => import('../features/learn/lesson/lesson.tsx');
 
 /** Lazy-loads the open lesson's components. `awaited` is true while they load. */
 function useLesson() {

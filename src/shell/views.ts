@@ -95,11 +95,11 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
     fetch: async () => (await import('../ui/panels/decisions/decisions-panel.tsx')).DecisionsPanel,
   },
   grid: { fetch: async () => (await import('../ui/panels/grid/grid-panel.tsx')).GridPanel },
-  maker: { fetch: async () => (await import('../ui/panels/learn/maker-panel.tsx')).MakerPanel },
-  intro: { fetch: async () => (await import('../ui/panels/learn/all.ts')).IntroPanel },
-  recap: { fetch: async () => (await import('../ui/panels/learn/all.ts')).RecapPanel },
-  parts: { fetch: async () => (await import('../ui/panels/learn/all.ts')).PartsPanel },
-  cells: { fetch: async () => (await import('../ui/panels/learn/all.ts')).CellsPanel },
+  maker: { fetch: async () => (await import('../features/learn/sheets/maker-panel.tsx')).MakerPanel },
+  intro: { fetch: async () => (await import('../features/learn/sheets/all.ts')).IntroPanel },
+  recap: { fetch: async () => (await import('../features/learn/sheets/all.ts')).RecapPanel },
+  parts: { fetch: async () => (await import('../features/learn/sheets/all.ts')).PartsPanel },
+  cells: { fetch: async () => (await import('../features/learn/sheets/all.ts')).CellsPanel },
 };
 
 export const BUNDLED_PANELS = (Object.keys(PANELS) as PanelId[]).filter(

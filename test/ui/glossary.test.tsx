@@ -5,7 +5,7 @@ import { LESSONS, mumbai } from '../../src/engine/index.ts';
 import { playerOf } from '../../src/store/lesson/player.ts';
 import { builtInLesson } from '../../src/store/lesson/talks.ts';
 import type { Language } from '../../src/engine/internal.ts';
-import { ENTRIES } from '../../src/ui/panels/glossary/entries.ts';
+import { ENTRIES } from '../../src/features/learn/glossary/entries.ts';
 import { en as says } from '../../src/i18n/glossary/en.ts';
 import { GLOSSARY_TERMS, findTerms } from '../../src/i18n/glossary/terms.ts';
 import { loadGlossary } from '../../src/i18n/glossary/load.ts';

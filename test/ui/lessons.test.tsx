@@ -2,7 +2,7 @@ import { act, cleanup, fireEvent, screen, within } from '@testing-library/react'
 import { describe, expect, it } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
 import { LINK_LANGUAGES, encodeLink } from '../../src/formats/link/link.ts';
-import { demoOf, readDemo } from '../../src/store/lesson/draft-storage.ts';
+import { demoOf, readDemo } from '../../src/features/learn/state/draft-storage.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
 import { builtInLesson, stopsOf } from '../../src/store/lesson/talks.ts';
 import { BUILT_IN_NAMES } from '../../src/store/run/systems.ts';

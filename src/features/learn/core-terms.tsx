@@ -1,6 +1,6 @@
 import type { Term } from '../../i18n/glossary/terms.ts';
 import { useShell } from '../../ui/base/context.ts';
-import { ENTRIES } from '../../ui/panels/glossary/entries.ts';
+import { ENTRIES } from './glossary/entries.ts';
 
 const TERMS: readonly Term[] = [
   'partition',

@@ -8,8 +8,8 @@ import type { GlossaryMessages } from '../../i18n/glossary/en.ts';
 import { useMessages } from '../../ui/base/context.ts';
 import { usePanelChunk } from '../../ui/base/lazy.ts';
 import { LearnPage } from './learn-page.tsx';
-import { ENTRIES } from '../../ui/panels/glossary/entries.ts';
-import { GlossaryEntry, Name } from '../../ui/panels/glossary/entry.tsx';
+import { ENTRIES } from './glossary/entries.ts';
+import { GlossaryEntry, Name } from './glossary/entry.tsx';
 
 /** Normalises text for search: ignores case, hyphens and the Devanagari nukta dot, which many keyboards lack. */
 const plain = (text: string): string =>

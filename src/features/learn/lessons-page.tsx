@@ -15,7 +15,7 @@ import { FileButton } from '../../ui/base/inputs.tsx';
 import { CardButton, PageSection } from '../../kit/page.tsx';
 import { useLessonTextContext, usePlayer } from '../../ui/panels/learn/kit.ts';
 import type { LessonTextProps } from '../../ui/panels/learn/kit.ts';
-import { Tick } from '../../ui/panels/learn/tick.tsx';
+import { Tick } from './sheets/tick.tsx';
 
 export function LessonsPage() {
   const context = useLessonTextContext();

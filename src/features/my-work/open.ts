@@ -4,7 +4,7 @@ import { smallDraft, unfinishedDraft } from '../../store/editor/draft.ts';
 import { editItem, editorOf } from '../editor/state/editing.ts';
 import { decisionStorageOf, readDecisionContent } from '../decide/state/decision-storage.ts';
 import { operateOf } from '../../store/jobs/operate.ts';
-import { openDemo, readDemo } from '../../store/lesson/draft-storage.ts';
+import { openDemo, readDemo } from '../learn/state/draft-storage.ts';
 import { openText, textOfFile } from '../../store/persistence/documents.ts';
 import type { App } from '../../store/state/app.ts';
 import type { PanelId } from '../../store/state/panels.ts';

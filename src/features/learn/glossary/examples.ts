@@ -3,8 +3,8 @@ import { playerOf } from '../../../store/lesson/player.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
 import { openSmallRun } from '../../../store/run/small-runs.ts';
 import type { SmallRun } from '../../../store/run/small-runs.ts';
-import type { ShellContext } from '../../base/context.ts';
-import { show } from '../systems/show.ts';
+import type { ShellContext } from '../../../ui/base/context.ts';
+import { show } from '../../../ui/panels/systems/show.ts';
 
 export type Example =
   | { readonly lesson: string; readonly step: number }

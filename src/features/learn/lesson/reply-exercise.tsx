@@ -7,9 +7,9 @@ import type { ProofReplies, ProofWorld } from '../../../engine/index.ts';
 import { isSound } from '../../../engine/index.ts';
 import { list } from '../../../i18n/format.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
-import { useApp } from '../../base/context.ts';
-import { usePlayer } from '../../panels/learn/kit.ts';
-import { Tick } from '../../panels/learn/tick.tsx';
+import { useApp } from '../../../ui/base/context.ts';
+import { usePlayer } from '../../../ui/panels/learn/kit.ts';
+import { Tick } from '../sheets/tick.tsx';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 

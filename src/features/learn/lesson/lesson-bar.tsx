@@ -5,13 +5,13 @@ import { isDone, stepOf } from '../../../store/lesson/progress.ts';
 import type { LessonProgress } from '../../../store/lesson/progress.ts';
 import { builtInLesson, closingPanel, stopsOf } from '../../../store/lesson/talks.ts';
 import { anyBroken } from '../../../store/run/fault-status.ts';
-import { useActions, useApp } from '../../base/context.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { useSubject } from '../../base/use-subject.ts';
-import { useLessonTextContext, usePlayer, useProgress } from '../../panels/learn/kit.ts';
-import { gateText, titleOf } from '../../text/lesson-text.ts';
-import type { LessonTextContext } from '../../text/lesson-text.ts';
-import { PlayTool, Tool } from '../bar/bar.tsx';
+import { useActions, useApp } from '../../../ui/base/context.ts';
+import { ToolIcon } from '../../../ui/base/icons/icons.tsx';
+import { useSubject } from '../../../ui/base/use-subject.ts';
+import { useLessonTextContext, usePlayer, useProgress } from '../../../ui/panels/learn/kit.ts';
+import { gateText, titleOf } from '../../../ui/text/lesson-text.ts';
+import type { LessonTextContext } from '../../../ui/text/lesson-text.ts';
+import { PlayTool, Tool } from '../../../ui/page/bar/bar.tsx';
 
 interface MainButton {
   readonly label: string;

@@ -2,11 +2,11 @@
 import { useMemo } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
-import { useLazy } from '../../base/lazy.ts';
-import { useProgress } from '../../panels/learn/kit.ts';
-import type { LessonTextProps } from '../../panels/learn/kit.ts';
-import { isLocalOnly, usePageAddress } from '../../panels/share/page-address.ts';
-import { qrDataUrl } from '../../panels/share/share-qr.tsx';
+import { useLazy } from '../../../ui/base/lazy.ts';
+import { useProgress } from '../../../ui/panels/learn/kit.ts';
+import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
+import { isLocalOnly, usePageAddress } from '../../../ui/panels/share/page-address.ts';
+import { qrDataUrl } from '../../../ui/panels/share/share-qr.tsx';
 
 export function TaskCode({ tongue: context }: LessonTextProps) {
   const { lesson, step } = useProgress();

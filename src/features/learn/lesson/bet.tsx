@@ -1,10 +1,10 @@
 import { readingsIn } from '../../../engine/index.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
-import { useShell } from '../../base/context.ts';
-import { linkTerms } from '../../base/terms.tsx';
-import { usePlayer } from '../../panels/learn/kit.ts';
-import { Tick } from '../../panels/learn/tick.tsx';
-import { betQuestionText, optionText, readingText, lessonTextOf } from '../../text/lesson-text.ts';
+import { useShell } from '../../../ui/base/context.ts';
+import { linkTerms } from '../../../ui/base/terms.tsx';
+import { usePlayer } from '../../../ui/panels/learn/kit.ts';
+import { Tick } from '../sheets/tick.tsx';
+import { betQuestionText, optionText, readingText, lessonTextOf } from '../../../ui/text/lesson-text.ts';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 

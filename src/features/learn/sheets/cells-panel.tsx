@@ -2,10 +2,10 @@ import { useEffect } from 'react';
 import type { SettingsOutcome } from '../../../engine/index.ts';
 import { isMet } from '../../../engine/index.ts';
 import { isSpaceTried, stepOf } from '../../../store/lesson/progress.ts';
-import { useActions } from '../../base/context.ts';
-import { Panel } from '../../base/panel/panel.tsx';
-import { readingName, readingText, lessonTextOf, wantedText } from '../../text/lesson-text.ts';
-import { useLessonTextContext, usePlayer, useProgress } from './kit.ts';
+import { useActions } from '../../../ui/base/context.ts';
+import { Panel } from '../../../ui/base/panel/panel.tsx';
+import { readingName, readingText, lessonTextOf, wantedText } from '../../../ui/text/lesson-text.ts';
+import { useLessonTextContext, usePlayer, useProgress } from '../../../ui/panels/learn/kit.ts';
 import { NoLesson } from './no-lesson.ts';
 import { Tick } from './tick.tsx';
 

@@ -1,15 +1,15 @@
 /** Buttons for the most common interventions, so that a lesson can be made without leaving the form. */
 import type { LessonIntervention } from '../../../engine/index.ts';
-import { SHORTEST_END, interventionGroups } from '../../../store/lesson/maker.ts';
-import type { LessonSourceRun } from '../../../store/lesson/maker.ts';
+import { SHORTEST_END, interventionGroups } from '../state/maker.ts';
+import type { LessonSourceRun } from '../state/maker.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { RUN_END } from '../../../store/run/pacing.ts';
-import { useApp, useShell } from '../../base/context.ts';
-import { offeredAmount, isReadOnlyClient } from '../../base/offered.ts';
-import { lessonActionText } from '../../text/lesson-text.ts';
-import { LinkButton, QuietButton } from '../../base/buttons.tsx';
-import type { LessonTextProps } from './kit.ts';
-import { demoOf } from '../../../store/lesson/draft-storage.ts';
+import { useApp, useShell } from '../../../ui/base/context.ts';
+import { offeredAmount, isReadOnlyClient } from '../../../ui/base/offered.ts';
+import { lessonActionText } from '../../../ui/text/lesson-text.ts';
+import { LinkButton, QuietButton } from '../../../ui/base/buttons.tsx';
+import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
+import { demoOf } from '../state/draft-storage.ts';
 
 const CUTS = 3;
 const PHONES = 2;

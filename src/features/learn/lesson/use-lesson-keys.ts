@@ -1,8 +1,8 @@
 /** Lesson shortcuts: Enter presses the main button, a digit picks an answer, and a presentation remote changes step. */
 import { useEffect } from 'react';
 import { stepOf } from '../../../store/lesson/progress.ts';
-import { useShell } from '../../base/context.ts';
-import { usePlayer } from '../../panels/learn/kit.ts';
+import { useShell } from '../../../ui/base/context.ts';
+import { usePlayer } from '../../../ui/panels/learn/kit.ts';
 
 /** Elements that handle Enter themselves. */
 const CONTROLS = 'button, a, input, select, summary, [role=button], [tabindex="0"]';

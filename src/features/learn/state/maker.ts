@@ -10,7 +10,7 @@ import {
   isMet,
   parseLesson,
   readingOf,
-} from '../../engine/index.ts';
+} from '../../../engine/index.ts';
 import type {
   Condition,
   Intervention,
@@ -23,14 +23,14 @@ import type {
   LessonReadings,
   Run,
   RunMoment,
-} from '../../engine/index.ts';
-import type { OpenExaminer } from '../../worker/batch/client.ts';
-import { focusOf } from '../run/focus.ts';
-import { RUN_END } from '../run/pacing.ts';
-import { switched } from '../run/tuning.ts';
-import type { Language } from '../../engine/internal.ts';
-import type { State } from '../state/state.ts';
-import { readingsOf } from './questions.ts';
+} from '../../../engine/index.ts';
+import type { OpenExaminer } from '../../../worker/batch/client.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import { RUN_END } from '../../../store/run/pacing.ts';
+import { switched } from '../../../store/run/tuning.ts';
+import type { Language } from '../../../engine/internal.ts';
+import type { State } from '../../../store/state/state.ts';
+import { readingsOf } from '../../../store/lesson/questions.ts';
 
 export type LessonSourceRun = Pick<State, 'run' | 'scenario' | 'playhead'>;
 

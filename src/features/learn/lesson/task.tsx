@@ -2,9 +2,9 @@ import { useEffect, useState } from 'react';
 import type { Condition, Dimension } from '../../../engine/index.ts';
 import { settingCombinations, isMet, readingsIn } from '../../../engine/index.ts';
 import { isSpaceTried } from '../../../store/lesson/progress.ts';
-import { useActions, useApp } from '../../base/context.ts';
-import { usePlayer } from '../../panels/learn/kit.ts';
-import { Tick } from '../../panels/learn/tick.tsx';
+import { useActions, useApp } from '../../../ui/base/context.ts';
+import { usePlayer } from '../../../ui/panels/learn/kit.ts';
+import { Tick } from '../sheets/tick.tsx';
 import {
   lessonActionText,
   readingMeans,
@@ -12,7 +12,7 @@ import {
   lessonTextOf,
   readingValueText,
   wantedText,
-} from '../../text/lesson-text.ts';
+} from '../../../ui/text/lesson-text.ts';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 

@@ -1,10 +1,10 @@
 import { Fragment } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
-import { useActions, useApp } from '../../base/context.ts';
-import { Panel } from '../../base/panel/panel.tsx';
-import { stepText, titleOf } from '../../text/lesson-text.ts';
-import { RowButton } from '../../base/buttons.tsx';
-import { useLessonTextContext, usePlayer, useProgress } from './kit.ts';
+import { useActions, useApp } from '../../../ui/base/context.ts';
+import { Panel } from '../../../ui/base/panel/panel.tsx';
+import { stepText, titleOf } from '../../../ui/text/lesson-text.ts';
+import { RowButton } from '../../../ui/base/buttons.tsx';
+import { useLessonTextContext, usePlayer, useProgress } from '../../../ui/panels/learn/kit.ts';
 import { LessonLink } from './lesson-link.tsx';
 import { NoLesson } from './no-lesson.ts';
 

@@ -1,10 +1,10 @@
 import { BEGINNER_PATH, NUMBERED } from '../../../store/lesson/talks.ts';
-import { useActions } from '../../base/context.ts';
-import { Panel } from '../../base/panel/panel.tsx';
-import { titleOf } from '../../text/lesson-text.ts';
-import { Button, QuietButton } from '../../base/buttons.tsx';
-import { TermList } from './definitions.tsx';
-import { useLessonTextContext, usePlayer } from './kit.ts';
+import { useActions } from '../../../ui/base/context.ts';
+import { Panel } from '../../../ui/base/panel/panel.tsx';
+import { titleOf } from '../../../ui/text/lesson-text.ts';
+import { Button, QuietButton } from '../../../ui/base/buttons.tsx';
+import { TermList } from '../../../ui/panels/learn/definitions.tsx';
+import { useLessonTextContext, usePlayer } from '../../../ui/panels/learn/kit.ts';
 
 const NEXT = NUMBERED[BEGINNER_PATH.length]!;
 

@@ -3,29 +3,29 @@ import { useStore } from 'zustand';
 import type { Lesson, LessonDraft } from '../../../engine/index.ts';
 import { LESSON_LIMITS } from '../../../engine/index.ts';
 import { fragmentOf } from '../../../store/lesson/links.ts';
-import { interventionGroups, makeLesson, subjectsOf } from '../../../store/lesson/maker.ts';
+import { interventionGroups, makeLesson, subjectsOf } from '../state/maker.ts';
 import type {
   InterventionGroup,
   MadeLesson,
   LessonSourceRun,
-} from '../../../store/lesson/maker.ts';
+} from '../state/maker.ts';
 import { loadProblems } from '../../../i18n/problems/load.ts';
 import { problemText } from '../../../i18n/problems.ts';
-import { useActions, useApp, useShell } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import { Panel } from '../../base/panel/panel.tsx';
-import { saveFile } from '../../base/save-file.ts';
-import { lessonActionText, titleOf, wantedText } from '../../text/lesson-text.ts';
-import { QuietButton } from '../../base/buttons.tsx';
-import { Checkbox } from '../../base/inputs.tsx';
-import { useLessonTextContext, usePlayer } from './kit.ts';
-import type { LessonTextProps } from './kit.ts';
+import { useActions, useApp, useShell } from '../../../ui/base/context.ts';
+import { useLazy } from '../../../ui/base/lazy.ts';
+import { Panel } from '../../../ui/base/panel/panel.tsx';
+import { saveFile } from '../../../ui/base/save-file.ts';
+import { lessonActionText, titleOf, wantedText } from '../../../ui/text/lesson-text.ts';
+import { QuietButton } from '../../../ui/base/buttons.tsx';
+import { Checkbox } from '../../../ui/base/inputs.tsx';
+import { useLessonTextContext, usePlayer } from '../../../ui/panels/learn/kit.ts';
+import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
 import { LessonLink } from './lesson-link.tsx';
 import { MakerInterventions } from './maker-interventions.tsx';
 import { MakerTask, ReadingField, MakerTextField } from './maker-fields.tsx';
 import type { LessonMakerProps } from './maker-fields.tsx';
-import { demoOf } from '../../../store/lesson/draft-storage.ts';
-import './learn.css';
+import { demoOf } from '../state/draft-storage.ts';
+import '../../../ui/panels/learn/learn.css';
 
 export function MakerPanel() {
   const context = useLessonTextContext();

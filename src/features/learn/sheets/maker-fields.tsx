@@ -1,11 +1,11 @@
 import type { DraftGoal, LessonDraft, ReadingValue } from '../../../engine/index.ts';
 import { LESSON_LIMITS } from '../../../engine/index.ts';
-import { LESSON_GOALS_MAX, choicesOf, subjectsOf } from '../../../store/lesson/maker.ts';
-import type { MadeLesson, LessonSourceRun } from '../../../store/lesson/maker.ts';
-import { readingName, readingValueText } from '../../text/lesson-text.ts';
-import { Checkbox, Select } from '../../base/inputs.tsx';
-import type { Option } from '../../base/inputs.tsx';
-import type { LessonTextProps } from './kit.ts';
+import { LESSON_GOALS_MAX, choicesOf, subjectsOf } from '../state/maker.ts';
+import type { MadeLesson, LessonSourceRun } from '../state/maker.ts';
+import { readingName, readingValueText } from '../../../ui/text/lesson-text.ts';
+import { Checkbox, Select } from '../../../ui/base/inputs.tsx';
+import type { Option } from '../../../ui/base/inputs.tsx';
+import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
 
 export interface LessonMakerProps extends LessonTextProps {
   readonly material: LessonSourceRun;

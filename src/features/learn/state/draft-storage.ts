@@ -1,13 +1,13 @@
 /** Keeps a demo in the user's work: the draft of a lesson, with the run that it was written for. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { isLessonDraft, isSameRunPart } from '../../engine/index.ts';
-import type { LessonDraft, Micros, Run } from '../../engine/index.ts';
-import { openFragment, openText } from '../persistence/documents.ts';
-import type { App } from '../state/app.ts';
-import type { WorkItem } from '../state/work.ts';
-import { orNull } from '../my-work/library.ts';
-import { resumedItem, setResumed } from '../my-work/resume.ts';
+import { isLessonDraft, isSameRunPart } from '../../../engine/index.ts';
+import type { LessonDraft, Micros, Run } from '../../../engine/index.ts';
+import { openFragment, openText } from '../../../store/persistence/documents.ts';
+import type { App } from '../../../store/state/app.ts';
+import type { WorkItem } from '../../../store/state/work.ts';
+import { orNull } from '../../../store/my-work/library.ts';
+import { resumedItem, setResumed } from '../../../store/my-work/resume.ts';
 
 interface Recording {
   readonly run: Run;
