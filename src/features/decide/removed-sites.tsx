@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { DECISION_LIMITS } from '../../engine/internal.ts';
-import { loadWork } from '../../i18n/my-work/load.ts';
+import { loadWork } from '../my-work/text/load.ts';
 import { decisionStorageOf } from './state/decision-storage.ts';
 import { LinkButton } from '../../ui/base/buttons.tsx';
 import { useShell } from '../../ui/base/context.ts';

@@ -1,7 +1,7 @@
 /** Says when work could not be saved, or was saved as a copy. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { loadWork } from '../../i18n/my-work/load.ts';
+import { loadWork } from './text/load.ts';
 import { Banner } from '../../kit/banner.tsx';
 import type { WorkItem } from '../../store/state/work.ts';
 import { useShell } from '../../ui/base/context.ts';

@@ -1,4 +1,4 @@
-import type { WorkMessages } from '../../i18n/my-work/en.ts';
+import type { WorkMessages } from './text/en.ts';
 import { draftText, problemsOf, unfinishedDraft } from '../../store/editor/draft.ts';
 import type { WorkItem } from '../../store/state/work.ts';
 import { saveFile } from '../../ui/base/save-file.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { loadPanels } from '../../i18n/panels/load.ts';
-import type { WorkMessages } from '../../i18n/my-work/en.ts';
+import type { WorkMessages } from './text/en.ts';
 import { Button } from '../../ui/base/buttons.tsx';
 import { useShell } from '../../ui/base/context.ts';
 import { FileButton } from '../../ui/base/inputs.tsx';

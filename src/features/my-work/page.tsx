@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { loadWork } from '../../i18n/my-work/load.ts';
+import { loadWork } from './text/load.ts';
 import type { WorkItem, WorkLibrary } from '../../store/state/work.ts';
 import { LinkButton, QuietButton } from '../../ui/base/buttons.tsx';
 import { useShell } from '../../ui/base/context.ts';

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { WorkMessages } from '../../i18n/my-work/en.ts';
+import type { WorkMessages } from './text/en.ts';
 import type { WorkItem } from '../../store/state/work.ts';
 import { Button, LinkButton } from '../../ui/base/buttons.tsx';
 import { useShell } from '../../ui/base/context.ts';
