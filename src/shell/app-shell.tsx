@@ -102,7 +102,7 @@ function SharedLinkSlot() {
   return hasLine && !failed && <div className="lent-awaited" />;
 }
 
-const loadEnd: Load<ComponentType> = async () => (await import('../ui/page/end/end-card.tsx')).EndCard;
+const loadEnd: Load<ComponentType> = async () => (await import('../features/opening/end-card.tsx')).EndCard;
 
 /**
  * Renders the guided intro's closing screen, and preloads it a few steps earlier. If loading fails, the intro just ends

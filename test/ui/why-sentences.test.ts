@@ -6,7 +6,7 @@ import type {
   Run,
   Simulation,
 } from '../../src/engine/index.ts';
-import { updateOpeningFacts, NO_FACTS } from '../../src/store/opening/opening-facts.ts';
+import { updateOpeningFacts, NO_FACTS } from '../../src/features/opening/state/opening-facts.ts';
 import { captionText } from '../../src/ui/text/caption-text.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { whyText } from '../../src/ui/panels/operations/operations.tsx';

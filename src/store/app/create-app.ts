@@ -7,7 +7,7 @@ import { InterventionController } from './interventions.ts';
 import type { App } from '../state/app.ts';
 import { LinkRestore } from './link-restore.ts';
 import { preferenceActions } from './preferences.ts';
-import { Director } from '../opening/director.ts';
+import { Director } from '../../features/opening/state/director.ts';
 import type { OpenResult } from '../persistence/documents.ts';
 import { firstState, freshStart } from './fresh.ts';
 import { withLockGuard } from './guarded.ts';

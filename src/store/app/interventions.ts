@@ -5,7 +5,7 @@ import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import { lastUndoGroup } from '../../worker/shared/undo-group.ts';
 import { CHANGES, isWaiting, focusOf } from '../run/focus.ts';
 import { stormy } from '../run/fault-status.ts';
-import type { Director } from '../opening/director.ts';
+import type { Director } from '../../features/opening/state/director.ts';
 import { nothingNotice } from '../run/intervention-notices.ts';
 import type { ComparisonRuns } from '../compare/comparison-runs.ts';
 import type { Replays } from './replays.ts';

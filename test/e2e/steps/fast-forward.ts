@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
-import { OPENING_STEPS } from '../../../src/store/opening/opening-steps.ts';
+import { OPENING_STEPS } from '../../../src/features/opening/state/opening-steps.ts';
 
 export const BEATS: readonly string[] = [...new Set(OPENING_STEPS.map(({ id: beat }) => beat))];
 

@@ -3,7 +3,7 @@ import type { ComponentType } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { anyBroken, hostsDown } from '../../../store/run/fault-status.ts';
 import type { App } from '../../../store/state/app.ts';
-import { ASHA_AMOUNT } from '../../../store/opening/opening-steps.ts';
+import { ASHA_AMOUNT } from '../../../features/opening/state/opening-steps.ts';
 import { isHopByHop } from '../../../store/run/watched.ts';
 import { panelOf } from '../../../store/state/panels.ts';
 import type { State } from '../../../store/state/state.ts';

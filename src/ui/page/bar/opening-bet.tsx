@@ -1,7 +1,7 @@
 /** The guided intro's two optional prediction questions, graded against the run's actual result. */
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { ASHA_AMOUNT } from '../../../store/opening/opening-steps.ts';
+import { ASHA_AMOUNT } from '../../../features/opening/state/opening-steps.ts';
 import type { State } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { rupees } from '../../../i18n/format.ts';

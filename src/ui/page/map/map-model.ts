@@ -3,7 +3,7 @@ import { agreesOnBlocks } from '../../../engine/internal.ts';
 import type { ReplicaFrame } from '../../../store/state/app.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { groupsOf, mainService } from '../../../worker/shared/groups.ts';
-import { OPENING_LEADER } from '../../../store/opening/opening.ts';
+import { OPENING_LEADER } from '../../../features/opening/state/opening.ts';
 import type { OpeningStepId, State } from '../../../store/state/state.ts';
 import type { PreviewGroup } from '../../../render/groups.ts';
 import type {

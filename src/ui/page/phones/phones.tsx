@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { ASHA_AMOUNT } from '../../../store/opening/opening.ts';
+import { ASHA_AMOUNT } from '../../../features/opening/state/opening.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
 import { OutcomeMark } from '../../base/icons/icons.tsx';
 import { shownPhones } from '../../base/screen.ts';

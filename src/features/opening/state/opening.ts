@@ -1,17 +1,17 @@
 /** The guided intro as a pure reducer. It returns the next state and the effects for `Director` to apply. */
-import type { Micros, Mode, Scenario } from '../../engine/index.ts';
-import { groupsOf } from '../../worker/shared/groups.ts';
-import type { UntimedIntervention } from '../../worker/shared/messages.ts';
+import type { Micros, Mode, Scenario } from '../../../engine/index.ts';
+import { groupsOf } from '../../../worker/shared/groups.ts';
+import type { UntimedIntervention } from '../../../worker/shared/messages.ts';
 import { NO_FACTS, updateOpeningFacts } from './opening-facts.ts';
 import type { OpeningPart } from './opening-facts.ts';
 import { ASHA_PAYS, IDLE_MS, OPENING_STEPS } from './opening-steps.ts';
-import { CURTAIN } from '../run/first-run.ts';
+import { CURTAIN } from '../../../store/run/first-run.ts';
 import type { OpeningScriptStep } from './opening-steps.ts';
-import type { RunSummary } from '../../worker/shared/slice-types.ts';
-import type { OpeningPrompt, Notice, OpeningFacts } from '../state/state.ts';
+import type { RunSummary } from '../../../worker/shared/slice-types.ts';
+import type { OpeningPrompt, Notice, OpeningFacts } from '../../../store/state/state.ts';
 
 export { ASHA_AMOUNT } from './opening-steps.ts';
-export { CURTAIN, OPENING_LEADER, OPENING_SCENARIO, OPENING_SEED } from '../run/first-run.ts';
+export { CURTAIN, OPENING_LEADER, OPENING_SCENARIO, OPENING_SEED } from '../../../store/run/first-run.ts';
 export const REWIND_MS = 600;
 
 /** If the result that an intro step describes has not happened yet, the step runs this much longer. */

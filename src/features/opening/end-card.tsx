@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
-import { DrawnText } from '../../base/icons/drawn.tsx';
-import { useActions, useApp, useScreen, useMessages } from '../../base/context.ts';
-import { linkTerms } from '../../base/terms.tsx';
+import { DrawnText } from '../../ui/base/icons/drawn.tsx';
+import { useActions, useApp, useScreen, useMessages } from '../../ui/base/context.ts';
+import { linkTerms } from '../../ui/base/terms.tsx';
 import './end-card.css';
 
 export function EndCard() {

@@ -2,10 +2,10 @@
  * The guided intro's steps. Each plays for a set time, then waits while the user reads its caption or does what it
  * asks.
  */
-import type { Micros } from '../../engine/index.ts';
-import type { UntimedIntervention } from '../../worker/shared/messages.ts';
-import type { RunSummary } from '../../worker/shared/slice-types.ts';
-import type { OpeningPrompt, OpeningStepId, OpeningFacts } from '../state/state.ts';
+import type { Micros } from '../../../engine/index.ts';
+import type { UntimedIntervention } from '../../../worker/shared/messages.ts';
+import type { RunSummary } from '../../../worker/shared/slice-types.ts';
+import type { OpeningPrompt, OpeningStepId, OpeningFacts } from '../../../store/state/state.ts';
 
 const FIRST_AMOUNT = 100;
 export const ASHA_AMOUNT = 400;
