@@ -42,7 +42,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   decide: { fetch: async () => (await import('../features/decide/decide-panel.tsx')).DecidePanel },
   operate: {
     fetch: async () =>
-      withPanelWords((await import('../features/tools/operate-page.tsx')).OperatePage),
+      withPanelWords((await import('../features/operate/operate-page.tsx')).OperatePage),
   },
   editor: { fetch: async () => (await import('../features/editor/editor-panel.tsx')).EditorPanel },
   histories: {

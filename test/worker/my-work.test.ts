@@ -4,7 +4,7 @@ import { citiesDraft, draftText } from '../../src/store/editor/draft.ts';
 import { editorOf } from '../../src/features/editor/state/editing.ts';
 import { createDraft, decisionText } from '../../src/features/decide/state/decision-draft.ts';
 import { decisionStorageOf } from '../../src/features/decide/state/decision-storage.ts';
-import { operateOf } from '../../src/store/jobs/operate.ts';
+import { operateOf } from '../../src/features/operate/state.ts';
 import { demoOf, readDemo } from '../../src/features/learn/state/draft-storage.ts';
 import { NO_STORAGE } from '../../src/store/persistence/saved.ts';
 import type { WorkLibrary } from '../../src/store/state/work.ts';

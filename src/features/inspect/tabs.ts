@@ -1,4 +1,4 @@
-import { incident } from './incident/tab.ts';
+import { incident } from '../operate/incident-tab/tab.ts';
 import { messages } from './messages/tab.ts';
 import { metrics } from './metrics/tab.ts';
 import { replicas } from './replicas/tab.ts';

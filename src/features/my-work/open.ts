@@ -3,7 +3,7 @@ import { ENGINE_REVISION } from '../../engine/index.ts';
 import { smallDraft, unfinishedDraft } from '../../store/editor/draft.ts';
 import { editItem, editorOf } from '../editor/state/editing.ts';
 import { decisionStorageOf, readDecisionContent } from '../decide/state/decision-storage.ts';
-import { operateOf } from '../../store/jobs/operate.ts';
+import { operateOf } from '../operate/state.ts';
 import { openDemo, readDemo } from '../learn/state/draft-storage.ts';
 import { openText, textOfFile } from '../../store/persistence/documents.ts';
 import type { App } from '../../store/state/app.ts';

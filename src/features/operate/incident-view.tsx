@@ -1,22 +1,22 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { adviceOf } from '../../../engine/internal.ts';
-import { moment } from '../../../i18n/format.ts';
-import { placeName } from '../../../i18n/names.ts';
+import { adviceOf } from '../../engine/internal.ts';
+import { moment } from '../../i18n/format.ts';
+import { placeName } from '../../i18n/names.ts';
 import {
   causesOf,
   impactOf,
   incidentReport,
   summaryOf,
   timelineOf,
-} from '../../../formats/report/operate/incident-report.ts';
-import { adviceText, hasImpact, noAdviceText } from '../../../formats/report/operate/wording.ts';
-import { linkTo } from '../../../store/jobs/operate.ts';
-import { useApp, useShell } from '../../base/context.ts';
-import { systemMessage, useRunName } from '../../base/controls.ts';
-import { PrintedReport, rendered } from '../../base/report.tsx';
-import { OperationsLink } from '../meters/operations-link.tsx';
-import { usePageAddress } from '../share/page-address.ts';
+} from '../../formats/report/operate/incident-report.ts';
+import { adviceText, hasImpact, noAdviceText } from '../../formats/report/operate/wording.ts';
+import { linkTo } from './state.ts';
+import { useApp, useShell } from '../../ui/base/context.ts';
+import { systemMessage, useRunName } from '../../ui/base/controls.ts';
+import { PrintedReport, rendered } from '../../ui/base/report.tsx';
+import { OperationsLink } from '../../ui/panels/meters/operations-link.tsx';
+import { usePageAddress } from '../../ui/panels/share/page-address.ts';
 import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 

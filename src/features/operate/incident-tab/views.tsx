@@ -2,14 +2,14 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { loadOperate } from '../../../i18n/operate/load.ts';
 import type { OperateMessages } from '../../../i18n/operate/en.ts';
-import { operateOf, resultsFor } from '../../../store/jobs/operate.ts';
+import { operateOf, resultsFor } from '../state.ts';
 import { useApp, useShell } from '../../../ui/base/context.ts';
 import { usePanelChunk } from '../../../ui/base/lazy.ts';
-import { IncidentView } from '../../../ui/panels/operate/incident-view.tsx';
-import { MonitorView } from '../../../ui/panels/operate/monitor-view.tsx';
-import { useWording } from '../../../ui/panels/operate/use-wording.ts';
+import { IncidentView } from '../incident-view.tsx';
+import { MonitorView } from '../monitor-view.tsx';
+import { useWording } from '../use-wording.ts';
 import '../../../ui/panels/grid/grid.css';
-import '../../../ui/panels/operate/operate.css';
+import '../operate.css';
 
 const VIEWS = { monitor: MonitorView, incident: IncidentView };
 

@@ -4,17 +4,17 @@ import { loadOperate } from '../../i18n/operate/load.ts';
 import type { OperateMessages } from '../../i18n/operate/en.ts';
 import { Page } from '../../kit/page.tsx';
 import { useRunTitle } from '../../kit/use-run-title.ts';
-import { operateOf, resultsFor } from '../../store/jobs/operate.ts';
+import { operateOf, resultsFor } from './state.ts';
 import { LinkButton } from '../../ui/base/buttons.tsx';
 import { useApp, useShell } from '../../ui/base/context.ts';
 import { usePanelChunk } from '../../ui/base/lazy.ts';
-import { BatteryView } from '../../ui/panels/operate/battery-view.tsx';
-import { BreakView } from '../../ui/panels/operate/break-view.tsx';
-import { useWording } from '../../ui/panels/operate/use-wording.ts';
+import { BatteryView } from './battery-view.tsx';
+import { BreakView } from './break-view.tsx';
+import { useWording } from './use-wording.ts';
 import { usePanelWords } from '../../ui/panels/panel-words.tsx';
 import '../../ui/base/panel/inside.css';
 import '../../ui/panels/grid/grid.css';
-import '../../ui/panels/operate/operate.css';
+import './operate.css';
 import './operate-page.css';
 
 export function OperatePage() {

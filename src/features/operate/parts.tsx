@@ -1,8 +1,8 @@
 import { useId, useState } from 'react';
-import type { Micros, Run } from '../../../engine/index.ts';
-import type { Wording } from '../../../formats/report/operate/wording.ts';
-import type { Operate, OperateState } from '../../../store/jobs/operate.ts';
-import { useActions } from '../../base/context.ts';
+import type { Micros, Run } from '../../engine/index.ts';
+import type { Wording } from '../../formats/report/operate/wording.ts';
+import type { Operate, OperateState } from './state.ts';
+import { useActions } from '../../ui/base/context.ts';
 
 export interface ViewProps {
   readonly w: Wording;

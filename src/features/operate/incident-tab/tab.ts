@@ -1,4 +1,4 @@
-import type { InspectTab } from '../tab.ts';
+import type { InspectTab } from '../../inspect/tab.ts';
 
 export const incident: InspectTab = {
   name: (text) => text.incident.name,

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import { MODES } from '../../../engine/index.ts';
-import { fibreName, personName } from '../../../i18n/names.ts';
-import type { OperateMessages } from '../../../i18n/operate/en.ts';
-import type { Wording } from '../../../formats/report/operate/wording.ts';
-import { useApp, useShell } from '../../base/context.ts';
-import { systemMessage } from '../../base/controls.ts';
-import { placesOf } from '../../text/places.ts';
+import { MODES } from '../../engine/index.ts';
+import { fibreName, personName } from '../../i18n/names.ts';
+import type { OperateMessages } from '../../i18n/operate/en.ts';
+import type { Wording } from '../../formats/report/operate/wording.ts';
+import { useApp, useShell } from '../../ui/base/context.ts';
+import { systemMessage } from '../../ui/base/controls.ts';
+import { placesOf } from '../../ui/text/places.ts';
 
 export function useWording(says: OperateMessages): Wording {
   const { words, system } = useShell();

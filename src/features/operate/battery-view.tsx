@@ -4,22 +4,22 @@ import {
   checklistOf,
   testsOf,
   worstVerdictsOf,
-} from '../../../engine/internal.ts';
+} from '../../engine/internal.ts';
 import type {
   AvailabilityVerdict,
   BatteryPlan,
   BatteryRun,
   BatteryVerdict,
-} from '../../../engine/internal.ts';
-import { moment } from '../../../i18n/format.ts';
+} from '../../engine/internal.ts';
+import { moment } from '../../i18n/format.ts';
 import {
   answerText,
   availabilityLegend,
   batteryRunText,
   worstAnswerOf,
-} from '../../../formats/report/operate/wording.ts';
+} from '../../formats/report/operate/wording.ts';
 import { TargetPresets } from './monitor-view.tsx';
-import { useActions } from '../../base/context.ts';
+import { useActions } from '../../ui/base/context.ts';
 import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 

@@ -1,11 +1,11 @@
 /** The operator's monitoring view of the playing run: alerts, suspected faults and KPIs. */
-import { ALERTS, KPIS, TARGETS } from '../../../engine/internal.ts';
-import type { Alert, HostSuspicion, Incident, TargetPreset } from '../../../engine/internal.ts';
-import { moment } from '../../../i18n/format.ts';
-import { KPI_NAMES, kpiCell } from '../../../formats/report/operate/incident-report.ts';
-import { suspicionText } from '../../../formats/report/operate/wording.ts';
-import type { Wording } from '../../../formats/report/operate/wording.ts';
-import { rendered } from '../../base/report.tsx';
+import { ALERTS, KPIS, TARGETS } from '../../engine/internal.ts';
+import type { Alert, HostSuspicion, Incident, TargetPreset } from '../../engine/internal.ts';
+import { moment } from '../../i18n/format.ts';
+import { KPI_NAMES, kpiCell } from '../../formats/report/operate/incident-report.ts';
+import { suspicionText } from '../../formats/report/operate/wording.ts';
+import type { Wording } from '../../formats/report/operate/wording.ts';
+import { rendered } from '../../ui/base/report.tsx';
 import { LimitField } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 
