@@ -10,7 +10,7 @@ import { Live } from '../ui/page/live/live.tsx';
 import { Header } from './header/header.tsx';
 import { PageHost } from './page-host.tsx';
 import { ModeRow } from '../ui/page/mode/mode.tsx';
-import { MapSwitch } from '../ui/page/navigation/map-switch.tsx';
+import { MapSwitch } from '../features/playground/map-switch.tsx';
 import { PanelHost } from '../ui/page/panels.tsx';
 import { Phones } from '../ui/page/phones/phones.tsx';
 import { Toast } from '../ui/page/toast/toast.tsx';

@@ -12,7 +12,7 @@ import { ToolsPage } from '../features/tools/tools-page.tsx';
 import { asPage } from '../kit/page.tsx';
 import { isPage } from '../store/state/destinations.ts';
 import { SharePanel } from '../features/share/share.tsx';
-import { SpeedPanel } from '../ui/panels/speed/speed.tsx';
+import { SpeedPanel } from '../features/playground/speed/speed.tsx';
 import { withPanelWords } from '../ui/panels/panel-words.tsx';
 
 const protocolSettings = {

@@ -1,7 +1,7 @@
-import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
 import { factor } from '../../../i18n/format.ts';
-import { Panel } from '../../base/panel/panel.tsx';
-import { Radio } from '../../base/inputs.tsx';
+import { Panel } from '../../../ui/base/panel/panel.tsx';
+import { Radio } from '../../../ui/base/inputs.tsx';
 
 const PRESETS = [1 / 25, 1 / 4, 1, 10, 100];
 

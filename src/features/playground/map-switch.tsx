@@ -1,7 +1,7 @@
-import { PLAYGROUNDS, playgroundOf } from '../../../store/state/destinations.ts';
-import { useActions, useApp, useMessages } from '../../base/context.ts';
-import { NavigationLink } from './link.tsx';
-import './navigation.css';
+import { PLAYGROUNDS, playgroundOf } from '../../store/state/destinations.ts';
+import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
+import { NavigationLink } from '../../ui/page/navigation/link.tsx';
+import '../../ui/page/navigation/navigation.css';
 
 export function MapSwitch() {
   const { navigation: text } = useMessages();
