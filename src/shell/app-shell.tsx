@@ -73,7 +73,7 @@ function TermPlace() {
 }
 
 const loadBugBanner: Load<ComponentType> = async () =>
-  (await import('../ui/page/bug-banner/bug-banner.tsx')).BugBanner;
+  (await import('../features/protocol-settings/bug-banner/bug-banner.tsx')).BugBanner;
 
 /** Lazy-loads the injected-bug banner if this run has such a bug, or if a side-by-side run might. */
 function BugBannerSlot() {

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { INDIA_CUTS, INDIA_HOSTS } from '../../src/engine/scenario/library/india.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { en as city } from '../../src/i18n/city/en.ts';
+import { en as city } from '../../src/features/protocol-settings/text/en.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { rupees } from '../../src/i18n/format.ts';
 import { openRun, pay, replayed, runOf } from './run-by-link.ts';

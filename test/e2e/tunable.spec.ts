@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { HALF_DONE_WRITE } from '../../src/features/protocol-settings/quorums/pinned.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
-import { en as panelWords } from '../../src/i18n/tunable/en.ts';
+import { en as panelWords } from '../../src/features/protocol-settings/quorums/text/en.ts';
 import { consistency, finding, overlap } from './steps/dashboard.ts';
 import { axeViolations } from './steps/axe.ts';
 import { openPanel } from './steps/open-panel.ts';

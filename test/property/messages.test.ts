@@ -7,7 +7,7 @@ import { loadBugMessages } from '../../src/i18n/bugs/load.ts';
 import { loadPanels } from '../../src/i18n/panels/load.ts';
 import { loadProblems } from '../../src/i18n/problems/load.ts';
 import { loadShare } from '../../src/i18n/share/load.ts';
-import { loadTunable } from '../../src/i18n/tunable/load.ts';
+import { loadTunable } from '../../src/features/protocol-settings/quorums/text/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { groupName, personName, placeName } from '../../src/i18n/names.ts';

@@ -4,7 +4,7 @@ import { BUGS, builtIn } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { firstViolatedProperty } from '../../src/engine/swarm/swarm.ts';
-import { bugSearchOf } from '../../src/store/jobs/bug-search.ts';
+import { bugSearchOf } from '../../src/features/protocol-settings/state/bug-search.ts';
 import { searchForBug } from '../../src/worker/batch/bug-search.ts';
 import type { FromTrial } from '../../src/worker/batch/messages.ts';
 import { en as says } from '../../src/i18n/bugs/en.ts';

@@ -6,7 +6,7 @@ import {
   quorumOverlapText,
   allowsSplitBrain,
 } from '../../src/features/protocol-settings/quorums/tunable-text.ts';
-import { loadTunable } from '../../src/i18n/tunable/load.ts';
+import { loadTunable } from '../../src/features/protocol-settings/quorums/text/load.ts';
 import { loadWords } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { QUORUM_TOPOLOGIES, withQuorums } from '../engine/quorum-prediction-runs.ts';

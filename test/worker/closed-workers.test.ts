@@ -3,7 +3,7 @@
  * failure.
  */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { createBugSearch } from '../../src/store/jobs/bug-search.ts';
+import { createBugSearch } from '../../src/features/protocol-settings/state/bug-search.ts';
 import { createLaboratory } from '../../src/features/laboratory/state.ts';
 import { diagramStoreOf } from '../../src/features/inspect/messages/space-time/diagram-store.ts';
 import { openTrial } from '../../src/worker/batch/client.ts';

@@ -1,7 +1,7 @@
 /** A button that searches for a run in which the injected bug causes a failure. Unmounting stops the search. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { bugSearchOf } from '../../store/jobs/bug-search.ts';
+import { bugSearchOf } from './state/bug-search.ts';
 import type { InjectedBugName } from '../../store/run/bugs.ts';
 import type { BugMessages } from '../../i18n/bugs/en.ts';
 import { evidenceText } from '../../ui/text/bug-text.ts';

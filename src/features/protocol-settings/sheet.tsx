@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import { loadTunable } from '../../i18n/tunable/load.ts';
+import { loadTunable } from './quorums/text/load.ts';
 import { Tabs } from '../../kit/tabs.tsx';
 import { slidersOf } from '../../store/run/choices.ts';
 import { useApp, useShell } from '../../ui/base/context.ts';

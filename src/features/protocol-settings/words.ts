@@ -1,5 +1,5 @@
 import { createContext, useContext } from 'react';
-import type { TunableMessages } from '../../i18n/tunable/en.ts';
+import type { TunableMessages } from './quorums/text/en.ts';
 
 export const TunableWords = createContext<TunableMessages | null>(null);
 

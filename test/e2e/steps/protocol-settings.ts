@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { en as words } from '../../../src/i18n/en.ts';
-import { en as text } from '../../../src/i18n/tunable/en.ts';
+import { en as text } from '../../../src/features/protocol-settings/quorums/text/en.ts';
 
 export async function openSettings(page: Page, tab: keyof typeof text.tabs): Promise<Locator> {
   await page.getByRole('button', { name: words.rule.settings }).click();

@@ -1,6 +1,6 @@
 /** Shows the replicas as small tiles, each marked as in the write quorum, the read quorum, both or neither. */
 import type { QuorumReplica } from '../../../engine/index.ts';
-import type { TunableMessages } from '../../../i18n/tunable/en.ts';
+import type { TunableMessages } from './text/en.ts';
 import { placeName, shortPlaceName } from '../../../i18n/names.ts';
 import { useMessages } from '../../../ui/base/context.ts';
 import { useTunableWords } from '../words.ts';

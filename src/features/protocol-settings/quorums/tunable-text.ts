@@ -8,7 +8,7 @@ import type { ModeValues } from '../../../store/run/tunable.ts';
 import type { ModeField } from '../../../store/run/tuning.ts';
 import type { Can } from '../../../i18n/grammar/en.ts';
 import type { Messages } from '../../../i18n/en.ts';
-import type { TunableMessages } from '../../../i18n/tunable/en.ts';
+import type { TunableMessages } from './text/en.ts';
 import { list } from '../../../i18n/format.ts';
 import { cutName, groupName, nameOrId, placeName } from '../../../i18n/names.ts';
 

@@ -1,5 +1,5 @@
-import { count, duration } from '../format.ts';
-import { inWords, ofCopies } from '../grammar/hi.ts';
+import { count, duration } from '../../../../i18n/format.ts';
+import { inWords, ofCopies } from '../../../../i18n/grammar/hi.ts';
 import type { TunableMessages } from './en.ts';
 
 const quorums = (p: { write: string; read: string }): string =>

@@ -1,4 +1,4 @@
-import { count, plural } from '../format.ts';
+import { count, plural } from '../../../i18n/format.ts';
 
 export const en = {
   crowd: {

@@ -4,10 +4,10 @@ import type { App } from '../../../store/state/app.ts';
 import { enabledBugs } from '../../../store/run/fault-status.ts';
 import { disableBugsChanges } from '../../../store/run/bugs.ts';
 import { loadBugMessages } from '../../../i18n/bugs/load.ts';
-import { useApp } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import { useEverySystem, useSystems } from '../../base/systems.ts';
-import { enabledBugsSentence } from '../../text/bug-text.ts';
+import { useApp } from '../../../ui/base/context.ts';
+import { useLazy } from '../../../ui/base/lazy.ts';
+import { useEverySystem, useSystems } from '../../../ui/base/systems.ts';
+import { enabledBugsSentence } from '../../../ui/text/bug-text.ts';
 import './bug-banner.css';
 
 const namesIn = (apps: readonly App[]): string =>

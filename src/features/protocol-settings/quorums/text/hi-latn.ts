@@ -1,5 +1,5 @@
-import { count, duration, plural } from '../format.ts';
-import { inWords, ofCopies } from '../grammar/hi-latn.ts';
+import { count, duration, plural } from '../../../../i18n/format.ts';
+import { inWords, ofCopies } from '../../../../i18n/grammar/hi-latn.ts';
 import type { TunableMessages } from './en.ts';
 
 const replicasInWords = (n: number): string =>

@@ -1,4 +1,4 @@
-import { count, plural } from '../format.ts';
+import { count, plural } from '../../../i18n/format.ts';
 import type { CityMessages } from './en.ts';
 
 export const hiLatn: CityMessages = {

@@ -1,4 +1,4 @@
-import { count } from '../format.ts';
+import { count } from '../../../i18n/format.ts';
 import type { CityMessages } from './en.ts';
 
 export const hi: CityMessages = {

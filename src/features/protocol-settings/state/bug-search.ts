@@ -1,18 +1,18 @@
 /** Searches random runs in a worker until an injected bug violates a property, then plays that run to the violation. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { isSameRunPart } from '../../engine/index.ts';
-import type { Micros, Run } from '../../engine/index.ts';
-import { encodeLink } from '../../formats/link/link.ts';
-import { openTrial } from '../../worker/batch/client.ts';
-import type { OpenTrial } from '../../worker/batch/client.ts';
-import type { BugSearchResult, FromTrial } from '../../worker/batch/messages.ts';
-import type { App } from '../state/app.ts';
-import type { InjectedBugName } from '../run/bugs.ts';
-import { perApp } from '../state/per-app.ts';
-import { startTrial } from './trial.ts';
+import { isSameRunPart } from '../../../engine/index.ts';
+import type { Micros, Run } from '../../../engine/index.ts';
+import { encodeLink } from '../../../formats/link/link.ts';
+import { openTrial } from '../../../worker/batch/client.ts';
+import type { OpenTrial } from '../../../worker/batch/client.ts';
+import type { BugSearchResult, FromTrial } from '../../../worker/batch/messages.ts';
+import type { App } from '../../../store/state/app.ts';
+import type { InjectedBugName } from '../../../store/run/bugs.ts';
+import { perApp } from '../../../store/state/per-app.ts';
+import { startTrial } from '../../../store/jobs/trial.ts';
 
-export type { BugSearchResult } from '../../worker/batch/messages.ts';
+export type { BugSearchResult } from '../../../worker/batch/messages.ts';
 
 export interface BugSearchState {
   /** The injected bug being searched for, or null if idle. */

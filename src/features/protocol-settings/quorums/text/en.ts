@@ -1,6 +1,6 @@
-import { count, duration, plural } from '../format.ts';
-import { inWords, ofCopies } from '../grammar/en.ts';
-import type { Can, Where } from '../grammar/en.ts';
+import { count, duration, plural } from '../../../../i18n/format.ts';
+import { inWords, ofCopies } from '../../../../i18n/grammar/en.ts';
+import type { Can, Where } from '../../../../i18n/grammar/en.ts';
 
 /** How to word the overlap of the read and write quorums: all replicas, exactly n, or at least n. */
 export type Extent = 'every' | 'just' | 'atLeast';
