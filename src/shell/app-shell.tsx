@@ -85,7 +85,7 @@ function BugBannerSlot() {
 }
 
 const loadSharedLink: Load<ComponentType> = async (language) =>
-  (await import('../ui/page/shared-link/shared-link-banner.tsx')).loadSharedLinkBanner(language);
+  (await import('../features/share/shared-link/shared-link-banner.tsx')).loadSharedLinkBanner(language);
 
 function SharedLinkSlot() {
   const hasLine = useApp(

@@ -1,8 +1,8 @@
 import { screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { csvOf, mergeTables } from '../../src/formats/report/csv.ts';
-import { wrapImageText } from '../../src/ui/panels/export/picture.ts';
-import { paintOf } from '../../src/ui/panels/export/svg-snapshot.ts';
+import { wrapImageText } from '../../src/features/share/export/picture.ts';
+import { paintOf } from '../../src/features/share/export/svg-snapshot.ts';
 import { textWidth } from '../../src/render/text-width.ts';
 import { renderPlayed } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';

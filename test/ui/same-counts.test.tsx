@@ -8,7 +8,7 @@ import { incidentIn } from '../../src/engine/internal.ts';
 import { wordingIn } from '../../src/cli/incident.ts';
 import { summaryOf } from '../../src/formats/report/operate/incident-report.ts';
 import { rendered } from '../../src/ui/base/report.tsx';
-import { below } from '../../src/ui/panels/export/picture.ts';
+import { below } from '../../src/features/share/export/picture.ts';
 import { measureMetrics } from '../../src/worker/run/figures.ts';
 import { availabilitySteps } from '../../src/ui/text/chart-series.ts';
 import { availabilityText } from '../../src/ui/text/figures.ts';

@@ -1,8 +1,8 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
-import { totals } from '../../src/ui/panels/export/metrics.ts';
-import { below } from '../../src/ui/panels/export/picture.ts';
+import { totals } from '../../src/features/share/export/metrics.ts';
+import { below } from '../../src/features/share/export/picture.ts';
 import { en as lanes } from '../../src/features/compare/text/en.ts';
 import { en as meters } from '../../src/i18n/meters/en.ts';
 import { renderApp } from './render-app.tsx';

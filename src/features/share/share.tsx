@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { loadShare } from '../../i18n/share/load.ts';
 import type { ShareMessages } from '../../i18n/share/en.ts';
-import { ExportOptions } from '../../ui/panels/export/export-options.tsx';
+import { ExportOptions } from './export/export-options.tsx';
 import { PageShare } from './page-share.tsx';
 import { useActions, useApp } from '../../ui/base/context.ts';
 import { usePanelChunk } from '../../ui/base/lazy.ts';
