@@ -125,7 +125,7 @@ function EndPlace() {
 }
 
 const loadPlate: Load<ComponentType> = async () =>
-  (await import('../ui/page/system/story.tsx')).StoryCard;
+  (await import('../features/systems/story/story.tsx')).StoryCard;
 
 function SystemPlace() {
   const wanted = useApp(

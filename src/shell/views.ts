@@ -89,12 +89,12 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
 
   // Parts of a system or lesson
   system: {
-    fetch: async () => (await import('../ui/panels/systems/system-panel.tsx')).SystemPanel,
+    fetch: async () => (await import('../features/systems/sheet/system-panel.tsx')).SystemPanel,
   },
   decisions: {
-    fetch: async () => (await import('../ui/panels/decisions/decisions-panel.tsx')).DecisionsPanel,
+    fetch: async () => (await import('../features/systems/decisions/decisions-panel.tsx')).DecisionsPanel,
   },
-  grid: { fetch: async () => (await import('../ui/panels/grid/grid-panel.tsx')).GridPanel },
+  grid: { fetch: async () => (await import('../features/systems/grid/grid-panel.tsx')).GridPanel },
   maker: { fetch: async () => (await import('../features/learn/sheets/maker-panel.tsx')).MakerPanel },
   intro: { fetch: async () => (await import('../features/learn/sheets/all.ts')).IntroPanel },
   recap: { fetch: async () => (await import('../features/learn/sheets/all.ts')).RecapPanel },

@@ -11,7 +11,7 @@ import {
 } from '../../src/engine/internal.ts';
 import { firstRun } from '../../src/formats/scenario/run-file.ts';
 import { systemText } from '../../src/formats/scenario/system-file.ts';
-import { gridRun } from '../../src/store/run/grid-runs.ts';
+import { gridRun } from '../../src/features/systems/grid/grid-runs.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
 import { draftLink, draftFromRun, draftText, reducedIn } from '../../src/store/editor/draft.ts';
 import { removeEntity } from '../../src/store/editor/edits.ts';

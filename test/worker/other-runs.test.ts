@@ -4,7 +4,7 @@ import { createSimulation } from '../../src/engine/index.ts';
 import type { Run, Simulation } from '../../src/engine/index.ts';
 import { builtInSystem, evaluate, runOf } from '../../src/engine/internal.ts';
 import type { Reading } from '../../src/engine/internal.ts';
-import { gridRun } from '../../src/store/run/grid-runs.ts';
+import { gridRun } from '../../src/features/systems/grid/grid-runs.ts';
 import { OtherRunCache } from '../../src/worker/run/other-runs.ts';
 
 const monsoon = builtInSystem('monsoon-2023')!;

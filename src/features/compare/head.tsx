@@ -13,7 +13,7 @@ import { headlineOf, systemNames } from './headline.ts';
 /** Maximum number of side-by-side runs, including the main one. */
 const MAX_SYSTEMS = 3;
 
-const loadTryBar = () => import('../../ui/page/system/try-bar.tsx');
+const loadTryBar = () => import('../systems/story/try-bar.tsx');
 
 const statesOf = (apps: readonly App[]) => apps.map(({ store }) => store.getState());
 

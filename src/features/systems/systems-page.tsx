@@ -35,7 +35,7 @@ export function SystemsPage() {
   const systems = usePanelChunk(loadTexts);
   // The user is likely to open a system next.
   useEffect(() => {
-    void import('../../ui/page/system/fetch-system.ts')
+    void import('./story/fetch-system.ts')
       .then(({ fetchSystem }) => fetchSystem({ words, language }))
       .catch(() => undefined);
   }, [words, language]);

@@ -1,8 +1,8 @@
 /** The bar that shows a scripted demo's caption and button while runs are compared side by side. */
 import { loadGallery } from '../../../i18n/gallery/load.ts';
-import { useScreen, useShell } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import { hurry } from '../../panels/systems/show.ts';
+import { useScreen, useShell } from '../../../ui/base/context.ts';
+import { useLazy } from '../../../ui/base/lazy.ts';
+import { hurry } from '../../../ui/panels/systems/show.ts';
 import { TryCaption } from './story.tsx';
 
 export function TryBar() {

@@ -1,9 +1,9 @@
 /** Preloads the case study page's code and messages while the gallery is open, so that a case study opens at once. */
 import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import type { ShellContext } from '../../base/context.ts';
-import { preload } from '../../base/lazy.ts';
-import { loadFlows } from '../../text/use-flows.ts';
+import type { ShellContext } from '../../../ui/base/context.ts';
+import { preload } from '../../../ui/base/lazy.ts';
+import { loadFlows } from '../../../ui/text/use-flows.ts';
 
 /** Preloads the code for a case study's page. Failures are ignored, since a chunk is fetched again when it is needed. */
 export async function fetchSystem({
@@ -11,13 +11,13 @@ export async function fetchSystem({
   language,
 }: Pick<ShellContext, 'words' | 'language'>): Promise<void> {
   await Promise.allSettled([
-    import('../../panels/systems/system-panel.tsx'),
+    import('../sheet/system-panel.tsx'),
     import('./story.tsx'),
-    import('../mode/focus-selector.tsx'),
-    import('../trail/trail.tsx'),
-    import('../phones/flow-phone.tsx'),
-    import('../map/service-signs.ts'),
-    import('../../base/system-names.ts'),
+    import('../../../ui/page/mode/focus-selector.tsx'),
+    import('../../../ui/page/trail/trail.tsx'),
+    import('../../../ui/page/phones/flow-phone.tsx'),
+    import('../../../ui/page/map/service-signs.ts'),
+    import('../../../ui/base/system-names.ts'),
     preload(loadFlows, language),
     import('../../../i18n/datatypes/page/index.ts').then(({ wordsAbout }) =>
       Promise.all(

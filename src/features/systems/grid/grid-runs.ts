@@ -1,7 +1,7 @@
-import { MODES } from '../../engine/index.ts';
-import type { Run, Scenario, Setting } from '../../engine/index.ts';
-import { runOf } from '../../engine/internal.ts';
-import type { SystemRecord } from '../../engine/internal.ts';
+import { MODES } from '../../../engine/index.ts';
+import type { Run, Scenario, Setting } from '../../../engine/index.ts';
+import { runOf } from '../../../engine/internal.ts';
+import type { SystemRecord } from '../../../engine/internal.ts';
 
 /**
  * Builds the run for one cell of a case study's results grid. Where possible it keeps `base`'s scenario and only adds

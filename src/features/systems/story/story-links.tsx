@@ -1,6 +1,6 @@
-import { useActions, useApp, useShell } from '../../base/context.ts';
-import { systemMessage } from '../../base/controls.ts';
-import { storyTime } from '../../base/story-clock.ts';
+import { useActions, useApp, useShell } from '../../../ui/base/context.ts';
+import { systemMessage } from '../../../ui/base/controls.ts';
+import { storyTime } from '../../../ui/base/story-clock.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 
 /**

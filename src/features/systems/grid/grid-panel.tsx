@@ -2,18 +2,18 @@
 import { useMemo } from 'react';
 import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';
-import { gridRun } from '../../../store/run/grid-runs.ts';
+import { gridRun } from './grid-runs.ts';
 import { moment } from '../../../i18n/format.ts';
 import { loadGrid } from '../../../i18n/grid/load.ts';
 import type { GridMessages } from '../../../i18n/grid/en.ts';
-import { useApp, useShell } from '../../base/context.ts';
-import { systemMessage } from '../../base/controls.ts';
-import { usePanelChunk } from '../../base/lazy.ts';
-import { Panel } from '../../base/panel/panel.tsx';
-import { formatReading } from '../../base/system.ts';
-import { useSampling } from '../../base/use-sampling.ts';
-import { Grid, GridProgress } from './grid.tsx';
-import type { Cell } from './grid.tsx';
+import { useApp, useShell } from '../../../ui/base/context.ts';
+import { systemMessage } from '../../../ui/base/controls.ts';
+import { usePanelChunk } from '../../../ui/base/lazy.ts';
+import { Panel } from '../../../ui/base/panel/panel.tsx';
+import { formatReading } from '../../../ui/base/system.ts';
+import { useSampling } from '../../../ui/base/use-sampling.ts';
+import { Grid, GridProgress } from '../../../ui/panels/grid/grid.tsx';
+import type { Cell } from '../../../ui/panels/grid/grid.tsx';
 
 export function GridPanel() {
   const says = usePanelChunk(loadGrid);

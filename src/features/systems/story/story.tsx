@@ -2,12 +2,12 @@ import { useEffect, useState } from 'react';
 import type { Try } from '../../../engine/internal.ts';
 import { loadGallery } from '../../../i18n/gallery/load.ts';
 import type { GalleryMessages } from '../../../i18n/gallery/en.ts';
-import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { useLazy } from '../../base/lazy.ts';
-import { useSubject } from '../../base/use-subject.ts';
-import { hurry, show } from '../../panels/systems/show.ts';
-import { tryTitle, useSaid } from '../../panels/systems/use-said.ts';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../../ui/base/context.ts';
+import { ToolIcon } from '../../../ui/base/icons/icons.tsx';
+import { useLazy } from '../../../ui/base/lazy.ts';
+import { useSubject } from '../../../ui/base/use-subject.ts';
+import { hurry, show } from '../../../ui/panels/systems/show.ts';
+import { tryTitle, useSaid } from '../../../ui/panels/systems/use-said.ts';
 import { StoryLinks } from './story-links.tsx';
 import './story.css';
 
