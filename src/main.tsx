@@ -4,7 +4,7 @@ import { createBrowserApp } from './store/app/browser.ts';
 import type { Language } from './engine/internal.ts';
 import type { State } from './store/state/state.ts';
 import { listenForFileDrops } from './features/histories/file-drop-listener.ts';
-import { enterPresenterOnPageDown } from './ui/panels/presenter/presenter.ts';
+import { enterPresenterOnPageDown } from './features/teach/presenter/presenter.ts';
 import { LiveMap } from './ui/page/map/map-wiring.tsx';
 import { AppShell } from './shell/app-shell.tsx';
 import { fetchPanels } from './ui/page/panels.tsx';

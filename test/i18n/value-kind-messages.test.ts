@@ -7,7 +7,7 @@ import { loadCompareMessages } from '../../src/features/compare/text/load.ts';
 import { loadMeters } from '../../src/i18n/meters/load.ts';
 import { loadPanels } from '../../src/i18n/panels/load.ts';
 import { loadProof } from '../../src/i18n/proof/load.ts';
-import { loadPresenterMessages } from '../../src/i18n/presenter/load.ts';
+import { loadPresenterMessages } from '../../src/features/teach/presenter/text/load.ts';
 import { loadShare } from '../../src/i18n/share/load.ts';
 import { loadSpaceTime } from '../../src/features/inspect/messages/space-time/text/load.ts';
 import { loadTime } from '../../src/i18n/timeline/load.ts';

@@ -2,7 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { en as says } from '../../src/features/compare/text/en.ts';
 import { en as mistakes } from '../../src/i18n/bugs/en.ts';
-import { en as room } from '../../src/i18n/presenter/en.ts';
+import { en as room } from '../../src/features/teach/presenter/text/en.ts';
 import { shortTime } from '../../src/i18n/format.ts';
 import { builtIn } from '../../src/engine/index.ts';
 import { countOutcomes } from '../../src/engine/internal.ts';

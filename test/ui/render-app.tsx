@@ -4,7 +4,7 @@ import { Profiler } from 'react';
 import type { ReactNode } from 'react';
 import { expect, onTestFinished } from 'vitest';
 import { attachKeys } from '../../src/shell/keys/attach-keys.ts';
-import { enterPresenterOnPageDown } from '../../src/ui/panels/presenter/presenter.ts';
+import { enterPresenterOnPageDown } from '../../src/features/teach/presenter/presenter.ts';
 import { fetchPanels } from '../../src/ui/page/panels.tsx';
 import { AppShell } from '../../src/shell/app-shell.tsx';
 import { createScreen } from '../../src/ui/base/screen.ts';

@@ -7,7 +7,7 @@ import { Button, QuietButton } from '../../ui/base/buttons.tsx';
 import { useApp, useScreen, useShell } from '../../ui/base/context.ts';
 import { Radio } from '../../ui/base/inputs.tsx';
 import { useLessonTextContext, usePlayer, useProgress } from '../../ui/panels/learn/kit.ts';
-import { enterPresenterView } from '../../ui/panels/presenter/presenter.ts';
+import { enterPresenterView } from './presenter/presenter.ts';
 import { usePageAddress } from '../../ui/panels/share/page-address.ts';
 import { ReachNote } from '../../ui/panels/share/reach-note.tsx';
 import { titleOf } from '../../ui/text/lesson-text.ts';

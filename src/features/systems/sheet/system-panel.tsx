@@ -12,7 +12,7 @@ import { useSystemText } from '../../../ui/base/system.ts';
 import { linkTerms } from '../../../ui/base/terms.tsx';
 import { useBreakpoint } from '../../../ui/base/use-breakpoint.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
-import { enterPresenterView } from '../../../ui/panels/presenter/presenter.ts';
+import { enterPresenterView } from '../../teach/presenter/presenter.ts';
 import { show } from '../../../ui/panels/systems/show.ts';
 import { tryTitle, useEnding } from '../../../ui/panels/systems/use-said.ts';
 import './systems.css';

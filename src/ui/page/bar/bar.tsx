@@ -28,7 +28,7 @@ import './bar.css';
 const loadScrubber: Load<ComponentType> = async () => (await import('./scrubber.tsx')).Scrubber;
 
 const loadPresenterView: Load<ComponentType> = async () =>
-  (await import('../end/presenter-view.tsx')).PresenterView;
+  (await import('../../../features/teach/presenter/presenter-view.tsx')).PresenterView;
 
 const loadHops: Load<ComponentType> = async () =>
   (await import('../caption/hop-caption.tsx')).HopCaption;

@@ -9,15 +9,15 @@ import { MODES } from '../../../engine/index.ts';
 import { OPENING_SECOND_MODE, currentMode } from '../../../store/run/main-service.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import type { State } from '../../../store/state/state.ts';
-import type { PresenterMessages } from '../../../i18n/presenter/en.ts';
+import type { PresenterMessages } from './text/en.ts';
 import { cutName, personName } from '../../../i18n/names.ts';
-import type { Texts } from '../../base/load-system.ts';
-import { offeredAmount, isReadOnlyClient } from '../../base/offered.ts';
-import { shownPhones } from '../../base/screen.ts';
-import type { ShellContext } from '../../base/context.ts';
-import type { Screen } from '../../base/screen.ts';
-import { show as showTry } from '../systems/show.ts';
-import { tryTitle } from '../systems/use-said.ts';
+import type { Texts } from '../../../ui/base/load-system.ts';
+import { offeredAmount, isReadOnlyClient } from '../../../ui/base/offered.ts';
+import { shownPhones } from '../../../ui/base/screen.ts';
+import type { ShellContext } from '../../../ui/base/context.ts';
+import type { Screen } from '../../../ui/base/screen.ts';
+import { show as showTry } from '../../../ui/panels/systems/show.ts';
+import { tryTitle } from '../../../ui/panels/systems/use-said.ts';
 
 export type DemoStep =
   | { readonly kind: 'pay'; readonly client: string; readonly amount: number }

@@ -1,7 +1,7 @@
-import { dailyPriceOf } from '../price/en.ts';
-import { valueNouns } from '../datatypes/en.ts';
-import type { ValueKind } from '../datatypes/record.ts';
-import type { ValueNounsEn } from '../datatypes/en.ts';
+import { dailyPriceOf } from '../../../../i18n/price/en.ts';
+import { valueNouns } from '../../../../i18n/datatypes/en.ts';
+import type { ValueKind } from '../../../../i18n/datatypes/record.ts';
+import type { ValueNounsEn } from '../../../../i18n/datatypes/en.ts';
 
 const written = (it: ValueNounsEn) => ({
   leave: 'Stop presenting',

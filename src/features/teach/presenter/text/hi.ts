@@ -1,8 +1,8 @@
-import { dailyPriceOf } from '../price/hi.ts';
+import { dailyPriceOf } from '../../../../i18n/price/hi.ts';
 import type { PresenterMessages } from './en.ts';
-import { valueNouns } from '../datatypes/hi.ts';
-import type { ValueKind } from '../datatypes/record.ts';
-import type { ValueNounsHi } from '../datatypes/hi.ts';
+import { valueNouns } from '../../../../i18n/datatypes/hi.ts';
+import type { ValueKind } from '../../../../i18n/datatypes/record.ts';
+import type { ValueNounsHi } from '../../../../i18n/datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): PresenterMessages => ({
   leave: 'बाहर',

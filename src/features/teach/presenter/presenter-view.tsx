@@ -1,24 +1,24 @@
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { useStore } from 'zustand';
-import { loadPresenterMessages } from '../../../i18n/presenter/load.ts';
-import type { PresenterMessages } from '../../../i18n/presenter/en.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import { loadTexts } from '../../base/load-system.ts';
-import { loadCatalogues, useCreateTimelineText } from '../../text/time-kit.ts';
-import type { Catalogues } from '../../text/time-kit.ts';
+import { loadPresenterMessages } from './text/load.ts';
+import type { PresenterMessages } from './text/en.ts';
+import { ToolIcon } from '../../../ui/base/icons/icons.tsx';
+import { useApp, useScreen, useShell, useMessages } from '../../../ui/base/context.ts';
+import { useLazy } from '../../../ui/base/lazy.ts';
+import { loadTexts } from '../../../ui/base/load-system.ts';
+import { loadCatalogues, useCreateTimelineText } from '../../../ui/text/time-kit.ts';
+import type { Catalogues } from '../../../ui/text/time-kit.ts';
 import {
   goBack,
   goOn,
   presenterStore,
   nextDemoStep,
   priceOf,
-} from '../../panels/presenter/presenter-navigation.ts';
-import { demoStepText } from '../../panels/presenter/demo-steps.ts';
-import { useSaid } from '../../panels/systems/use-said.ts';
-import { useStepText } from '../../panels/timeline/use-step-text.ts';
+} from './presenter-navigation.ts';
+import { demoStepText } from './demo-steps.ts';
+import { useSaid } from '../../../ui/panels/systems/use-said.ts';
+import { useStepText } from '../../../ui/panels/timeline/use-step-text.ts';
 
 export function PresenterView() {
   const shell = useShell();
