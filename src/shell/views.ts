@@ -83,7 +83,7 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
   mistakes: protocolSettings,
   model: protocolSettings,
   sliders: protocolSettings,
-  time: { fetch: async () => (await import('../ui/panels/timeline/time-panel.tsx')).TimePanel },
+  time: { fetch: async () => (await import('../features/timeline/time-panel.tsx')).TimePanel },
   speed: SpeedPanel,
   work: { fetch: async () => (await import('../features/my-work/page.tsx')).MyWork },
 

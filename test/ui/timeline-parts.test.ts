@@ -4,7 +4,7 @@ import { builtIn } from '../../src/engine/index.ts';
 import type { OperationRecord } from '../../src/engine/index.ts';
 import { branchTree } from '../../src/store/run/branch-tree.ts';
 import type { OperationDifference } from '../../src/store/state/state.ts';
-import { paired, sorted } from '../../src/ui/panels/timeline/differing.ts';
+import { paired, sorted } from '../../src/features/timeline/differing.ts';
 import { branchDisplayNames } from '../../src/ui/text/time-phrases.ts';
 import type { TimelineTextContext } from '../../src/ui/text/time-phrases.ts';
 import { COLUMNS, evenScale, foldedScale } from '../../src/ui/panels/timeline/scale.ts';

@@ -11,7 +11,7 @@ import type { RenderedApp } from './render-app.tsx';
 import { find } from './user.ts';
 
 // Preloads the panel so that tests do not wait for its chunk.
-await import('../../src/ui/panels/timeline/time-panel.tsx');
+await import('../../src/features/timeline/time-panel.tsx');
 
 async function partitionedRun(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise<RenderedApp> {
   const house = await renderApp({ free: true, language });

@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { branchTree } from '../../../store/run/branch-tree.ts';
-import { currentMode } from '../../../store/run/main-service.ts';
-import { exactMoment, moment, wholeSeconds } from '../../../i18n/format.ts';
-import { Panel } from '../../base/panel/panel.tsx';
-import { useActions, useApp, useMessages } from '../../base/context.ts';
-import { usePanelChunk } from '../../base/lazy.ts';
-import { PolicyChanges } from '../policy/policy-changes.tsx';
-import { PolicyChart } from '../policy/policy-chart.tsx';
+import { branchTree } from '../../store/run/branch-tree.ts';
+import { currentMode } from '../../store/run/main-service.ts';
+import { exactMoment, moment, wholeSeconds } from '../../i18n/format.ts';
+import { Panel } from '../../ui/base/panel/panel.tsx';
+import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { PolicyChanges } from '../../ui/panels/policy/policy-changes.tsx';
+import { PolicyChart } from '../../ui/panels/policy/policy-chart.tsx';
 import { BranchComparison } from './comparison.tsx';
 import { BranchTree } from './branch-tree.tsx';
 import { TimelineInterventions } from './intervention-list.tsx';
@@ -16,15 +16,15 @@ import {
   loadCatalogues,
   useTimelineText,
   useCreateTimelineText,
-} from '../../text/time-kit.ts';
-import type { Catalogues } from '../../text/time-kit.ts';
-import { LinkButton, QuietButton } from '../../base/buttons.tsx';
-import { interventionTimes, evenScale, foldedScale, timelineSpan } from './scale.ts';
-import type { Scale } from './scale.ts';
-import { TimeSlider } from './slider.tsx';
+} from '../../ui/text/time-kit.ts';
+import type { Catalogues } from '../../ui/text/time-kit.ts';
+import { LinkButton, QuietButton } from '../../ui/base/buttons.tsx';
+import { interventionTimes, evenScale, foldedScale, timelineSpan } from '../../ui/panels/timeline/scale.ts';
+import type { Scale } from '../../ui/panels/timeline/scale.ts';
+import { TimeSlider } from '../../ui/panels/timeline/slider.tsx';
 import { StepRows } from './step-rows.tsx';
-import { useStepText } from './use-step-text.ts';
-import './timeline.css';
+import { useStepText } from '../../ui/panels/timeline/use-step-text.ts';
+import '../../ui/panels/timeline/timeline.css';
 
 export function TimePanel() {
   const catalogues = usePanelChunk(loadCatalogues);

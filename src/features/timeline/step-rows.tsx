@@ -1,11 +1,11 @@
-import type { StepKind } from '../../../store/state/state.ts';
-import { count } from '../../../i18n/format.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { useActions } from '../../base/context.ts';
-import { Bands, useBands } from './bands.tsx';
-import { useTimelineText } from '../../text/time-kit.ts';
-import { COLUMNS } from './scale.ts';
-import type { Scale } from './scale.ts';
+import type { StepKind } from '../../store/state/state.ts';
+import { count } from '../../i18n/format.ts';
+import { ToolIcon } from '../../ui/base/icons/icons.tsx';
+import { useActions } from '../../ui/base/context.ts';
+import { Bands, useBands } from '../../ui/panels/timeline/bands.tsx';
+import { useTimelineText } from '../../ui/text/time-kit.ts';
+import { COLUMNS } from '../../ui/panels/timeline/scale.ts';
+import type { Scale } from '../../ui/panels/timeline/scale.ts';
 import { useMarks } from './use-marks.ts';
 
 const KINDS: readonly StepKind[] = ['contradiction', 'fault', 'decision', 'event'];

@@ -1,14 +1,14 @@
 /** Lists the user's interventions. Each can be moved earlier or later to see how the outcome changes. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { Intervention, Micros, Run } from '../../../engine/index.ts';
-import { runDifference, divergenceTime } from '../../../store/run/branch-tree.ts';
-import type { State } from '../../../store/state/state.ts';
-import { duration, exactMoment } from '../../../i18n/format.ts';
-import { capital } from '../../text/fault-text-context.ts';
-import { useActions, useApp } from '../../base/context.ts';
-import { useTimelineText } from '../../text/time-kit.ts';
-import { interventionPhrase } from '../../text/time-phrases.ts';
+import type { Intervention, Micros, Run } from '../../engine/index.ts';
+import { runDifference, divergenceTime } from '../../store/run/branch-tree.ts';
+import type { State } from '../../store/state/state.ts';
+import { duration, exactMoment } from '../../i18n/format.ts';
+import { capital } from '../../ui/text/fault-text-context.ts';
+import { useActions, useApp } from '../../ui/base/context.ts';
+import { useTimelineText } from '../../ui/text/time-kit.ts';
+import { interventionPhrase } from '../../ui/text/time-phrases.ts';
 
 const BY: Micros = 200_000;
 /** Maximum number of interventions listed, keeping the newest. */
