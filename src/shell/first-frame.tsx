@@ -7,7 +7,7 @@ import { NOTHING_SAVED, NO_STORAGE } from '../store/persistence/saved.ts';
 import type { Actions, State } from '../store/state/state.ts';
 import { en } from '../i18n/en.ts';
 import { mapModel } from '../ui/page/map/map-model.ts';
-import { MapStage } from '../ui/map/map-stage.tsx';
+import { MapStage } from '../map/components/map-stage.tsx';
 import { AppShell } from './app-shell.tsx';
 import type { ShellContext } from '../ui/base/context.ts';
 import { createScreen } from '../ui/base/screen.ts';

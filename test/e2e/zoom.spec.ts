@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
-import { distance, lerpPoint } from '../../src/render/geometry.ts';
-import type { Point } from '../../src/render/geometry.ts';
+import { distance, lerpPoint } from '../../src/map/render/geometry.ts';
+import type { Point } from '../../src/map/render/geometry.ts';
 import { en as panels } from '../../src/i18n/panels/en.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';

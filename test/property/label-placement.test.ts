@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { beside } from '../../src/render/beside.ts';
-import { overlaps } from '../../src/render/geometry.ts';
+import { beside } from '../../src/map/render/beside.ts';
+import { overlaps } from '../../src/map/render/geometry.ts';
 import { forAll } from '../for-all.ts';
 
 const VIEWPORT = { width: 390, height: 437 };

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { COUNTRY } from '../../src/atlas/india.ts';
+import { COUNTRY } from '../../src/map/atlas/india.ts';
 import {
   INDIA_CUTS,
   INDIA_FIBRES,
   INDIA_HOSTS,
   india,
 } from '../../src/engine/scenario/library/india.ts';
-import { countryAtlasOf } from '../../src/ui/map/country-atlas.ts';
+import { countryAtlasOf } from '../../src/map/components/country-atlas.ts';
 import { isAcrossIndia } from '../../src/ui/text/map-choice.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { connectedComponents, withJunctions } from '../../src/render/groups.ts';
-import { nearestPlace, pointOnCable } from '../../src/render/cable-curve.ts';
-import { distance, insidePolygon, overlaps } from '../../src/render/geometry.ts';
-import { layOut } from '../../src/render/layout.ts';
-import { straightStroke } from '../../src/render/straight-stroke.ts';
-import { withPlaceNames } from '../../src/render/place-names.ts';
+import { connectedComponents, withJunctions } from '../../src/map/render/groups.ts';
+import { nearestPlace, pointOnCable } from '../../src/map/render/cable-curve.ts';
+import { distance, insidePolygon, overlaps } from '../../src/map/render/geometry.ts';
+import { layOut } from '../../src/map/render/layout.ts';
+import { straightStroke } from '../../src/map/render/straight-stroke.ts';
+import { withPlaceNames } from '../../src/map/render/place-names.ts';
 import { misplacedNodes } from '../render/misplaced-nodes.ts';
 import { groupsOf } from '../../src/worker/shared/groups.ts';
 

@@ -6,8 +6,8 @@ import {
   silencesOf,
   slantOf,
   timeScale,
-} from '../../src/render/space-time.ts';
-import type { AxisStretch, MessagePath } from '../../src/render/space-time.ts';
+} from '../../src/map/render/space-time.ts';
+import type { AxisStretch, MessagePath } from '../../src/map/render/space-time.ts';
 import { forAll } from '../for-all.ts';
 
 const EDGES = { left: 100, right: 500, label: 60 };

@@ -1,15 +1,15 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MUMBAI } from '../../src/atlas/mumbai.ts';
-import { nearestPlace, pointOnCable, portion } from '../../src/render/cable-curve.ts';
-import type { CableCurve } from '../../src/render/cable-curve.ts';
-import { distance, insidePolygon, segmentCrossing } from '../../src/render/geometry.ts';
-import type { Point } from '../../src/render/geometry.ts';
-import { connectedComponents, defaultGroups } from '../../src/render/groups.ts';
-import { layOut } from '../../src/render/layout.ts';
-import type { MapLayout } from '../../src/render/layout.ts';
-import { straightStroke } from '../../src/render/straight-stroke.ts';
-import { strokeCuts } from '../../src/render/stroke.ts';
+import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
+import { nearestPlace, pointOnCable, portion } from '../../src/map/render/cable-curve.ts';
+import type { CableCurve } from '../../src/map/render/cable-curve.ts';
+import { distance, insidePolygon, segmentCrossing } from '../../src/map/render/geometry.ts';
+import type { Point } from '../../src/map/render/geometry.ts';
+import { connectedComponents, defaultGroups } from '../../src/map/render/groups.ts';
+import { layOut } from '../../src/map/render/layout.ts';
+import type { MapLayout } from '../../src/map/render/layout.ts';
+import { straightStroke } from '../../src/map/render/straight-stroke.ts';
+import { strokeCuts } from '../../src/map/render/stroke.ts';
 import { forAll } from '../for-all.ts';
 
 const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MUMBAI } from '../../src/atlas/mumbai.ts';
-import { nearestPlace, pointOnCable } from '../../src/render/cable-curve.ts';
+import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
+import { nearestPlace, pointOnCable } from '../../src/map/render/cable-curve.ts';
 import {
   contains,
   distance,
@@ -9,20 +9,20 @@ import {
   holds,
   insidePolygon,
   overlaps,
-} from '../../src/render/geometry.ts';
-import type { Point, Rect } from '../../src/render/geometry.ts';
-import { connectedComponents } from '../../src/render/groups.ts';
-import { layOut } from '../../src/render/layout.ts';
-import type { MapLayout } from '../../src/render/layout.ts';
-import { placeChips, placeCounter } from '../../src/render/plates.ts';
-import type { Plates } from '../../src/render/plates.ts';
-import { obstaclesOf } from '../../src/render/spots.ts';
-import { crossings, strokeCuts, SNAP } from '../../src/render/stroke.ts';
-import { CLOSEST, isWholeMap, moved, panned, WHOLE, zoomedView } from '../../src/render/view.ts';
-import type { MapViewTransform } from '../../src/render/view.ts';
+} from '../../src/map/render/geometry.ts';
+import type { Point, Rect } from '../../src/map/render/geometry.ts';
+import { connectedComponents } from '../../src/map/render/groups.ts';
+import { layOut } from '../../src/map/render/layout.ts';
+import type { MapLayout } from '../../src/map/render/layout.ts';
+import { placeChips, placeCounter } from '../../src/map/render/plates.ts';
+import type { Plates } from '../../src/map/render/plates.ts';
+import { obstaclesOf } from '../../src/map/render/spots.ts';
+import { crossings, strokeCuts, SNAP } from '../../src/map/render/stroke.ts';
+import { CLOSEST, isWholeMap, moved, panned, WHOLE, zoomedView } from '../../src/map/render/view.ts';
+import type { MapViewTransform } from '../../src/map/render/view.ts';
 import { misplacedNodes } from '../render/misplaced-nodes.ts';
-import { carriedPlates, settledPlates } from '../../src/render/zoomed-plates.ts';
-import { panIntoViewport, seenAt, shownPlace, zoomedLayout } from '../../src/render/zoomed.ts';
+import { carriedPlates, settledPlates } from '../../src/map/render/zoomed-plates.ts';
+import { panIntoViewport, seenAt, shownPlace, zoomedLayout } from '../../src/map/render/zoomed.ts';
 import { forAll } from '../for-all.ts';
 
 const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({

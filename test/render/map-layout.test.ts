@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { MUMBAI } from '../../src/atlas/mumbai.ts';
+import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import {
   centreOf,
@@ -10,14 +10,14 @@ import {
   overlaps,
   squareAround,
   signedArea,
-} from '../../src/render/geometry.ts';
-import type { Point, Rect } from '../../src/render/geometry.ts';
-import { clockwise, smoothed } from '../../src/render/coast.ts';
-import { connectedComponents } from '../../src/render/groups.ts';
-import { layOut } from '../../src/render/layout.ts';
-import { bubbleCorner, placeChips, placeCounter } from '../../src/render/plates.ts';
-import { fitTo, textWidth } from '../../src/render/text-width.ts';
-import { hullsOf } from '../../src/render/hulls.ts';
+} from '../../src/map/render/geometry.ts';
+import type { Point, Rect } from '../../src/map/render/geometry.ts';
+import { clockwise, smoothed } from '../../src/map/render/coast.ts';
+import { connectedComponents } from '../../src/map/render/groups.ts';
+import { layOut } from '../../src/map/render/layout.ts';
+import { bubbleCorner, placeChips, placeCounter } from '../../src/map/render/plates.ts';
+import { fitTo, textWidth } from '../../src/map/render/text-width.ts';
+import { hullsOf } from '../../src/map/render/hulls.ts';
 import { misplacedNodes } from './misplaced-nodes.ts';
 import { en } from '../../src/i18n/en.ts';
 import { groupName } from '../../src/i18n/names.ts';

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { MUMBAI } from '../../src/atlas/mumbai.ts';
-import { crossesAt } from '../../src/render/dropped-messages.ts';
-import type { DroppedMessageMarks } from '../../src/render/dropped-messages.ts';
-import { layOut } from '../../src/render/layout.ts';
-import type { DotModel } from '../../src/render/map-model.ts';
-import { paintTrail } from '../../src/render/paint-trail.ts';
-import { paintMessages, messagePosition, routesOf } from '../../src/render/paint.ts';
-import type { Palette } from '../../src/render/paint.ts';
-import { SvgContext } from '../../src/render/svg-context.ts';
+import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
+import { crossesAt } from '../../src/map/render/dropped-messages.ts';
+import type { DroppedMessageMarks } from '../../src/map/render/dropped-messages.ts';
+import { layOut } from '../../src/map/render/layout.ts';
+import type { DotModel } from '../../src/map/render/map-model.ts';
+import { paintTrail } from '../../src/map/render/paint-trail.ts';
+import { paintMessages, messagePosition, routesOf } from '../../src/map/render/paint.ts';
+import type { Palette } from '../../src/map/render/paint.ts';
+import { SvgContext } from '../../src/map/render/svg-context.ts';
 
 const signs = Object.keys(MUMBAI.hosts).map((host) => ({
   host,

@@ -1,7 +1,7 @@
-import { insidePolygon, nearestOnSegment } from '../../src/render/geometry.ts';
-import { hullsOf } from '../../src/render/hulls.ts';
-import type { HullSide } from '../../src/render/hulls.ts';
-import type { MapLayout } from '../../src/render/layout.ts';
+import { insidePolygon, nearestOnSegment } from '../../src/map/render/geometry.ts';
+import { hullsOf } from '../../src/map/render/hulls.ts';
+import type { HullSide } from '../../src/map/render/hulls.ts';
+import type { MapLayout } from '../../src/map/render/layout.ts';
 
 /** The nodes that lie outside their own side's hull, or inside another side's. */
 export function misplacedNodes(layout: MapLayout, sides: readonly HullSide[]): string[] {

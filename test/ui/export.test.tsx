@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { csvOf, mergeTables } from '../../src/formats/report/csv.ts';
 import { wrapImageText } from '../../src/features/share/export/picture.ts';
 import { paintOf } from '../../src/features/share/export/svg-snapshot.ts';
-import { textWidth } from '../../src/render/text-width.ts';
+import { textWidth } from '../../src/map/render/text-width.ts';
 import { renderPlayed } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { DOUBLE_SPEND, ISLAND, check, ms, pay, runOf } from './runs.ts';

@@ -1,7 +1,7 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
-import type { SignModel } from '../../src/render/map-model.ts';
+import type { SignModel } from '../../src/map/render/map-model.ts';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
 import { CLOSED, isBetSettled } from '../../src/store/lesson/progress.ts';
 import type { LessonProgress } from '../../src/store/lesson/progress.ts';
@@ -11,7 +11,7 @@ import type { App } from '../../src/store/state/app.ts';
 import type { State } from '../../src/store/state/state.ts';
 import { Shell } from '../../src/ui/base/context.ts';
 import { createScreen } from '../../src/ui/base/screen.ts';
-import { MapStage } from '../../src/ui/map/map-stage.tsx';
+import { MapStage } from '../../src/map/components/map-stage.tsx';
 import { createFrameSource } from '../../src/ui/page/map/frame-source.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';

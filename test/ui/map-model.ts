@@ -1,5 +1,5 @@
-import { MUMBAI } from '../../src/atlas/mumbai.ts';
-import type { MapModel } from '../../src/render/map-model.ts';
+import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
+import type { MapModel } from '../../src/map/render/map-model.ts';
 
 export const MODEL: MapModel = {
   signs: Object.keys(MUMBAI.hosts).map((host) => ({

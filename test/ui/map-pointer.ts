@@ -1,6 +1,6 @@
 import { fireEvent, screen } from '@testing-library/react';
-import { lerpPoint } from '../../src/render/geometry.ts';
-import type { Point } from '../../src/render/geometry.ts';
+import { lerpPoint } from '../../src/map/render/geometry.ts';
+import type { Point } from '../../src/map/render/geometry.ts';
 
 export const stage = (): HTMLElement => screen.getByRole('region', { name: /^Map( of Mumbai)?$/ });
 

@@ -1,7 +1,7 @@
 // @vitest-environment node
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { MapStage } from '../../src/ui/map/map-stage.tsx';
+import { MapStage } from '../../src/map/components/map-stage.tsx';
 import { MODEL } from './map-model.ts';
 
 test.each([

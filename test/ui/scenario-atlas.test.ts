@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { MUMBAI } from '../../src/atlas/mumbai.ts';
+import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
 import { india } from '../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Scenario } from '../../src/engine/index.ts';
 import { isAroundMumbai, isDrawnTopology } from '../../src/ui/text/map-choice.ts';
-import { atlasOf } from '../../src/ui/map/scenario-atlas.ts';
+import { atlasOf } from '../../src/map/components/scenario-atlas.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { initialState, initialSummary } from '../../src/store/run/initial.ts';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
-import { overlaps, squareAround } from '../../src/render/geometry.ts';
-import { layOut } from '../../src/render/layout.ts';
+import { overlaps, squareAround } from '../../src/map/render/geometry.ts';
+import { layOut } from '../../src/map/render/layout.ts';
 import { en } from '../../src/i18n/en.ts';
 
 const SIZE = { width: 704, height: 659 };

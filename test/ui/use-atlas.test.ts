@@ -2,7 +2,7 @@ import { renderHook, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode } from '../../src/engine/index.ts';
-import { useAtlas } from '../../src/ui/map/use-atlas.ts';
+import { useAtlas } from '../../src/map/components/use-atlas.ts';
 import { runOf } from '../engine/runs.ts';
 
 const india = (mode: Mode) => createSimulation(runOf({ scenario: 'india', mode })).scenario;

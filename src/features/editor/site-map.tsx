@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { PointerEvent } from 'react';
-import { MUMBAI } from '../../atlas/mumbai.ts';
-import type { LonLat } from '../../atlas/mumbai.ts';
+import { MUMBAI } from '../../map/atlas/mumbai.ts';
+import type { LonLat } from '../../map/atlas/mumbai.ts';
 import type { Scenario } from '../../engine/index.ts';
 import { withValue } from '../../store/editor/edits.ts';
 import { placeName } from '../../i18n/names.ts';
 import { isAcrossIndia } from '../../ui/text/map-choice.ts';
-import { AS_BUTTON } from '../../ui/map/roles.ts';
+import { AS_BUTTON } from '../../map/components/roles.ts';
 import { useMessages } from '../../ui/base/context.ts';
 import { LinkButton } from '../../ui/base/buttons.tsx';
 import { useEditor } from './context.ts';
@@ -52,7 +52,7 @@ function useLand(draft: Scenario): Rings {
   const [country, setCountry] = useState<Rings>([]);
   useEffect(() => {
     if (!across) return;
-    import('../../atlas/india.ts')
+    import('../../map/atlas/india.ts')
       .then(({ ABROAD, COUNTRY }) =>
         setCountry([...ABROAD, ...COUNTRY].map(({ points }) => points)),
       )

@@ -5,7 +5,7 @@ import type { LaboratoryMessages } from './text/en.ts';
 import { SeriesLines } from '../../ui/panels/charts/lines.tsx';
 import { heightsOf, plotOf } from '../../ui/panels/charts/plot.ts';
 import { Seconds } from '../../ui/panels/charts/seconds.tsx';
-import { useViewportSize } from '../../ui/map/use-viewport-size.ts';
+import { useViewportSize } from '../../map/components/use-viewport-size.ts';
 import '../../ui/panels/charts/charts.css';
 
 const HEIGHT = 130;

@@ -1,8 +1,8 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { View } from '../../engine/internal.ts';
-import { WHOLE } from '../../render/view.ts';
-import type { MapViewTransform } from '../../render/view.ts';
+import { WHOLE } from '../../map/render/view.ts';
+import type { MapViewTransform } from '../../map/render/view.ts';
 import type { Term } from '../../i18n/glossary/terms.ts';
 
 export interface FaultSelection {

@@ -5,7 +5,7 @@ import { panelOf } from '../../store/state/panels.ts';
 import type { PanelId } from '../../store/state/state.ts';
 import type { Language } from '../../i18n/load.ts';
 import { loadMoment } from '../proof/use-moment.ts';
-import { closerPlates, drawnPlates, opened } from '../map/lazy-parts.tsx';
+import { closerPlates, drawnPlates, opened } from '../../map/components/lazy-parts.tsx';
 import { useApp, useShell } from '../base/context.ts';
 import { preload } from '../base/lazy.ts';
 import type { Load } from '../base/lazy.ts';

@@ -1,7 +1,7 @@
 /** Highlights a violation's cause on the map: the cut links, the replicas and the undelivered message. */
 import { useEffect, useMemo, useRef } from 'react';
 import type { App } from '../../store/state/app.ts';
-import { pointOnCable } from '../../render/cable-curve.ts';
+import { pointOnCable } from '../../map/render/cable-curve.ts';
 import {
   centreOf,
   contains,
@@ -9,14 +9,14 @@ import {
   overlaps,
   pathOf,
   squareAround,
-} from '../../render/geometry.ts';
-import type { Point, Rect } from '../../render/geometry.ts';
-import { plateType } from '../../render/layout.ts';
-import type { MapLayout, ViewportSize } from '../../render/layout.ts';
-import { obstaclesOf } from '../../render/spots.ts';
-import { textWidth } from '../../render/text-width.ts';
+} from '../../map/render/geometry.ts';
+import type { Point, Rect } from '../../map/render/geometry.ts';
+import { plateType } from '../../map/render/layout.ts';
+import type { MapLayout, ViewportSize } from '../../map/render/layout.ts';
+import { obstaclesOf } from '../../map/render/spots.ts';
+import { textWidth } from '../../map/render/text-width.ts';
 import { rupees } from '../../i18n/format.ts';
-import type { HighlightLayers } from '../map/map-stage.tsx';
+import type { HighlightLayers } from '../../map/components/map-stage.tsx';
 import { amountAsked } from '../text/phone-text.ts';
 import { useActions, useApp, useMessages } from '../base/context.ts';
 import { evidenceContext } from '../text/evidence.ts';

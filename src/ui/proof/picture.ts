@@ -1,4 +1,4 @@
-import type { ProofArrow, ProofBar, ProofShape } from '../../render/proof-layout.ts';
+import type { ProofArrow, ProofBar, ProofShape } from '../../map/render/proof-layout.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 
 export interface PictureBar extends ProofBar {

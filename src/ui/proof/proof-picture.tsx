@@ -1,7 +1,7 @@
 /** Draws a violation's proof: each client's operations over time, and two arrows for the contradictory orderings. */
 import { useRef } from 'react';
-import { layOutProof } from '../../render/proof-layout.ts';
-import type { PlacedArrow, PlacedBar, ProofLayout } from '../../render/proof-layout.ts';
+import { layOutProof } from '../../map/render/proof-layout.ts';
+import type { PlacedArrow, PlacedBar, ProofLayout } from '../../map/render/proof-layout.ts';
 import type { ProofDiagramModel, PictureBar } from './picture.ts';
 import { useMeasured, widthAndFontSize } from '../base/use-measured.ts';
 import './proof.css';

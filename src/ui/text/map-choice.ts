@@ -1,5 +1,5 @@
-import { MUMBAI } from '../../atlas/mumbai.ts';
-import type { LonLat, MapAtlas } from '../../atlas/mumbai.ts';
+import { MUMBAI } from '../../map/atlas/mumbai.ts';
+import type { LonLat, MapAtlas } from '../../map/atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/index.ts';
 
 /** Latitude limit in degrees; the Mercator projection diverges towards the poles. */

@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test';
 import type { CDPSession, Page } from '@playwright/test';
-import type { CableCurve } from '../../../src/render/cable-curve.ts';
-import { distance, lerpPoint } from '../../../src/render/geometry.ts';
-import type { Point } from '../../../src/render/geometry.ts';
-import { straightStroke } from '../../../src/render/straight-stroke.ts';
+import type { CableCurve } from '../../../src/map/render/cable-curve.ts';
+import { distance, lerpPoint } from '../../../src/map/render/geometry.ts';
+import type { Point } from '../../../src/map/render/geometry.ts';
+import { straightStroke } from '../../../src/map/render/straight-stroke.ts';
 
 /** How far a link-cutting drag extends beyond the first and last link that it crosses, in px. */
 const OVERSHOOT = 26;

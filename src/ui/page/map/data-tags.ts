@@ -2,10 +2,10 @@
 import type { Scenario } from '../../../engine/index.ts';
 import { shardsOf, focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
-import type { SignModel } from '../../../render/map-model.ts';
+import type { SignModel } from '../../../map/render/map-model.ts';
 import { count, rupees } from '../../../i18n/format.ts';
-import { LONG_QUEUE } from '../../map/map-crowd.tsx';
-import type { Tone } from '../../map/map-crowd.tsx';
+import { LONG_QUEUE } from '../../../map/components/map-crowd.tsx';
+import type { Tone } from '../../../map/components/map-crowd.tsx';
 import type { FlowWords } from '../../text/flow-text.ts';
 
 export interface DataTag {

@@ -1,6 +1,6 @@
 /** Draws lines on the map for client requests made in the last second and for unanswered service calls. */
-import type { Point } from '../../../render/geometry.ts';
-import type { MapLayout } from '../../../render/layout.ts';
+import type { Point } from '../../../map/render/geometry.ts';
+import type { MapLayout } from '../../../map/render/layout.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { useApp } from '../../base/context.ts';
 

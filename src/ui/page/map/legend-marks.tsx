@@ -1,32 +1,32 @@
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
-import { MUMBAI } from '../../../atlas/mumbai.ts';
-import { pathOf } from '../../../render/geometry.ts';
-import { layOut, tagHeight, tagWidth } from '../../../render/layout.ts';
-import type { MapLayout } from '../../../render/layout.ts';
+import { MUMBAI } from '../../../map/atlas/mumbai.ts';
+import { pathOf } from '../../../map/render/geometry.ts';
+import { layOut, tagHeight, tagWidth } from '../../../map/render/layout.ts';
+import type { MapLayout } from '../../../map/render/layout.ts';
 import type {
   DotModel,
   ReplicaLampState as LampState,
   SignModel,
-} from '../../../render/map-model.ts';
-import { paintMessages, routesOf } from '../../../render/paint.ts';
-import { signMeasures, placeSign, signSize } from '../../../render/sign-box.ts';
-import { chevron, straightCurve, wavePath } from '../../../render/fault-marks.ts';
+} from '../../../map/render/map-model.ts';
+import { paintMessages, routesOf } from '../../../map/render/paint.ts';
+import { signMeasures, placeSign, signSize } from '../../../map/render/sign-box.ts';
+import { chevron, straightCurve, wavePath } from '../../../map/render/fault-marks.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { rupees } from '../../../i18n/format.ts';
 import type { LegendMessages } from '../../../i18n/legend/en.ts';
 import { personInitial, placeName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
-import { MapCables } from '../../map/map-cables.tsx';
-import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../map/map-crowd.tsx';
-import type { Tone } from '../../map/map-crowd.tsx';
-import { LagRing } from '../../map/map-lag.tsx';
-import { MapHulls } from '../../map/map-hulls.tsx';
-import { MapNodes } from '../../map/map-nodes.tsx';
-import { MapPeople } from '../../map/map-people.tsx';
-import { MapCounter } from '../../map/map-plates.tsx';
-import { SignBoard, StatusLamp, LeaderTag } from '../../map/map-signs.tsx';
-import { readPalette } from '../../map/palette.ts';
+import { MapCables } from '../../../map/components/map-cables.tsx';
+import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../../map/components/map-crowd.tsx';
+import type { Tone } from '../../../map/components/map-crowd.tsx';
+import { LagRing } from '../../../map/components/map-lag.tsx';
+import { MapHulls } from '../../../map/components/map-hulls.tsx';
+import { MapNodes } from '../../../map/components/map-nodes.tsx';
+import { MapPeople } from '../../../map/components/map-people.tsx';
+import { MapCounter } from '../../../map/components/map-plates.tsx';
+import { SignBoard, StatusLamp, LeaderTag } from '../../../map/components/map-signs.tsx';
+import { readPalette } from '../../../map/components/palette.ts';
 import { StopBadge } from '../../panels/faults/map-marks.tsx';
 
 type Mark = keyof LegendMessages['marks'];

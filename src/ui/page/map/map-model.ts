@@ -5,14 +5,14 @@ import { focusOf } from '../../../store/run/focus.ts';
 import { groupsOf, mainService } from '../../../worker/shared/groups.ts';
 import { OPENING_LEADER } from '../../../features/opening/state/opening.ts';
 import type { OpeningStepId, State } from '../../../store/state/state.ts';
-import type { PreviewGroup } from '../../../render/groups.ts';
+import type { PreviewGroup } from '../../../map/render/groups.ts';
 import type {
   CableModel,
   PlaceModel,
   ReplicaLampState,
   MapModel,
   SignModel,
-} from '../../../render/map-model.ts';
+} from '../../../map/render/map-model.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { kilometres } from '../../../i18n/format.ts';
 import {
@@ -23,7 +23,7 @@ import {
   shortPlaceName,
 } from '../../../i18n/names.ts';
 import { displayValueText, signText } from '../../base/value-text.ts';
-import type { SignedAtlas } from '../../map/use-atlas.ts';
+import type { SignedAtlas } from '../../../map/components/use-atlas.ts';
 import { slotsOf } from '../../text/slots.ts';
 import { whereIs } from '../../text/client-location.ts';
 import { lagsOf, withBriefStatus, withOneAge, withReplication } from './replication-signs.ts';

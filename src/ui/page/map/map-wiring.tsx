@@ -2,11 +2,11 @@ import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Scenario } from '../../../engine/index.ts';
 import type { State } from '../../../store/state/state.ts';
-import type { MapModel, StrokePreview } from '../../../render/map-model.ts';
+import type { MapModel, StrokePreview } from '../../../map/render/map-model.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { fibreName } from '../../../i18n/names.ts';
-import { MapStage } from '../../map/map-stage.tsx';
-import type { BubblePart } from '../../map/map-plates.tsx';
+import { MapStage } from '../../../map/components/map-stage.tsx';
+import type { BubblePart } from '../../../map/components/map-plates.tsx';
 import { useMoment } from '../../proof/use-moment.ts';
 import { useApp, useScreen, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
@@ -20,14 +20,14 @@ import { MapTools, SignsNote } from './map-notes.tsx';
 import { stableMapSummary } from './stable-summary.ts';
 import { useMapSurroundings } from './use-map-surroundings.ts';
 import { tapsOn } from './taps.ts';
-import { useAtlas } from '../../map/use-atlas.ts';
+import { useAtlas } from '../../../map/components/use-atlas.ts';
 import { useFaultLayers } from './use-fault-layers.ts';
 import type { LoadedFaultLayers } from './use-fault-layers.ts';
 import { sideName } from '../../text/sides.ts';
 import { useFlowWords } from '../../text/use-flows.ts';
 import { useReplicas } from '../../text/use-replicas.ts';
 
-const loadHighlight = async () => (await import('../../map/look-here.tsx')).highlightSign;
+const loadHighlight = async () => (await import('../../../map/components/look-here.tsx')).highlightSign;
 
 const loadTraffic = () => import('./traffic.tsx');
 

@@ -3,8 +3,8 @@
  * each link and direction, and replays each one's hop slowly enough to follow.
  */
 import type { Scenario } from '../../../engine/index.ts';
-import { RECEIVER_OFFSET } from '../../../render/fault-marks.ts';
-import type { DotModel } from '../../../render/map-model.ts';
+import { RECEIVER_OFFSET } from '../../../map/render/fault-marks.ts';
+import type { DotModel } from '../../../map/render/map-model.ts';
 import type { FlightFrame, Frame } from '../../../store/state/app.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import { isPair } from '../../text/host-pairs.ts';

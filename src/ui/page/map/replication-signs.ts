@@ -1,8 +1,8 @@
 /** Adds a replica's role (primary or follower) and its replication lag to its value label on the map. */
 import type { ReplicationLag } from '../../../engine/internal.ts';
 import type { Messages } from '../../../i18n/en.ts';
-import type { SignModel } from '../../../render/map-model.ts';
-import { textWidth } from '../../../render/text-width.ts';
+import type { SignModel } from '../../../map/render/map-model.ts';
+import { textWidth } from '../../../map/render/text-width.ts';
 import type { ReplicationRole } from '../../../worker/shared/slice-types.ts';
 
 type Words = Messages['map']['replication'];

@@ -2,8 +2,8 @@
 import type { Scenario } from '../../../engine/index.ts';
 import { shardsOf, focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
-import { connectedComponents } from '../../../render/groups.ts';
-import type { ChipModel, SignModel } from '../../../render/map-model.ts';
+import { connectedComponents } from '../../../map/render/groups.ts';
+import type { ChipModel, SignModel } from '../../../map/render/map-model.ts';
 import { termsOf } from '../../../i18n/datatypes/page/terms.ts';
 import { count, rupees } from '../../../i18n/format.ts';
 import { placeName, shortPlaceName } from '../../../i18n/names.ts';

@@ -2,8 +2,8 @@
 import type { Scenario } from '../../../engine/index.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { rupees } from '../../../i18n/format.ts';
-import type { ChipModel, SignModel, Statement } from '../../../render/map-model.ts';
-import { textWidth } from '../../../render/text-width.ts';
+import type { ChipModel, SignModel, Statement } from '../../../map/render/map-model.ts';
+import { textWidth } from '../../../map/render/text-width.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import type { Group, RunSummary, State } from '../../../store/state/state.ts';
 import { votesOf } from '../../../worker/shared/groups.ts';

@@ -1,6 +1,6 @@
 import { useShallow } from 'zustand/shallow';
-import type { Details } from '../../../render/collapsed.ts';
-import type { MapModel } from '../../../render/map-model.ts';
+import type { Details } from '../../../map/render/collapsed.ts';
+import type { MapModel } from '../../../map/render/map-model.ts';
 import { isPlayground } from '../../../store/state/destinations.ts';
 import { useApp, useScreen } from '../../base/context.ts';
 import { shownPhones } from '../../base/screen.ts';

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useState } from 'react';
 import type { RefObject } from 'react';
 import type { OpeningStepId } from '../../../store/state/state.ts';
-import type { Rect } from '../../../render/geometry.ts';
-import { kindFor } from '../../../render/layout.ts';
-import { fontScaleOf } from '../../map/use-viewport-size.ts';
+import type { Rect } from '../../../map/render/geometry.ts';
+import { kindFor } from '../../../map/render/layout.ts';
+import { fontScaleOf } from '../../../map/components/use-viewport-size.ts';
 
 export interface MapSurroundings {
   readonly phone: boolean;

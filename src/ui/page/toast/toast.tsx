@@ -2,7 +2,7 @@
 import { lazyModule } from '../../../store/app/lazy-module.ts';
 import { isPrelude } from '../../../store/run/first-run.ts';
 import { useApp, useMessages } from '../../base/context.ts';
-import { useLazyMapPart } from '../../map/lazy-parts.tsx';
+import { useLazyMapPart } from '../../../map/components/lazy-parts.tsx';
 import './toast.css';
 
 export const notices = lazyModule(() => import('./notices.tsx'));

@@ -1,4 +1,4 @@
-import type { MapLayout } from '../../../render/layout.ts';
+import type { MapLayout } from '../../../map/render/layout.ts';
 import { loadTrack } from '../../../i18n/track/load.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { useShell } from '../../base/context.ts';

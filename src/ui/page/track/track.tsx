@@ -4,8 +4,8 @@
  */
 import type { CSSProperties, ReactNode } from 'react';
 import type { TrackSettings } from '../../../engine/internal.ts';
-import { lerpPoint, pathOf } from '../../../render/geometry.ts';
-import type { MapLayout } from '../../../render/layout.ts';
+import { lerpPoint, pathOf } from '../../../map/render/geometry.ts';
+import type { MapLayout } from '../../../map/render/layout.ts';
 import { personName } from '../../../i18n/names.ts';
 import type { TrackMessages } from '../../../i18n/track/en.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';

@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import { lazyModule } from '../../../store/app/lazy-module.ts';
 import { isPrelude } from '../../../store/run/first-run.ts';
 import { useApp, useShell } from '../../base/context.ts';
-import { useLazyMapPart } from '../../map/lazy-parts.tsx';
+import { useLazyMapPart } from '../../../map/components/lazy-parts.tsx';
 import './verdict.css';
 
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));

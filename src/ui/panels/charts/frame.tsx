@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { RowTable } from '../../base/facts.tsx';
-import { useViewportSize } from '../../map/use-viewport-size.ts';
+import { useViewportSize } from '../../../map/components/use-viewport-size.ts';
 import { LinkButton, NumberButton } from '../../base/buttons.tsx';
 import { OperationsLink } from '../meters/operations-link.tsx';
 import { idsOf } from '../meters/ids.ts';

@@ -1,10 +1,10 @@
 import { oneWayCutBlock } from '../../../engine/index.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
-import { cutUnit, pointOnCable } from '../../../render/cable-curve.ts';
-import type { CableCurve } from '../../../render/cable-curve.ts';
-import { pathOf } from '../../../render/geometry.ts';
-import type { Rect } from '../../../render/geometry.ts';
-import type { MapLayout } from '../../../render/layout.ts';
+import { cutUnit, pointOnCable } from '../../../map/render/cable-curve.ts';
+import type { CableCurve } from '../../../map/render/cable-curve.ts';
+import { pathOf } from '../../../map/render/geometry.ts';
+import type { Rect } from '../../../map/render/geometry.ts';
+import type { MapLayout } from '../../../map/render/layout.ts';
 import {
   RECEIVER_OFFSET,
   chevron,
@@ -12,9 +12,9 @@ import {
   stopMark,
   straightCurve,
   wavePath,
-} from '../../../render/fault-marks.ts';
-import { tagSpot } from '../../../render/tags.ts';
-import { textWidth } from '../../../render/text-width.ts';
+} from '../../../map/render/fault-marks.ts';
+import { tagSpot } from '../../../map/render/tags.ts';
+import { textWidth } from '../../../map/render/text-width.ts';
 import { hostIsolation } from './connectivity.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 import { isPair } from '../../text/host-pairs.ts';

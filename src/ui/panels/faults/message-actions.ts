@@ -2,7 +2,7 @@ import type { Micros } from '../../../engine/index.ts';
 import { messageOf, messageIntervention } from '../../../store/run/in-flight.ts';
 import type { App, FlightFrame, Frame } from '../../../store/state/app.ts';
 import type { OperationRecord } from '../../../engine/index.ts';
-import type { MapAction } from '../../map/picked-button.tsx';
+import type { MapAction } from '../../../map/components/picked-button.tsx';
 import { messageText } from '../../text/message-intervention-text.ts';
 import { amountAsked } from '../../text/phone-text.ts';
 import { capital } from '../../text/fault-text-context.ts';

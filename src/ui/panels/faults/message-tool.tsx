@@ -1,15 +1,15 @@
 /** While the run is paused, lets the user tap a message on the map and apply a fault to it, such as a drop. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { App, FlightFrame, Frame } from '../../../store/state/app.ts';
-import { distance, holds, squareAround } from '../../../render/geometry.ts';
-import type { Point } from '../../../render/geometry.ts';
-import type { MapLayout } from '../../../render/layout.ts';
-import type { DotModel } from '../../../render/map-model.ts';
-import { messagePosition, routesOf } from '../../../render/paint.ts';
-import type { Routes } from '../../../render/paint.ts';
+import { distance, holds, squareAround } from '../../../map/render/geometry.ts';
+import type { Point } from '../../../map/render/geometry.ts';
+import type { MapLayout } from '../../../map/render/layout.ts';
+import type { DotModel } from '../../../map/render/map-model.ts';
+import { messagePosition, routesOf } from '../../../map/render/paint.ts';
+import type { Routes } from '../../../map/render/paint.ts';
 import { useApp } from '../../base/context.ts';
-import { ActionMenu } from '../../map/picked-button.tsx';
-import type { MapAction } from '../../map/picked-button.tsx';
+import { ActionMenu } from '../../../map/components/picked-button.tsx';
+import type { MapAction } from '../../../map/components/picked-button.tsx';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 import { messageText } from '../../text/message-intervention-text.ts';
 import { noSuchMessageNotice } from './intervention-notice.ts';

@@ -1,10 +1,10 @@
 /** The storm tool: the user drags an area over the map, and on release the links under it become lossy. */
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
-import { pathOf } from '../../../render/geometry.ts';
-import type { Point } from '../../../render/geometry.ts';
-import type { MapLayout } from '../../../render/layout.ts';
-import { fibresUnder, stormRadius } from '../../../render/fault-marks.ts';
+import { pathOf } from '../../../map/render/geometry.ts';
+import type { Point } from '../../../map/render/geometry.ts';
+import type { MapLayout } from '../../../map/render/layout.ts';
+import { fibresUnder, stormRadius } from '../../../map/render/fault-marks.ts';
 import { capital } from '../../text/fault-text-context.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 import { Button, QuietButton } from '../../base/buttons.tsx';

@@ -8,7 +8,7 @@ import { placeName } from '../../../i18n/names.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
-import { AS_IMAGE } from '../../map/roles.ts';
+import { AS_IMAGE } from '../../../map/components/roles.ts';
 import { activeRuleNames, policyReplicas, requestsBySecond } from './policy-view.ts';
 import { ruleNamer, rulePeriods } from './policy-view.ts';
 import './policy-chart.css';

@@ -1,10 +1,10 @@
 /** Map layer that shows, next to each replica, its value in the compared branch if that differs. */
 import type { Micros } from '../../../engine/index.ts';
-import type { HighlightLayers } from '../../map/map-stage.tsx';
-import { plateType } from '../../../render/layout.ts';
-import type { MapLayout } from '../../../render/layout.ts';
-import { grown } from '../../../render/geometry.ts';
-import { textWidth } from '../../../render/text-width.ts';
+import type { HighlightLayers } from '../../../map/components/map-stage.tsx';
+import { plateType } from '../../../map/render/layout.ts';
+import type { MapLayout } from '../../../map/render/layout.ts';
+import { grown } from '../../../map/render/geometry.ts';
+import { textWidth } from '../../../map/render/text-width.ts';
 import { loadTime } from '../../../i18n/timeline/load.ts';
 import type { TimeMessages } from '../../../i18n/timeline/en.ts';
 import type { Language } from '../../../i18n/load.ts';

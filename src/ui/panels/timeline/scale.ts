@@ -1,8 +1,8 @@
 /** Maps simulated time to timeline positions. Idle periods can be collapsed, so that brief requests stay visible. */
 import type { Micros } from '../../../engine/index.ts';
 import type { State } from '../../../store/state/state.ts';
-import { timeScale } from '../../../render/space-time.ts';
-import type { AxisStretch } from '../../../render/space-time.ts';
+import { timeScale } from '../../../map/render/space-time.ts';
+import type { AxisStretch } from '../../../map/render/space-time.ts';
 
 const SPANS: readonly Micros[] = [10, 20, 30, 60, 120, 300, 600].map((s) => s * 1_000_000);
 

@@ -1,4 +1,4 @@
-import type { HighlightLayers } from '../../map/map-stage.tsx';
+import type { HighlightLayers } from '../../../map/components/map-stage.tsx';
 import { useApp } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import type { Load } from '../../base/lazy.ts';

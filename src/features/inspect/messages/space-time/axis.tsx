@@ -1,5 +1,5 @@
-import { silencesOf } from '../../../../render/space-time.ts';
-import { textWidth } from '../../../../render/text-width.ts';
+import { silencesOf } from '../../../../map/render/space-time.ts';
+import { textWidth } from '../../../../map/render/text-width.ts';
 import { exactMoment, fineMoment } from '../../../../i18n/format.ts';
 import type { DiagramLayout } from './marks.ts';
 import type { DiagramLayerProps } from './operations.tsx';

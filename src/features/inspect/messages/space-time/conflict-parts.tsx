@@ -2,8 +2,8 @@
  * Draws rings around two conflicting operations in the space-time diagram, and a line from them to their explanation
  * below. The line runs outside the plot, so that it is not mistaken for a message.
  */
-import { crossingOf, slantPath } from '../../../../render/space-time.ts';
-import { textWidth } from '../../../../render/text-width.ts';
+import { crossingOf, slantPath } from '../../../../map/render/space-time.ts';
+import { textWidth } from '../../../../map/render/text-width.ts';
 import { operationName } from '../../../../ui/text/parts.ts';
 import type { DiagramConflict, UndeliveredPath } from './conflicts.ts';
 import { CONFLICT_GUTTER } from './marks.ts';

@@ -1,8 +1,8 @@
 /** Finds the diagram's conflicting operations, and the undelivered message that caused each conflict. */
 import type { FoundViolation, Micros, OperationRecord } from '../../../../engine/index.ts';
 import type { Diagram } from './diagram-store.ts';
-import { BEFORE_LINE } from '../../../../render/space-time.ts';
-import type { Slant } from '../../../../render/space-time.ts';
+import { BEFORE_LINE } from '../../../../map/render/space-time.ts';
+import type { Slant } from '../../../../map/render/space-time.ts';
 import { cutBetween } from './marks.ts';
 import type { DiagramLayout } from './marks.ts';
 

@@ -5,9 +5,9 @@
 import { memo, useMemo } from 'react';
 import type { MessageClass } from '../../../../engine/index.ts';
 import type { Lit } from './diagram-store.ts';
-import { freePlace, slantPath } from '../../../../render/space-time.ts';
-import type { TimeScale } from '../../../../render/space-time.ts';
-import { textWidth } from '../../../../render/text-width.ts';
+import { freePlace, slantPath } from '../../../../map/render/space-time.ts';
+import type { TimeScale } from '../../../../map/render/space-time.ts';
+import { textWidth } from '../../../../map/render/text-width.ts';
 import { Now, Silences, Ticks, nowTag } from './axis.tsx';
 import { Forks, Rings, UndeliveredMessages, endPlate } from './conflict-parts.tsx';
 import { undeliveredPaths } from './conflicts.ts';

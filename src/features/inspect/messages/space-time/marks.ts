@@ -10,9 +10,9 @@ import {
   layoutDiagramRows,
   slantOf,
   timeScale,
-} from '../../../../render/space-time.ts';
-import type { DiagramRows, Slant, TimeScale } from '../../../../render/space-time.ts';
-import { textWidth } from '../../../../render/text-width.ts';
+} from '../../../../map/render/space-time.ts';
+import type { DiagramRows, Slant, TimeScale } from '../../../../map/render/space-time.ts';
+import { textWidth } from '../../../../map/render/text-width.ts';
 import { fineMoment } from '../../../../i18n/format.ts';
 import { sentenceOf } from '../../../../ui/text/sentence.ts';
 import { operationName } from '../../../../ui/text/parts.ts';

@@ -1,4 +1,4 @@
-import { textWidth } from '../../../../render/text-width.ts';
+import { textWidth } from '../../../../map/render/text-width.ts';
 import { MarkShape } from '../../../../ui/base/icons/icons.tsx';
 import { ticketText } from '../../../../ui/text/phone-text.ts';
 import { operationForms } from './forms.ts';

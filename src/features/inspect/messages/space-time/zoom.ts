@@ -4,7 +4,7 @@ import type {
   MarkDetails,
   DiagramStoreState,
 } from './diagram-store.ts';
-import { timeScale } from '../../../../render/space-time.ts';
+import { timeScale } from '../../../../map/render/space-time.ts';
 
 const MIDDLE = 0.5;
 

@@ -1,0 +1,46 @@
+/** Map layout for topologies with banks. Each bank is one node, offset from the city that it links to. */
+import { BANK_DRAWING } from '../atlas/india.ts';
+import type { MapAtlas } from '../atlas/mumbai.ts';
+import type { Scenario } from '../../engine/index.ts';
+import type { SignedAtlas } from './use-atlas.ts';
+
+type Shape = 'wide' | 'phone' | 'low';
+
+export const hasDrawnBanks = ({ sites }: Scenario): boolean =>
+  Object.keys(BANK_DRAWING.beside).every((bank) => sites.some(({ id }) => id === bank));
+
+function placements(
+  atlas: SignedAtlas,
+  { hosts, clients }: Scenario,
+  shape: Shape,
+): Pick<MapAtlas, 'racks' | 'signs' | 'clients'> {
+  const nodes = [...Object.keys(BANK_DRAWING.beside).map((id) => ({ id, site: id })), ...hosts];
+  const racks = nodes.flatMap(({ id, site }) => {
+    const beside = BANK_DRAWING.beside[site]?.[shape];
+    return beside ? [[id, beside] as const] : [];
+  });
+  const signs = Object.entries(BANK_DRAWING.signs).map(
+    ([id, spots]) =>
+      [id, { wide: spots.wide, phone: spots[shape === 'low' ? 'low' : 'phone'] }] as const,
+  );
+  const people = Object.entries(atlas.clients).map(([id, { at, pin }]) => {
+    const site = clients.find((client) => client.id === id)?.site ?? '';
+    return [id, { at, pin: BANK_DRAWING.pins[site]?.[shape] ?? pin }] as const;
+  });
+  return {
+    racks: { ...atlas.racks, ...Object.fromEntries(racks) },
+    signs: { ...atlas.signs, ...Object.fromEntries(signs) },
+    clients: Object.fromEntries(people),
+  };
+}
+
+export const withBanks = (atlas: SignedAtlas, scenario: Scenario): SignedAtlas => ({
+  ...atlas,
+  cables: atlas.cables.map((cable) => {
+    const bow = BANK_DRAWING.bows[cable.fibre];
+    return bow === undefined ? cable : { ...cable, bow: { wide: bow, phone: bow } };
+  }),
+  ...placements(atlas, scenario, 'wide'),
+  phone: placements(atlas, scenario, 'phone'),
+  low: placements(atlas, scenario, 'low'),
+});

@@ -1,0 +1,15 @@
+import { grown } from '../render/geometry.ts';
+import type { MapLayout } from '../render/layout.ts';
+import type { HighlightLayers } from './map-stage.tsx';
+import './look-here.css';
+
+export const highlightSign = (host: string): HighlightLayers => ({
+  onCables: () => null,
+  onSigns: (layout) => <Ring layout={layout} host={host} />,
+});
+
+function Ring({ layout, host }: { readonly layout: MapLayout; readonly host: string }) {
+  const sign = layout.signs.find((one) => one.host === host);
+  if (!sign) return null;
+  return <rect className="look-here" aria-hidden="true" {...grown(sign.rect, 2)} rx={6} />;
+}

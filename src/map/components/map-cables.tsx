@@ -1,0 +1,151 @@
+import type { KeyboardEvent } from 'react';
+import type { CableModel } from '../render/map-model.ts';
+import type { CableCurve } from '../render/cable-curve.ts';
+import { cutUnit, pointOnCable, portion } from '../render/cable-curve.ts';
+import { pathOf } from '../render/geometry.ts';
+import type { MapLayout } from '../render/layout.ts';
+import { AS_BUTTON } from './roles.ts';
+
+interface CableProps {
+  readonly layout: MapLayout;
+  readonly curve: CableCurve;
+  readonly cable: CableModel;
+  /** Where the user's drag crosses this link, from 0 to 1000 along its length. Null if it does not cross. */
+  readonly marked: number | null;
+  readonly onPick: (fibre: string) => void;
+}
+
+const SCISSORS =
+  'M-6.4 5a2.4 2.4 0 1 0 4.8 0a2.4 2.4 0 1 0-4.8 0M1.6 5a2.4 2.4 0 1 0 4.8 0a2.4 2.4 0 1 0-4.8 0M-2.6 3L4-7M2.6 3L-4-7';
+
+/** Scissors between the link's two ends. `cut` and `gap` are in thousandths of the link's length. */
+function Cut({
+  curve,
+  cut,
+  gap,
+  unit,
+}: {
+  curve: CableCurve;
+  cut: number;
+  gap: number;
+  unit: number;
+}) {
+  const { x, y } = pointOnCable(curve, cut);
+  const ends = [cut - gap, cut + gap]
+    .filter((where) => where > 0 && where < 1000)
+    .map((where) => {
+      const at = pointOnCable(curve, where);
+      const [dx, dy] = [0.44 * unit * Math.sin(at.angle), -0.44 * unit * Math.cos(at.angle)];
+      return pathOf([1, -1].map((way) => ({ x: at.x + way * dx, y: at.y + way * dy })));
+    });
+  return (
+    <>
+      <path className="map-core" d={ends.join('')} strokeWidth={0.22 * unit} />
+      <g
+        className="map-cut"
+        transform={`translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${unit / 16.5})`}
+      >
+        <circle r={13} />
+        <path d={SCISSORS} />
+      </g>
+    </>
+  );
+}
+
+/** A satellite icon at the link's midpoint, crossed out while the link is down. */
+function Satellite(props: { layout: MapLayout; curve: CableCurve; isDown: boolean }) {
+  const { x, y } = pointOnCable(props.curve, 500);
+  return (
+    <g
+      className="map-satellite"
+      transform={`translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${props.layout.unit / 14})`}
+    >
+      <path
+        transform="rotate(-35)"
+        d="M-3.5-5h7v10h-7zM-15-4h9v8h-9zM6-4h9v8H6zM-6 0h2.5m7 0H6M-10.5-4v8m21-8v8M0 5v3m-3.5 2q3.5-4 7 0"
+      />
+      {props.isDown && <path className="map-satellite-down" d="M-9-9 9 9M9-9-9 9" />}
+    </g>
+  );
+}
+
+function Cable({ layout, curve, cable, marked, onPick }: CableProps) {
+  const cut = marked ?? (cable.state === 'cut' ? cable.where : null);
+  const { unit, cableWidth } = layout;
+  const gap = (1300 * cutUnit(curve, unit)) / curve.length;
+  const whole = pathOf(curve.points);
+  const parts =
+    cut === null
+      ? [whole]
+      : [
+          pathOf(portion(curve, 0, Math.max(0, cut - gap))),
+          pathOf(portion(curve, Math.min(1000, cut + gap), 1000)),
+        ];
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    onPick(cable.fibre);
+  };
+  const asked = cable.state === 'asked' || marked !== null;
+  const state = cut === null ? (asked ? 'asked' : 'normal') : 'cut';
+  return (
+    <g
+      className={`map-cable map-cable-${state}`}
+      {...AS_BUTTON}
+      aria-label={cable.label}
+      data-fibre={cable.fibre}
+      data-strain={cable.strain}
+      data-medium={cable.medium}
+      onKeyDown={onKeyDown}
+    >
+      <path className="map-hit" d={whole} />
+      {asked && <path className="map-glow" d={whole} strokeWidth={4.4 * cableWidth} />}
+      <path className="map-sheath" d={whole} strokeWidth={10} />
+      <path className="map-sheath-gap" d={whole} strokeWidth={6.4} />
+      {parts.map((d, i) => (
+        <path key={`c${i}`} className="map-casing" d={d} strokeWidth={cableWidth + 0.24 * unit} />
+      ))}
+      {parts.map((d, i) => (
+        <path
+          key={`w${i}`}
+          className="map-core map-wire"
+          d={d}
+          strokeWidth={cut === null ? cableWidth : 0.8 * cableWidth}
+        />
+      ))}
+      {cable.medium && <Satellite layout={layout} curve={curve} isDown={cut !== null} />}
+      {cut !== null && !cable.medium && (
+        <Cut curve={curve} cut={cut} gap={gap} unit={cutUnit(curve, unit)} />
+      )}
+    </g>
+  );
+}
+
+/** Draws all network links, on top of the highlight that suggests which link to cut. */
+export function MapCables({
+  layout,
+  cables,
+  marks,
+  onPick,
+}: {
+  layout: MapLayout;
+  cables: readonly CableModel[];
+  marks: ReadonlyMap<string, number>;
+  onPick: (fibre: string) => void;
+}) {
+  return layout.cables.map((curve) => {
+    const cable = cables.find(({ fibre }) => fibre === curve.fibre);
+    return (
+      cable && (
+        <Cable
+          key={curve.fibre}
+          layout={layout}
+          curve={curve}
+          cable={cable}
+          marked={marks.get(curve.fibre) ?? null}
+          onPick={onPick}
+        />
+      )
+    );
+  });
+}

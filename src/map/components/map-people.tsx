@@ -1,0 +1,73 @@
+import { FOOT_RADIUS, HIT_RADIUS } from '../render/clear-pins.ts';
+import type { PersonModel } from '../render/map-model.ts';
+import type { MapLayout } from '../render/layout.ts';
+import { AS_BUTTON, AS_IMAGE } from './roles.ts';
+import type { DraggedPin } from './use-pin-drag.ts';
+
+/** Draws the clients' map pins. Each has the shape (disc or rounded square) shown in its client's panel. */
+export function MapPeople({
+  layout,
+  people,
+  carried,
+  onEnter,
+}: {
+  layout: MapLayout;
+  people: readonly PersonModel[];
+  carried: DraggedPin | null;
+  /** Called when a client's pin is activated. If undefined, the pins are not buttons. */
+  onEnter: ((client: string) => void) | undefined;
+}) {
+  // Presenter view enlarges each client's map pin and the initial inside it.
+  const r = (layout.room ? 1 : 0.82) * layout.unit;
+  const letter = (layout.room ? 1.5 : 1.12) * r;
+  return people.map(({ client, initial, shape, label, side }) => {
+    const spot = layout.people.find((person) => person.client === client);
+    if (!spot) return null;
+    const held = carried?.client === client ? carried : null;
+    const { foot } = spot;
+    // Draw a dragged pin above the finger, so that it stays visible.
+    const pin = held ? { x: held.at.x, y: held.at.y - 1.9 * layout.unit } : spot.pin;
+    const over = layout.nodes[held?.over ?? ''];
+    return (
+      <g
+        key={client}
+        className="map-person"
+        {...(onEnter ? AS_BUTTON : AS_IMAGE)}
+        aria-label={label}
+        data-client={client}
+        data-colour={side}
+        data-carried={held ? '' : undefined}
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter' || !onEnter) return;
+          // Enter opens a menu and focuses it. Stop this key press from also choosing a menu item.
+          event.preventDefault();
+          onEnter(client);
+        }}
+      >
+        {over && (
+          <circle className="map-person-over" cx={over.x} cy={over.y} r={1.1 * layout.unit} />
+        )}
+        {onEnter && (
+          <circle className="map-person-hit" cx={pin.x} cy={pin.y} r={HIT_RADIUS * layout.unit} />
+        )}
+        <path className="map-person-stem" d={`M${foot.x} ${foot.y}L${pin.x} ${pin.y}`} />
+        <circle className="map-person-foot" cx={foot.x} cy={foot.y} r={FOOT_RADIUS * layout.unit} />
+        {shape === 'square' ? (
+          <rect
+            className="map-person-pin"
+            x={pin.x - 0.92 * r}
+            y={pin.y - 0.92 * r}
+            width={1.84 * r}
+            height={1.84 * r}
+            rx={0.32 * r}
+          />
+        ) : (
+          <circle className="map-person-pin" cx={pin.x} cy={pin.y} r={r} />
+        )}
+        <text x={pin.x} y={pin.y + 0.36 * letter} fontSize={letter} aria-hidden="true">
+          {initial}
+        </text>
+      </g>
+    );
+  });
+}

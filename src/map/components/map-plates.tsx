@@ -1,0 +1,170 @@
+import type { ChipModel, MapModel, SideColour } from '../render/map-model.ts';
+import type { Rect } from '../render/geometry.ts';
+import { plateType } from '../render/layout.ts';
+import type { MapLayout, ViewportSize } from '../render/layout.ts';
+import { CHIP_LEADING, chipType, counterType, nameLinesOf } from '../render/plates.ts';
+import type { PlacedChip } from '../render/plates.ts';
+import { textWidth } from '../render/text-width.ts';
+
+/**
+ * A piece of the tooltip shown while the user drags to cut links. `pattern` adds a dot of the colour that marks one
+ * side of the partition.
+ */
+export interface BubblePart {
+  readonly text: string;
+  readonly pattern?: SideColour;
+}
+
+/** Draws the current text of each side's label (`chips`) at the place found for it. */
+export function MapChips(props: {
+  layout: MapLayout;
+  chips: readonly ChipModel[];
+  placed: readonly PlacedChip[];
+}) {
+  const { title, line } = chipType(props.layout);
+  return props.placed.map(({ chip: { group }, rect: { x, y, width }, form }) => {
+    const chip = props.chips.find((one) => one.group === group);
+    if (!chip) return null;
+    // After a repair, a label of one line gives the loss instead of the name.
+    const loss = chip.fate && !form.line && chip.statement?.brief;
+    const names = loss ? [loss] : nameLinesOf(chip.name, form);
+    const { statement } = chip;
+    // Where the second line lists the lost payments, their number follows the name.
+    const left = width + props.layout.gap - textWidth(names.at(-1)!, title);
+    const lost =
+      form.line === 'detail' &&
+      statement?.detail &&
+      (textWidth(statement.full, line, 400) <= left ? statement.full : statement.brief);
+    return (
+      <g
+        key={group}
+        className="map-chip"
+        data-group={group}
+        data-colour={chip.pattern}
+        data-fate={chip.fate}
+      >
+        {names.map((name, i) => (
+          <text key={i} x={x} y={y + (CHIP_LEADING * i + 1) * title} fontSize={line}>
+            <tspan className="map-strong" fontSize={title}>
+              {name}
+            </tspan>
+            {i === names.length - 1 && (
+              <tspan className="map-count">{chip.fate ? lost : chip[form.count]}</tspan>
+            )}
+          </text>
+        ))}
+        {form.line && statement && (
+          <text
+            className="map-statement"
+            x={x}
+            y={y + CHIP_LEADING * names.length * title + line}
+            fontSize={line}
+          >
+            {statement[form.line] ?? statement.full}
+          </text>
+        )}
+      </g>
+    );
+  });
+}
+
+export function MapCounter({
+  layout,
+  counter,
+  rect,
+}: {
+  layout: MapLayout;
+  counter: NonNullable<MapModel['counter']>;
+  rect: Rect;
+}) {
+  const { unit } = layout;
+  const middle = rect.y + rect.height / 2;
+  return (
+    <g className="map-counter">
+      <rect className="map-plate" {...rect} rx={4} />
+      {Array.from({ length: counter.of }, (_, i) => (
+        <circle
+          key={i}
+          className={i < counter.have ? 'map-pip map-pip-full' : 'map-pip'}
+          cx={rect.x + 0.95 * unit + i * 1.05 * unit}
+          cy={middle}
+          r={0.34 * unit}
+        />
+      ))}
+      <text
+        className="map-strong"
+        x={rect.x + 0.9 * unit + counter.of * 1.05 * unit}
+        y={middle + 0.355 * counterType(layout)}
+        fontSize={counterType(layout)}
+      >
+        {counter.text}
+      </text>
+    </g>
+  );
+}
+
+const bubbleType = (layout: MapLayout): number => plateType(layout, 0.98, 14);
+const SWATCH_SPACE = 1.45;
+const PART_GAP = 1.2;
+
+const bubbleSize = (layout: MapLayout, parts: readonly BubblePart[]): ViewportSize => {
+  const size = bubbleType(layout);
+  const inner = parts.reduce(
+    (sum, { text, pattern }) =>
+      sum + textWidth(text, size) + (pattern === undefined ? 0 : SWATCH_SPACE * size),
+    0,
+  );
+  const gaps = (parts.length - 1) * PART_GAP * size;
+  return { width: Math.ceil(inner + gaps + 1.5 * size), height: Math.ceil(2.35 * size) };
+};
+
+interface PlacedPart extends BubblePart {
+  readonly x: number;
+}
+
+const inRow = (parts: readonly BubblePart[], size: number): PlacedPart[] => {
+  const row: PlacedPart[] = [];
+  let x = 0.75 * size;
+  for (const part of parts) {
+    row.push({ ...part, x });
+    const lead = part.pattern === undefined ? 0 : SWATCH_SPACE * size;
+    x += lead + textWidth(part.text, size) + PART_GAP * size;
+  }
+  return row;
+};
+
+/** Tooltip beside the pointer while a cut is drawn. The canvas painter positions its parent group. */
+export function MapBubble({ layout, parts }: { layout: MapLayout; parts: readonly BubblePart[] }) {
+  const size = bubbleType(layout);
+  const { width, height } = bubbleSize(layout, parts);
+  return (
+    <g className="map-bubble" data-width={width} data-height={height}>
+      <rect className="map-bubble-plate" width={width} height={height} rx={5} />
+      {inRow(parts, size).map(({ text, pattern, x }, i) => {
+        const lead = pattern === undefined ? 0 : SWATCH_SPACE * size;
+        return (
+          <g key={i}>
+            {i > 0 && (
+              <path
+                className="map-bubble-bar"
+                d={`M${x - 0.6 * PART_GAP * size} ${0.5 * size}V${height - 0.5 * size}`}
+              />
+            )}
+            {pattern !== undefined && (
+              <circle
+                className="map-swatch"
+                data-colour={pattern}
+                cx={x + size / 2}
+                cy={height / 2}
+                r={0.45 * size}
+              />
+            )}
+            <text x={x + lead} y={height / 2 + 0.36 * size} fontSize={size}>
+              {text}
+            </text>
+          </g>
+        );
+      })}
+    </g>
+  );
+}

@@ -1,0 +1,172 @@
+import { useEffect, useMemo, useState } from 'react';
+import { pointOnCable } from '../render/cable-curve.ts';
+import type { MapAtlas } from '../atlas/mumbai.ts';
+import type { Point, Rect } from '../render/geometry.ts';
+import { connectedComponents, defaultGroups, withJunctions } from '../render/groups.ts';
+import type { PreviewGroup } from '../render/groups.ts';
+import { layOut } from '../render/layout.ts';
+import type {
+  LayoutKind,
+  MapLayout,
+  PresenterScale,
+  SignText,
+  ViewportSize,
+} from '../render/layout.ts';
+import type {
+  CableModel,
+  MapModel,
+  PlaceModel,
+  SignModel,
+  StrokePreview,
+} from '../render/map-model.ts';
+import { withPlaceNames } from '../render/place-names.ts';
+import type { Plates } from '../render/plates.ts';
+import type { CableCutMark } from '../render/stroke.ts';
+import { fitTo } from '../render/text-width.ts';
+
+/** Memoised map layout. It is recomputed when a displayed value changes length, not when only its digits change. */
+export const useLayout = (
+  atlas: MapAtlas,
+  size: ViewportSize,
+  { signs, places = [] }: Pick<MapModel, 'signs' | 'places'>,
+  kind: LayoutKind | undefined,
+  room: PresenterScale = false,
+  overlays: readonly Rect[] = [],
+): MapLayout => {
+  const key = JSON.stringify(
+    signs.map(({ host, name, shortName, value, room, copies, age, note, tagRoom, status }) => ({
+      host,
+      name,
+      shortName,
+      value: (room ?? value).replace(/\d/g, '0'),
+      tag: tagRoom,
+      status: status && { lines: status.lines.length, room: status.room },
+      lamps: copies?.length ?? 1,
+      ...((age ?? note) !== undefined && { aged: true, note }),
+    })),
+  );
+  const { width, height, letter = 1 } = size;
+  const covered = JSON.stringify(overlays);
+  const font = useFontWidth();
+  const layout = useMemo(
+    // `font` is a dependency because text widths change when the font does.
+    () =>
+      layOut(atlas, { width, height, letter }, JSON.parse(key) as SignText[], kind, room, overlays),
+    // oxlint-disable-next-line react/exhaustive-deps
+    [atlas, width, height, letter, key, kind, room, font, covered],
+  );
+  const named = JSON.stringify(places);
+  return useMemo(() => withPlaceNames(layout, JSON.parse(named) as PlaceModel[]), [layout, named]);
+};
+
+type ApplyClientMoves = (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;
+const noClientMoves: ApplyClientMoves = (whole) => whole;
+
+/**
+ * Returns the map layout with each moved client drawn at its new host. `roamed` is the lazy-loaded function that
+ * repositions clients; until it has loaded, the layout is returned unchanged.
+ */
+export const useMovedClients = (
+  whole: MapLayout,
+  people: MapModel['people'],
+  roamed: ApplyClientMoves = noClientMoves,
+): MapLayout => {
+  const key = JSON.stringify(people.flatMap(({ client, at }) => (at ? [[client, at]] : [])));
+  return useMemo(
+    () => roamed(whole, new Map(JSON.parse(key) as [string, string][])),
+    [whole, key, roamed],
+  );
+};
+
+const SAMPLE_FONT_PX = 100;
+
+/** Width of the device's font relative to the font assumed for label sizes. Measured on mount and when fonts load. */
+const useFontWidth = (): number => {
+  const [ratio, setRatio] = useState(1);
+  useEffect(() => {
+    const measure = (): void => {
+      const ctx = document.createElement('canvas').getContext('2d');
+      if (!ctx) return;
+      ctx.font = `700 ${SAMPLE_FONT_PX}px ${getComputedStyle(document.body).fontFamily}`;
+      setRatio(fitTo((text) => ctx.measureText(text).width));
+    };
+    measure();
+    const { fonts } = document;
+    fonts?.addEventListener('loadingdone', measure);
+    return () => fonts?.removeEventListener('loadingdone', measure);
+  }, []);
+  return ratio;
+};
+
+/** Maps the id of each cut link to the position of the cut, in thousandths of the link's length from end `a`. */
+export const cutPlaces = (cables: readonly CableModel[]): ReadonlyMap<string, number> =>
+  new Map(cables.filter(({ state }) => state === 'cut').map(({ fibre, where }) => [fibre, where]));
+
+const linksOf = ({ cables, joints }: MapLayout) => [...cables, ...joints];
+
+/** The partition that would result if the links under the user's drag were also cut. */
+export const previewOf = (
+  layout: MapLayout,
+  model: MapModel,
+  groupsOf: ((cut: readonly string[]) => readonly PreviewGroup[]) | undefined,
+  marks: readonly CableCutMark[],
+): StrokePreview => {
+  const fibres = marks.map(({ fibre }) => fibre);
+  const cut = [...cutPlaces(model.cables).keys(), ...fibres];
+  const nameOf = (host: string): string =>
+    model.signs.find((sign) => sign.host === host)?.name ?? host;
+  const hosts = model.signs.map(({ host }) => host);
+  return {
+    fibres,
+    where: marks.map(({ where }) => where),
+    groups:
+      groupsOf?.(cut) ??
+      defaultGroups(connectedComponents(hosts, linksOf(layout), new Set(cut)), nameOf),
+  };
+};
+
+/** Adds the nodes that hold no replica, such as junctions, to the partition sides they are connected to. */
+export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
+  groups: readonly G[],
+  layout: MapLayout,
+  cut: ReadonlySet<string>,
+): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
+
+/** Returns the model with each partition side (`chips`) extended to include its nodes that hold no replica. */
+export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
+  const cut = new Set(model.repaired ?? cutPlaces(model.cables).keys());
+  const chips = withPlaces(model.chips, layout, cut);
+  return chips === model.chips ? model : { ...model, chips };
+};
+
+export const replicasOfSign = (model: MapModel, host: string): readonly SignModel[] | undefined =>
+  model.signs.find((sign) => sign.host === host)?.copies;
+
+export const leaderFlags = (layout: MapLayout, signs: readonly SignModel[]): Rect[] =>
+  layout.signs
+    .filter(({ host }) => signs.some((sign) => sign.host === host && sign.leader))
+    .map(({ flag }) => flag);
+
+export const occupiedAreas = (layout: MapLayout, model: MapModel, plates: Plates): Rect[] => [
+  ...layout.overlays,
+  ...leaderFlags(layout, model.signs),
+  ...[...plates.chips, ...layout.names].map(({ rect }) => rect),
+];
+
+export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Point[] =>
+  marks.flatMap(({ fibre, where }) => {
+    const curve = layout.cables.find((cable) => cable.fibre === fibre);
+    return curve ? [pointOnCable(curve, where)] : [];
+  });
+
+/** The hosts that host `focused` cannot send to, because of a partition or of blocked messages (`deafTo`). */
+export const unreachable = (
+  layout: MapLayout,
+  focused: string | null,
+  cut: ReadonlySet<string>,
+  deafTo: (host: string) => readonly string[] = () => [],
+): ReadonlySet<string> => {
+  if (focused === null) return new Set();
+  const parts = connectedComponents(Object.keys(layout.nodes), linksOf(layout), cut);
+  return new Set([...parts.filter((part) => !part.includes(focused)).flat(), ...deafTo(focused)]);
+};

@@ -1,0 +1,399 @@
+import { useEffect, useState } from 'react';
+import type { SignModel } from '../render/map-model.ts';
+import { grown, overlaps } from '../render/geometry.ts';
+import type { Rect } from '../render/geometry.ts';
+import { ageLine, letterIn } from '../render/age-line.ts';
+import { tagType, tagWidth } from '../render/layout.ts';
+import { CASING, LAMP_STEP, lampsWidth } from '../render/sign-box.ts';
+import type { MapLayout, SignBox } from '../render/layout.ts';
+import { CELL, flapCellCount, piecesOf } from '../render/flap.ts';
+import { flagInBand, focusRingOf } from '../render/tags.ts';
+import { textWidth } from '../render/text-width.ts';
+import { LagBar, StatusLines } from './map-lag.tsx';
+import { motion } from './motion.ts';
+import { AS_BUTTON } from './roles.ts';
+
+/** A value that changes again within this time skips the flip animation, to stay readable. */
+const CALM_MS = 1200;
+
+interface ValueProps {
+  readonly box: SignBox;
+  readonly value: string;
+  /** The width available for the value, and the height of its centre. */
+  readonly room: number;
+  readonly middle: number;
+}
+
+function Flap({ box, value, room, middle, faded }: ValueProps & { readonly faded: boolean }) {
+  // `before` starts equal to `value`, so the first render does not animate.
+  const [shown, setShown] = useState({ value, before: value, isCalm: true });
+  if (shown.value !== value)
+    setShown({ value, before: shown.isCalm ? shown.value : value, isCalm: false });
+  useEffect(() => {
+    if (shown.isCalm) return undefined;
+    const timer = setTimeout(() => setShown((now) => ({ ...now, isCalm: true })), CALM_MS);
+    return () => clearTimeout(timer);
+  }, [shown]);
+  const valueSize = Math.min(box.valueSize, room / (CELL * flapCellCount(value)));
+  const cell = CELL * valueSize;
+  const left = box.rect.x + box.inset;
+  const before = piecesOf(shown.before);
+  const flipping = shown.value !== shown.before;
+  return (
+    <g
+      className="map-flap-digits"
+      fontSize={valueSize}
+      opacity={faded ? 0.55 : undefined}
+      aria-hidden="true"
+    >
+      {piecesOf(value).map(({ text: character, at: i, cells, isWord }) => {
+        const x = left + (i + cells / 2) * cell;
+        const baseline = middle + 0.33 * valueSize;
+        if (isWord)
+          return (
+            <text key={i} className="map-flap-unit" x={left + i * cell} y={baseline}>
+              {character}
+            </text>
+          );
+        // The flip animation starts from the digit previously at this position, or from blank if there was none.
+        const was = before.find(({ at, isWord: none }) => at === i && !none)?.text ?? '';
+        const flips = flipping && was !== character;
+        return (
+          <g
+            key={`${i}${flips ? `${shown.before}>${value}` : ''}`}
+            className={flips ? 'map-flip' : undefined}
+            style={flips ? motion({ '--turn': i }) : undefined}
+          >
+            {flips && (
+              <text className="map-flip-out" x={x} y={baseline}>
+                {was}
+              </text>
+            )}
+            <text className={flips ? 'map-flip-in' : undefined} x={x} y={baseline}>
+              {character}
+            </text>
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+function Word({ box, value: text, room, middle }: ValueProps) {
+  const fitting = (0.95 * room) / textWidth(text, 1);
+  // A long word is condensed rather than set smaller than the name, so that it stays legible on a projector.
+  const size = Math.max(box.nameSize, Math.min(0.74 * box.valueSize, fitting));
+  return (
+    <text
+      className="map-flap-word"
+      transform={`translate(${box.rect.x + box.inset}) scale(${Math.min(1, fitting / size)} 1)`}
+      y={middle + 0.36 * size}
+      fontSize={size}
+      aria-hidden="true"
+    >
+      {text}
+    </text>
+  );
+}
+
+/** Two rows for a city that is split. The lower one has the label's own colour. */
+function Halves({ box, room, middle, halves }: ValueProps & Required<Pick<SignModel, 'halves'>>) {
+  const { x, y, width } = box.rect;
+  const height = middle - y - box.bandHeight;
+  const row = { ...box, valueSize: 1.15 * height, nameSize: 0 };
+  return halves.map(({ side, text }, i) => (
+    <g key={side} data-colour={side}>
+      {i === 0 && <rect className="map-half" {...{ x, width, height }} y={middle - height} />}
+      <Word box={row} value={`${text} `} room={room} middle={middle + (i - 0.5) * height} />
+    </g>
+  ));
+}
+
+/** Replica status icon: lit = running, no-entry = refusing, half = read-only, bars = paused, cross = crashed. */
+export function StatusLamp({
+  x,
+  y,
+  unit,
+  lamp,
+}: {
+  x: number;
+  y: number;
+  unit: number;
+  lamp: SignModel['lamp'];
+}) {
+  const r = 0.4 * unit;
+  if (lamp === 'crashed') {
+    const a = 0.32 * unit;
+    return (
+      <path
+        className="map-lamp-cross"
+        d={`M${x - a} ${y - a}L${x + a} ${y + a}M${x + a} ${y - a}L${x - a} ${y + a}`}
+      />
+    );
+  }
+  if (lamp === 'refusing') {
+    return (
+      <g className="map-lamp-refusing">
+        <circle cx={x} cy={y} r={r} />
+        <path d={`M${x - 0.65 * r} ${y}h${1.3 * r}`} strokeWidth={0.5 * r} />
+      </g>
+    );
+  }
+  if (lamp === 'read-only') {
+    return (
+      <g className="map-lamp-read-only">
+        <circle cx={x} cy={y} r={r} />
+        <path d={`M${x} ${y - r}a${r} ${r} 0 0 0 0 ${2 * r}Z`} />
+      </g>
+    );
+  }
+  if (lamp === 'paused') {
+    const b = 0.13 * unit;
+    return (
+      <g className="map-lamp-paused">
+        <circle cx={x} cy={y} r={r} />
+        <path d={`M${x - b} ${y - 1.4 * b}v${2.8 * b}M${x + b} ${y - 1.4 * b}v${2.8 * b}`} />
+      </g>
+    );
+  }
+  return <circle className="map-lamp-lit" cx={x} cy={y} r={0.26 * unit} />;
+}
+
+const SMALL_LAMP = 0.76;
+
+const lampsOf = ({ copies, lamp }: SignModel): readonly SignModel['lamp'][] =>
+  copies?.some(({ refusal }) => !refusal) ? copies.map((replica) => replica.lamp) : [lamp];
+
+function Lamps(props: {
+  lamps: readonly SignModel['lamp'][];
+  right: number;
+  middle: number;
+  unit: number;
+}) {
+  const { lamps, right, middle, unit } = props;
+  return lamps.map((lamp, i, all) => (
+    <StatusLamp
+      key={i}
+      x={right - 0.68 * unit - (all.length - 1 - i) * LAMP_STEP * unit}
+      y={middle + (all.length === 1 ? 0 : i % 2 === 0 ? 0.25 : -0.38) * unit}
+      unit={all.length === 1 ? unit : SMALL_LAMP * unit}
+      lamp={lamp}
+    />
+  ));
+}
+
+export function SignBoard({
+  box,
+  sign,
+  layout,
+}: {
+  box: SignBox;
+  sign: SignModel;
+  layout: MapLayout;
+}) {
+  const { unit } = layout;
+  const { x, y, width, height } = box.rect;
+  const band = y + box.bandHeight;
+  const bottom = y + height;
+  const right = x + width;
+  const r = 0.38 * unit;
+  // A side's colour or a refusal already says that the replicas differ.
+  const isFolded = sign.stale && !sign.side && !sign.refusal;
+  const fold = isFolded ? 0.6 * unit : 0;
+  const ear = `M${right - fold} ${bottom}V${bottom - fold}H${right}Z`;
+  const round = `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
+  const corner = isFolded ? `V${bottom - fold}L${right - fold} ${bottom}` : round;
+  const line = (sign.age ?? sign.note) === undefined ? 0 : ageLine(unit, layout.room);
+  const statusLine = sign.status ? ageLine(unit, layout.room) : 0;
+  const valueEnd = bottom - (sign.status?.lines.length ?? 0) * statusLine;
+  const middle = (band + valueEnd - line) / 2;
+  const lamps = lampsOf(sign);
+  const room = width - box.inset - lampsWidth(lamps.length) * unit;
+  const value = { box, room, middle, value: sign.refusal ?? sign.value };
+  return (
+    // Hidden from screen readers, because the enclosing button's label says the same.
+    <g
+      aria-hidden="true"
+      data-colour={sign.side}
+      data-cut-off={sign.cutOff && ''}
+      data-rival={sign.isRival}
+      data-status={sign.status && ''}
+    >
+      <rect
+        className="map-board-shadow"
+        {...grown({ x, y: y + 0.1 * unit, width, height }, 0.2 * unit)}
+        rx={0.6 * unit}
+      />
+      <rect
+        className="map-board-casing"
+        {...grown({ x, y, width, height }, CASING * unit)}
+        rx={0.5 * unit}
+      />
+      <path
+        className="map-board"
+        d={`M${x} ${band}V${y + r}a${r} ${r} 0 0 1 ${r} ${-r}H${right - r}a${r} ${r} 0 0 1 ${r} ${r}V${band}Z`}
+      />
+      <text
+        className="map-board-name"
+        x={x + box.inset}
+        y={y + box.bandHeight / 2 + 0.355 * box.nameSize}
+        fontSize={box.nameSize}
+      >
+        {box.name}
+      </text>{' '}
+      <path
+        className="map-flap"
+        d={`M${x} ${band}H${right}${corner}H${x + r}a${r} ${r} 0 0 1 ${-r} ${-r}Z`}
+      />
+      {isFolded && <path className="map-dog-ear" d={ear} />}
+      <g className="map-flap-value" data-negative={sign.isNegative}>
+        {sign.halves ? (
+          <Halves {...value} halves={sign.halves} />
+        ) : (sign.refusal ?? sign.room) !== undefined ? (
+          <Word {...value} />
+        ) : (
+          <Flap {...value} faded={sign.lamp === 'crashed'} />
+        )}
+      </g>{' '}
+      {line > 0 && (
+        <text
+          className="map-flap-age"
+          x={x + box.inset}
+          y={valueEnd - 0.45 * line}
+          fontSize={letterIn(line)}
+        >
+          {sign.age ?? sign.note}
+        </text>
+      )}
+      <LagBar box={box} unit={unit} lag={sign.status?.lag} />
+      <StatusLines sign={sign} x={x + box.inset} y={valueEnd} line={statusLine} />
+      <Lamps {...{ lamps, right, middle, unit }} />
+    </g>
+  );
+}
+
+/** The leader's flag badge, with text if it fits. `aria-hidden`, as the replica's label already says "leader". */
+export function LeaderTag(props: {
+  layout: Pick<MapLayout, 'room' | 'unit'>;
+  box: Pick<SignBox, 'host' | 'rect' | 'flag'>;
+  text: string | undefined;
+  isRival?: boolean | undefined;
+  isCandidate?: boolean;
+}) {
+  const { layout, box } = props;
+  const { y, height: h } = box.flag;
+  const text = box.flag.width > h ? props.text : undefined;
+  const wanted = tagWidth(layout, text);
+  const width = text === undefined ? h : Math.min(box.flag.width, wanted);
+  // If the badge sits left of the replica's label, right-align it in its space so that it stays next to the label.
+  const x = box.flag.x + (box.flag.x < box.rect.x - 1 ? box.flag.width - width : 0);
+  const size = tagType(layout);
+  return (
+    <g
+      className="map-flag"
+      data-leader={props.isCandidate ? undefined : box.host}
+      data-rival={props.isRival}
+      aria-hidden="true"
+    >
+      {text !== undefined && <rect x={x} y={y} width={width} height={h} rx={h / 4} />}
+      <path
+        d={`M${x + 0.28 * h} ${y + 0.82 * h}v${-0.62 * h}h${0.48 * h}l${-0.14 * h} ${0.17 * h}l${0.14 * h} ${0.17 * h}h${-0.48 * h}`}
+      />
+      {text !== undefined && (
+        <text
+          x={x + h}
+          y={y + h / 2 + 0.35 * size}
+          fontSize={size}
+          textLength={wanted > width ? width - h - 0.3 * size : undefined}
+        >
+          {text}
+        </text>
+      )}
+    </g>
+  );
+}
+
+export function MapSigns({
+  layout,
+  signs,
+  dimmed,
+  onFocusHost,
+  onEnterHost,
+}: {
+  layout: MapLayout;
+  signs: readonly SignModel[];
+  dimmed: ReadonlySet<string>;
+  onFocusHost: (host: string | null) => void;
+  onEnterHost: (host: string) => void;
+}) {
+  const { unit } = layout;
+  return layout.signs.map((box) => {
+    const sign = signs.find(({ host }) => host === box.host);
+    if (!sign) return null;
+    const [node, foot] = box.stem;
+    const faded = sign.dimmed || dimmed.has(sign.host);
+    return (
+      <g
+        key={box.host}
+        className={faded ? 'map-sign map-dimmed' : 'map-sign'}
+        {...AS_BUTTON}
+        aria-label={sign.label}
+        data-host={box.host}
+        data-lamp={sign.lamp}
+        onFocus={() => onFocusHost(box.host)}
+        onBlur={() => onFocusHost(null)}
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter') return;
+          // Enter opens a menu and focuses it. Stop this key press from also choosing a menu item.
+          event.preventDefault();
+          onEnterHost(box.host);
+        }}
+        onPointerEnter={(event) => event.pointerType === 'mouse' && onFocusHost(box.host)}
+        onPointerLeave={(event) => event.pointerType === 'mouse' && onFocusHost(null)}
+      >
+        <path
+          className="map-stem"
+          d={`M${node.x} ${node.y}L${foot.x} ${foot.y}`}
+          strokeWidth={0.1 * unit}
+        />
+        <circle className="map-sign-hit" cx={node.x} cy={node.y} r={0.9 * unit} />
+        <SignBoard box={box} sign={sign} layout={layout} />
+        <rect className="map-focus-ring" {...focusRingOf(box.rect, layout)} rx={7} />
+      </g>
+    );
+  });
+}
+
+/**
+ * Draws the leader badges separately from the replica buttons. A badge inside a button would shift the button's centre,
+ * which is where assistive tools click.
+ */
+export function MapLeaders({
+  layout,
+  signs,
+  taken,
+}: {
+  layout: MapLayout;
+  signs: readonly SignModel[];
+  taken: readonly { readonly rect: Rect }[];
+}) {
+  return layout.signs.map((box) => {
+    const sign = signs.find(({ host }) => host === box.host);
+    return (
+      (sign?.leader || sign?.isCandidate) && (
+        <LeaderTag
+          key={box.host}
+          layout={layout}
+          box={
+            taken.some(({ rect }) => overlaps(rect, box.flag))
+              ? { ...box, flag: flagInBand(box) }
+              : box
+          }
+          text={sign.leads}
+          isRival={sign.isRival}
+          isCandidate={!sign.leader}
+        />
+      )
+    );
+  });
+}

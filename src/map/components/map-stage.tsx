@@ -1,0 +1,294 @@
+/** Draws a `MapModel` and reports gestures by callback. Needs no store or window, so it can be prerendered. */
+import { useRef, useState } from 'react';
+import type { ComponentType, ReactNode, RefObject } from 'react';
+import { MUMBAI } from '../atlas/mumbai.ts';
+import type { MapAtlas } from '../atlas/mumbai.ts';
+import type { Details } from '../render/collapsed.ts';
+import type { Rect } from '../render/geometry.ts';
+import type { PreviewGroup } from '../render/groups.ts';
+import type { LayoutKind, MapLayout, PresenterScale, ViewportSize } from '../render/layout.ts';
+import type { MapModel, StrokePreview } from '../render/map-model.ts';
+import type { CableCutMark } from '../render/stroke.ts';
+import { WHOLE } from '../render/view.ts';
+import type { MapViewTransform } from '../render/view.ts';
+import type { BubblePart } from './map-plates.tsx';
+import { MapScene } from './map-scene.tsx';
+import { LazyOpened } from './lazy-parts.tsx';
+import type { Picked, MapAction } from './picked-button.tsx';
+import {
+  replicasOfSign,
+  cutPlaces,
+  joinedChips,
+  placesOn,
+  previewOf,
+  occupiedAreas,
+  unreachable,
+  useLayout,
+  useMovedClients,
+  withPlaces,
+} from './map-selectors.ts';
+import { useDetails } from './use-details.ts';
+import { usePinDrag } from './use-pin-drag.ts';
+import { useMapGestures } from './use-gestures.ts';
+import { usePainter, usePainterTargets } from './use-painter.ts';
+import type { FrameSource } from './use-painter.ts';
+import { usePlates, useMapViewport } from './use-viewport.ts';
+import { useViewportSize } from './use-viewport-size.ts';
+import { useStroke } from './use-stroke.ts';
+import { ResetZoomButton, resetZoomButtonRect } from './reset-zoom-button.tsx';
+import './map.css';
+
+export interface MapStageProps {
+  readonly model: MapModel;
+  readonly label: string;
+  /** Size used until the element is measured, and for the prerendered first frame. */
+  readonly initialSize: ViewportSize;
+  readonly atlas?: MapAtlas;
+  /** Which layout to use. The default is the phone layout if the width is below 560 px. */
+  readonly kind?: LayoutKind;
+  /** Enlarges the map's labels for presenter view. */
+  readonly room?: PresenterScale;
+  readonly view?: MapViewTransform;
+  /** Called at most once a frame when a gesture or keyboard focus moves the map. If absent, the view is fixed. */
+  readonly onView?: (view: MapViewTransform) => void;
+  /** Clients and places that take no part. If set, they and the racks of healthy cities are drawn only on demand. */
+  readonly idle?: Details | undefined;
+  readonly wholeMap?: string;
+  /** Areas of the map covered by the page's overlays, in map pixels. */
+  readonly reserved?: readonly Rect[];
+  /** Changing this value makes the canvas painter re-read its colours. */
+  readonly theme?: string;
+  readonly reducedMotion?: boolean;
+  /** Whether the user can drag across links to cut them (default true). False during a replay, for example. */
+  readonly canDraw?: boolean;
+  /** If true, plays a looping animation that shows how to drag across the cables that the user is asked to cut. */
+  readonly ghost?: boolean;
+  /** Supplies the frame to paint. Polled once per animation frame. */
+  readonly frameSource?: FrameSource;
+  /**
+   * Returns the partition sides that cutting these links would create. The default is the network's connected
+   * components, named after their places.
+   */
+  readonly groupsOf?: (cut: readonly string[]) => readonly PreviewGroup[];
+  /** Text of the tooltip shown while the user drags across links to cut them. Null hides the tooltip. */
+  readonly bubble?: (preview: StrokePreview) => readonly BubblePart[] | null;
+  readonly onStrokeStart?: () => void;
+  readonly onStrokePreview?: (preview: StrokePreview) => void;
+  /**
+   * Called when the user finishes dragging across links to cut them. `fibres` lists the crossed links and is never
+   * empty. `where` gives each crossing point, from 0 at the link's end `a` to 1000 at its other end.
+   */
+  readonly onStrokeEnd?: (fibres: readonly string[], where: readonly number[]) => void;
+  readonly onStrokeCancel?: () => void;
+  readonly onCable?: (fibre: string) => void;
+  /** Returns the action to offer when the user taps a network link. If omitted, a tap only calls `onCable`. */
+  readonly cableAction?: (fibre: string) => MapAction | null;
+  /**
+   * Returns the action to offer when the user taps a replica's label. With no action, a tap only shows the reachable
+   * hosts.
+   */
+  readonly signAction?: (host: string) => MapAction | null;
+  readonly onSign?: (host: string) => void;
+  /** Returns the action to offer when the user taps a client on the map. Needs `onCarry` to be set. */
+  readonly personAction?: (client: string) => MapAction | null;
+  readonly onPerson?: (client: string) => void;
+  readonly onCarry?: ((client: string, host: string) => void) | undefined;
+  readonly onHostFocus?: (host: string | null) => void;
+  readonly layers?: MapLayers | undefined;
+  readonly Traffic?: ComponentType<TrafficProps> | undefined;
+  readonly lit?: HighlightLayers | undefined;
+}
+
+export interface TrafficProps {
+  readonly layout: MapLayout;
+  readonly signs: MapModel['signs'];
+  readonly taken: readonly Rect[];
+  /** The SVG group in which text badges are drawn, above the messages and nodes. */
+  readonly tagLayer: SVGGElement | null;
+}
+
+export interface HighlightLayers {
+  readonly onCables: (layout: MapLayout) => ReactNode;
+  /** Renders the highlights over the replicas' labels. `taken` lists the areas that labels and overlays occupy. */
+  readonly onSigns: (layout: MapLayout, taken: readonly Rect[]) => ReactNode;
+}
+
+export interface MapLayers {
+  readonly onCables: (layout: MapLayout) => ReactNode;
+  readonly onSigns: (layout: MapLayout, taken: readonly Rect[]) => ReactNode;
+  readonly above: (layout: MapLayout) => ReactNode;
+  /** The hosts that `host` cannot reach because of a `block` fault, as opposed to a cut link. */
+  readonly deafTo: (host: string) => readonly string[];
+  /** Returns the layout with moved clients at their new hosts. `moved` maps client -> host. */
+  readonly roamed: (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;
+}
+
+const strokeCallbacks = (
+  { onStrokePreview, onStrokeEnd, onStrokeCancel }: MapStageProps,
+  preview: (marks: readonly CableCutMark[]) => StrokePreview,
+) => ({
+  onMarks: (marks: readonly CableCutMark[]): void => onStrokePreview?.(preview(marks)),
+  onEnd: (marks: readonly CableCutMark[]): void => {
+    const { fibres, where } = preview(marks);
+    onStrokeEnd?.(fibres, where);
+  },
+  onCancel: (): void => onStrokeCancel?.(),
+});
+
+type PickedKind = NonNullable<Picked>['kind'];
+
+const NO_RECTS: readonly Rect[] = [];
+
+function useCutting(
+  props: MapStageProps,
+  at: {
+    readonly layout: MapLayout;
+    readonly model: MapModel;
+    readonly cutBefore: ReadonlyMap<string, unknown>;
+    readonly pick: (kind: PickedKind) => (id: string) => void;
+    readonly setPicked: (picked: Picked) => void;
+    readonly showDetails: (isShown: boolean) => void;
+  },
+) {
+  const { layout, model, cutBefore, pick, setPicked, showDetails } = at;
+  const preview = (marks: readonly CableCutMark[]): StrokePreview =>
+    previewOf(layout, model, props.groupsOf, marks);
+  const whole = layout.cables.filter(({ fibre }) => !cutBefore.has(fibre));
+  const stroke = useStroke({
+    ...strokeCallbacks(props, preview),
+    onStart: () => {
+      setPicked(null);
+      props.onStrokeStart?.();
+    },
+    enabled: props.canDraw ?? true,
+    layout,
+    whole,
+    onTap: pick('cable'),
+    onTapSign: pick('sign'),
+  });
+  const carry = usePinDrag({
+    layout,
+    onCarry: props.onCarry,
+    onHold: (held) => {
+      showDetails(held);
+      (held ? props.onStrokeStart : props.onStrokeCancel)?.();
+    },
+    onTap: pick('person'),
+  });
+  return { stroke, carry, shown: preview(stroke.marks) };
+}
+
+const both = (first: ReactNode, second: ReactNode): ReactNode => (
+  <>
+    {first}
+    {second}
+  </>
+);
+
+function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | null>) {
+  const { atlas = MUMBAI, view = WHOLE, reserved, layers, lit } = props;
+  const size = useViewportSize(stage, props.initialSize);
+  const laidOut = useLayout(atlas, size, props.model, props.kind, props.room, reserved);
+  const viewport = useMapViewport(
+    useMovedClients(laidOut, props.model.people, layers?.roamed),
+    view,
+  );
+  const [layout, showDetails] = useDetails(
+    stage,
+    viewport.layout,
+    props.model,
+    lit ? undefined : props.idle,
+  );
+  return { viewport, layout, showDetails };
+}
+
+export function MapStage(props: MapStageProps) {
+  const { reducedMotion = false, reserved = NO_RECTS } = props;
+  const targets = usePainterTargets();
+  const probe = useRef<HTMLSpanElement>(null);
+  const stage = useRef<HTMLDivElement>(null);
+  const { onView, wholeMap, onSign, layers, lit, Traffic } = props;
+  const { viewport, layout, showDetails } = useStageLayout(props, stage);
+  const [focused, setFocused] = useState<string | null>(null);
+  const [picked, setPicked] = useState<Picked>(null);
+  const [tagLayer, tagLayerRef] = useState<SVGGElement | null>(null);
+
+  const model = joinedChips(props.model, viewport.layout);
+  const cutBefore = cutPlaces(model.cables);
+  const pick = (kind: PickedKind) => (id: string) => {
+    setPicked({ kind, id });
+    if (kind === 'cable') props.onCable?.(id);
+    else if (kind === 'person') props.onPerson?.(id);
+    // Skip `onSign` for a label shared by several replicas: tapping that label opens a list of them.
+    else if (!replicasOfSign(model, id)) onSign?.(id);
+    else showDetails(true);
+  };
+  const { stroke, carry, shown } = useCutting(props, {
+    layout,
+    model,
+    cutBefore,
+    pick,
+    setPicked,
+    showDetails,
+  });
+  const marks = new Map(stroke.marks.map(({ fibre, where }) => [fibre, where]));
+  // Show the partition's current sides or, while the user is drawing a cut, the sides that it would create.
+  const groups =
+    stroke.drawing || model.repaired || model.chips.length < 2 ? shown.groups : model.chips;
+  const cuts = new Map([...cutBefore, ...marks]);
+  const sides = withPlaces(groups, layout, new Set(cuts.keys()));
+  const plates = usePlates(viewport, model, [reserved, resetZoomButtonRect(layout, wholeMap)]);
+  const taken = occupiedAreas(layout, model, plates);
+  usePainter(targets, probe, {
+    layout,
+    frameSource: props.frameSource,
+    taken,
+    stroke,
+    cuts: placesOn(layout, stroke.marks),
+    still: reducedMotion,
+    theme: props.theme,
+  });
+  return (
+    <section
+      ref={stage}
+      className={`map-stage map-${layout.kind}${reducedMotion ? ' map-still' : ''}`}
+      aria-label={props.label}
+      data-drawing={stroke.drawing || undefined}
+      data-carries={carry.ready || undefined}
+      {...useMapGestures(stage, viewport, onView, stroke, carry)}
+    >
+      <span ref={probe} className="map-probe" />
+      <MapScene
+        {...{ sight: { ...viewport, layout }, model, sides, plates, marks, targets, tagLayerRef }}
+        drawing={stroke.drawing}
+        dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.deafTo)}
+        bubble={stroke.drawing ? (props.bubble?.(shown) ?? null) : null}
+        ghost={props.ghost ?? false}
+        still={reducedMotion}
+        onPick={pick('cable')}
+        onFocusHost={(host) => {
+          setFocused(host);
+          props.onHostFocus?.(host);
+        }}
+        onEnterHost={pick('sign')}
+        carried={carry.carried}
+        onEnterPerson={props.onCarry && pick('person')}
+        traffic={Traffic && <Traffic {...{ layout, taken, tagLayer }} signs={model.signs} />}
+        onCables={both(layers?.onCables(layout), lit?.onCables(layout))}
+        onSigns={both(layers?.onSigns(layout, taken), lit?.onSigns(layout, taken))}
+      />
+      {layers?.above(layout)}
+      <LazyOpened
+        {...{ layout, model, picked }}
+        focused={stroke.drawing ? null : focused}
+        actions={props}
+        onDone={() => setPicked(null)}
+      />
+      <ResetZoomButton
+        layout={layout}
+        label={stroke.drawing ? undefined : wholeMap}
+        onPress={() => onView?.(WHOLE)}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,18 @@
+import type { Palette } from '../render/paint.ts';
+
+/** Resolves the theme's CSS tokens to plain colours, using a probe element inside the map. */
+export const readPalette = (probe: HTMLElement): Palette => {
+  const colour = (token: string): string => {
+    probe.style.color = `var(${token})`;
+    return getComputedStyle(probe).color;
+  };
+  return {
+    page: colour('--page'),
+    ink: colour('--ink'),
+    act: colour('--message'),
+    casing: colour('--casing'),
+    outline: colour('--edge'),
+    glow: colour('--glow'),
+    font: getComputedStyle(probe).fontFamily,
+  };
+};

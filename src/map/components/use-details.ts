@@ -1,0 +1,36 @@
+import { useEffect, useMemo, useState } from 'react';
+import type { RefObject } from 'react';
+import { collapsedLayout, detailsOf } from '../render/collapsed.ts';
+import type { Details } from '../render/collapsed.ts';
+import type { MapLayout } from '../render/layout.ts';
+import type { MapModel } from '../render/map-model.ts';
+
+/**
+ * Returns the layout without its details, and a function that shows or hides them. They also show while the map is
+ * zoomed or has the keyboard's focus, and always if `idle` is undefined.
+ */
+export function useDetails(
+  stage: RefObject<HTMLElement | null>,
+  full: MapLayout,
+  model: MapModel,
+  idle: Details | undefined,
+): readonly [MapLayout, (isShown: boolean) => void] {
+  const [isShown, show] = useState(false);
+  useEffect(() => {
+    const follow = ({ target, type }: Event): void => {
+      if (!(target instanceof Element) || !stage.current?.contains(target)) show(false);
+      else if (type === 'focusin' && target.matches(':focus-visible')) show(true);
+    };
+    const types = ['focusin', 'pointerdown'];
+    for (const type of types) document.addEventListener(type, follow, true);
+    return () => {
+      for (const type of types) document.removeEventListener(type, follow, true);
+    };
+  }, [stage]);
+  const key = idle && !isShown && full.scale === 1 && JSON.stringify(detailsOf(full, model, idle));
+  const layout = useMemo(
+    () => (key ? collapsedLayout(full, JSON.parse(key) as Details) : full),
+    [full, key],
+  );
+  return [layout, show];
+}

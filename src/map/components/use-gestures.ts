@@ -1,0 +1,69 @@
+import type { FocusEvent, RefObject } from 'react';
+import { pointOnCable } from '../render/cable-curve.ts';
+import { squareAround } from '../render/geometry.ts';
+import type { Point } from '../render/geometry.ts';
+import type { MapLayout } from '../render/layout.ts';
+import { isWholeMap, panned } from '../render/view.ts';
+import type { MapViewTransform } from '../render/view.ts';
+import { panIntoViewport, shownPlace } from '../render/zoomed.ts';
+import type { MapViewport } from './use-viewport.ts';
+import type { PointerHandlers, Stroke } from './use-stroke.ts';
+import type { PinDragHandlers } from './use-pin-drag.ts';
+import { useViewMoves } from './use-view-moves.ts';
+
+/**
+ * How far to pan to reveal a label or cable with keyboard focus. Null if it is already visible or was focused with a
+ * pointer.
+ */
+const panToReveal = (layout: MapLayout, target: Element): Point | null => {
+  const part = target.closest<HTMLElement | SVGElement>('[data-host], [data-fibre]');
+  if (!part?.matches(':focus-visible')) return null;
+  const { host, fibre } = part.dataset;
+  const sign = layout.signs.find((one) => one.host === host);
+  if (sign) return panIntoViewport(layout, sign.rect);
+  const cable = layout.cables.find((one) => one.fibre === fibre);
+  return cable
+    ? panIntoViewport(layout, squareAround(pointOnCable(cable, shownPlace(layout, cable)), 0))
+    : null;
+};
+
+interface MapHandlers extends PointerHandlers {
+  readonly onFocus: (event: FocusEvent<HTMLElement>) => void;
+}
+
+/** The map's event handlers. Two fingers pan and zoom, and an element that gets keyboard focus is panned into view. */
+export const useMapGestures = (
+  stage: RefObject<HTMLElement | null>,
+  { view, layout }: MapViewport,
+  onView: ((view: MapViewTransform) => void) | undefined,
+  { drawing, cancel, handlers }: Stroke,
+  carry: PinDragHandlers,
+): MapHandlers => {
+  const moves = useViewMoves(stage, {
+    view,
+    onView,
+    size: layout,
+    drawing: drawing || carry.carried !== null,
+  });
+  return {
+    onPointerDown: (event) => {
+      if (moves.down(event)) {
+        cancel();
+        carry.cancel();
+      } else if (!carry.down(event)) handlers.onPointerDown(event);
+    },
+    onPointerMove: (event) => {
+      if (!moves.move(event) && !carry.move(event)) handlers.onPointerMove(event);
+    },
+    onPointerUp: (event) => {
+      if (!moves.up(event) && !carry.up(event)) handlers.onPointerUp(event);
+    },
+    onPointerCancel: (event) => {
+      if (!moves.up(event) && !carry.lost(event)) handlers.onPointerCancel(event);
+    },
+    onFocus: ({ target }) => {
+      const off = isWholeMap(view) ? null : panToReveal(layout, target);
+      if (off) onView?.(panned(view, off.x / layout.width, off.y / layout.height));
+    },
+  };
+};

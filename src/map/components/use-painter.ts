@@ -1,0 +1,212 @@
+/**
+ * Paints in-flight messages and the user's link-cutting line on a canvas. Has its own animation loop, to avoid a React
+ * render per frame.
+ */
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
+import type { RefObject } from 'react';
+import { crossesAt } from '../render/dropped-messages.ts';
+import type { DroppedMessageMarks } from '../render/dropped-messages.ts';
+import type { Point, Rect } from '../render/geometry.ts';
+import type { MapLayout } from '../render/layout.ts';
+import type { DotModel } from '../render/map-model.ts';
+import { namedAt } from '../render/message-names.ts';
+import type { NamesShown } from '../render/message-names.ts';
+import { paintTrail } from '../render/paint-trail.ts';
+import { paintMessages, routesOf } from '../render/paint.ts';
+import type { Palette, Routes } from '../render/paint.ts';
+import { readPalette } from './palette.ts';
+import { drawnPlates } from './lazy-parts.tsx';
+import type { Stroke } from './use-stroke.ts';
+
+/** One frame to paint. When `epoch` changes, e.g. after a rewind, the marks for lost messages are cleared. */
+interface PainterFrame {
+  readonly dots: readonly DotModel[];
+  readonly epoch?: number;
+  readonly isPaused?: boolean;
+}
+
+export type FrameSource = () => PainterFrame | null;
+
+export interface PainterTargets {
+  readonly messagesRef: RefObject<HTMLCanvasElement | null>;
+  readonly trailRef: RefObject<HTMLCanvasElement | null>;
+  readonly bubbleRef: RefObject<SVGGElement | null>;
+}
+
+export const usePainterTargets = (): PainterTargets => {
+  const messagesRef = useRef<HTMLCanvasElement>(null);
+  const trailRef = useRef<HTMLCanvasElement>(null);
+  const bubbleRef = useRef<SVGGElement>(null);
+  return useMemo(() => ({ messagesRef, trailRef, bubbleRef }), []);
+};
+
+interface PainterInput {
+  readonly layout: MapLayout;
+  readonly frameSource: FrameSource | undefined;
+  /** Areas occupied by labels and overlays, which message labels avoid. */
+  readonly taken: readonly Rect[];
+  readonly stroke: Stroke;
+  /** Points where the line that the user is drawing has cut cables so far. */
+  readonly cuts: readonly Point[];
+  readonly still: boolean;
+  readonly theme: string | undefined;
+}
+
+const MAX_DENSITY = 2;
+const MOST_NAMES = { wide: 3, phone: 2 } as const;
+
+const cleared = (
+  canvas: HTMLCanvasElement | null,
+  layout: MapLayout,
+): CanvasRenderingContext2D | null => {
+  const ctx = canvas?.getContext('2d') ?? null;
+  if (!canvas || !ctx) return null;
+  const density = Math.min(MAX_DENSITY, devicePixelRatio);
+  const width = Math.round(layout.width * density);
+  const height = Math.round(layout.height * density);
+  if (canvas.width !== width || canvas.height !== height) {
+    canvas.width = width;
+    canvas.height = height;
+  }
+  ctx.setTransform(density, 0, 0, density, 0, 0);
+  ctx.clearRect(0, 0, layout.width, layout.height);
+  return ctx;
+};
+
+const moveBubble = (input: PainterInput, bubble: SVGGElement | null): void => {
+  const held = input.stroke.current();
+  const tip = held?.line.at(-1);
+  const plate = bubble?.querySelector<SVGGElement>('.map-bubble');
+  const plates = drawnPlates.now();
+  if (!bubble || !plate || !plates || !held || !tip) return;
+  const size = { width: Number(plate.dataset['width']), height: Number(plate.dataset['height']) };
+  const { x, y } = plates.bubbleCorner(input.layout, size, tip, input.cuts, held.pointer);
+  bubble.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
+};
+
+interface ReadColours {
+  readonly theme: string | undefined;
+  readonly palette: Palette;
+}
+
+interface Painter {
+  readonly paint: (now: number) => void;
+  readonly again: () => void;
+  readonly forgetColours: () => void;
+}
+
+const paletteReader = (
+  probe: RefObject<HTMLElement | null>,
+  latest: RefObject<PainterInput>,
+): { readonly now: () => Palette | null; readonly forget: () => void } => {
+  let colours: ReadColours | null = null;
+  return {
+    now: () => {
+      const { theme } = latest.current;
+      if (colours && colours.theme === theme) return colours.palette;
+      if (!probe.current) return null;
+      const palette = readPalette(probe.current);
+      colours = { theme, palette };
+      return palette;
+    },
+    forget: () => {
+      colours = null;
+    },
+  };
+};
+
+const createPainter = (
+  targets: PainterTargets,
+  probe: RefObject<HTMLElement | null>,
+  latest: RefObject<PainterInput>,
+): Painter => {
+  const colours = paletteReader(probe, latest);
+  const lostMessages: DroppedMessageMarks = new Map();
+  const names: NamesShown = new Map();
+  let routes: { readonly of: MapLayout; readonly all: Routes } | null = null;
+  let epoch: number | undefined;
+  /** What the canvas was last painted from. A picture that stands still is not painted again. */
+  let inputs: readonly unknown[] = [];
+  let hadTrail = false;
+  let painted = 0;
+
+  const routesNow = (layout: MapLayout): Routes => {
+    if (routes?.of !== layout) routes = { of: layout, all: routesOf(layout) };
+    return routes.all;
+  };
+  const paintDots = (now: number): void => {
+    const { frameSource, layout, still, taken } = latest.current;
+    const frame = frameSource?.() ?? null;
+    if (frame?.epoch !== epoch) {
+      lostMessages.clear();
+      names.clear();
+    }
+    epoch = frame?.epoch;
+    const dots = frame?.dots ?? [];
+    const deaths = crossesAt(lostMessages, dots, now, frame?.isPaused);
+    const named = namedAt(names, dots, now, MOST_NAMES[layout.kind]);
+    const nothing = dots.length + deaths.length + named.length === 0;
+    const canvas = targets.messagesRef.current;
+    const palette = colours.now();
+    const content =
+      nothing || (frame?.isPaused ? JSON.stringify([dots, deaths, named, taken]) : now);
+    // An export swaps the context to capture the picture.
+    const next = [content, layout, palette, still, canvas?.getContext('2d')];
+    if (next.every((input, i) => input === inputs[i])) return;
+    inputs = next;
+    const ctx = cleared(canvas, layout);
+    if (ctx && palette)
+      paintMessages(ctx, layout, routesNow(layout), { dots, deaths, named, taken }, palette, still);
+  };
+  const paintLine = (): void => {
+    const { stroke, layout } = latest.current;
+    const held = stroke.current();
+    if (!held && !hadTrail) return;
+    hadTrail = held !== null;
+    const ctx = cleared(targets.trailRef.current, layout);
+    const palette = colours.now();
+    if (ctx && held && palette) paintTrail(ctx, held.line, layout.unit, palette);
+    moveBubble(latest.current, targets.bubbleRef.current);
+  };
+  const paint = (now: number): void => {
+    painted = now;
+    paintDots(now);
+    paintLine();
+  };
+  const again = (): void => {
+    if (painted > 0) paint(painted);
+  };
+  return { paint, again, forgetColours: colours.forget };
+};
+
+export const usePainter = (
+  targets: PainterTargets,
+  probe: RefObject<HTMLElement | null>,
+  input: PainterInput,
+): void => {
+  const latest = useRef(input);
+  const painter = useRef<Painter | null>(null);
+  // Repaint before the browser shows the new layout, so that messages move with their cables.
+  useLayoutEffect(() => {
+    const moved = latest.current.layout !== input.layout;
+    latest.current = input;
+    if (moved) painter.current?.again();
+  });
+  useEffect(() => {
+    const mine = createPainter(targets, probe, latest);
+    painter.current = mine;
+    let handle = 0;
+    const tick = (now: number): void => {
+      mine.paint(now);
+      handle = requestAnimationFrame(tick);
+    };
+    handle = requestAnimationFrame(tick);
+    const scheme = matchMedia('(prefers-color-scheme: dark)');
+    scheme.addEventListener('change', mine.forgetColours);
+    return () => {
+      cancelAnimationFrame(handle);
+      scheme.removeEventListener('change', mine.forgetColours);
+      painter.current = null;
+    };
+  }, [targets, probe]);
+};

@@ -1,0 +1,62 @@
+/** A hook for dragging a client's marker (pin) to another host on the map. */
+import { useEffect, useRef, useState } from 'react';
+import type { PointerEvent as ReactPointerEvent } from 'react';
+import type { Point } from '../render/geometry.ts';
+import type { MapLayout } from '../render/layout.ts';
+import type { PinDrag } from './pin-drag.ts';
+
+/** A client's map marker during a drag: its position, and the host that it would be dropped on (null if none). */
+export interface DraggedPin {
+  readonly client: string;
+  readonly at: Point;
+  readonly over: string | null;
+}
+
+export interface PinDragOptions {
+  readonly layout: MapLayout;
+  readonly onCarry: ((client: string, host: string) => void) | undefined;
+  readonly onHold: (held: boolean) => void;
+  readonly onTap: (client: string) => void;
+}
+
+type ConsumingHandler = (event: ReactPointerEvent<HTMLElement>) => boolean;
+
+export interface PinDragHandlers {
+  readonly carried: DraggedPin | null;
+  /** True once dragging is enabled and its code has loaded. */
+  readonly ready: boolean;
+  readonly cancel: () => void;
+  /** Each handler returns true if it consumed the event, so that the map does not also start cutting links. */
+  readonly down: ConsumingHandler;
+  readonly move: ConsumingHandler;
+  readonly up: ConsumingHandler;
+  readonly lost: ConsumingHandler;
+}
+
+export function usePinDrag(options: PinDragOptions): PinDragHandlers {
+  const [carried, setCarried] = useState<DraggedPin | null>(null);
+  const [carrying, setCarrying] = useState<PinDrag | null>(null);
+  const latest = useRef(options);
+  useEffect(() => {
+    latest.current = options;
+  });
+  const can = options.onCarry !== undefined;
+  useEffect(() => {
+    if (!can) return;
+    // Lazy-load the code for dragging client pins. Until it loads, pressing a pin acts like pressing the map.
+    void import('./pin-drag.ts').then(
+      (part) => setCarrying((now) => now ?? new part.PinDrag(() => latest.current, setCarried)),
+      () => null,
+    );
+  }, [can]);
+  useEffect(() => () => carrying?.cancel(), [carrying]);
+  return {
+    carried,
+    ready: can && carrying !== null,
+    cancel: () => carrying?.cancel(),
+    down: (event) => carrying?.down(event) ?? false,
+    move: (event) => carrying?.move(event) ?? false,
+    up: (event) => carrying?.up(event) ?? false,
+    lost: (event) => carrying?.lost(event) ?? false,
+  };
+}

@@ -1,0 +1,200 @@
+import { useEffect, useRef, useState } from 'react';
+import type { PointerEvent as ReactPointerEvent } from 'react';
+import type { Point } from '../render/geometry.ts';
+import { distance } from '../render/geometry.ts';
+import type { CableCurve } from '../render/cable-curve.ts';
+import { nearestPlace } from '../render/cable-curve.ts';
+import type { MapLayout } from '../render/layout.ts';
+import type { CableCutMark, PointerKind } from '../render/stroke.ts';
+import { strokeCuts, sparingRacks } from '../render/stroke.ts';
+
+/** Pixels that the pointer must move before a press starts drawing a cut. */
+const SLACK = { mouse: 4, finger: 9 } as const;
+/** How far from a cable, in pixels, a pointer still hits it. */
+const REACH = { mouse: 12, finger: 22 } as const;
+/** A touch cannot start drawing a cut within this many pixels of a side edge, where the OS has its own gestures. */
+const EDGE = 32;
+const SAMPLE_EVERY = 2;
+
+interface Options {
+  readonly enabled: boolean;
+  readonly layout: MapLayout;
+  readonly whole: readonly CableCurve[];
+  readonly onStart: () => void;
+  readonly onMarks: (marks: readonly CableCutMark[]) => void;
+  readonly onEnd: (marks: readonly CableCutMark[]) => void;
+  readonly onCancel: () => void;
+  readonly onTap: (fibre: string) => void;
+  readonly onTapSign: (host: string) => void;
+}
+
+interface Press {
+  readonly id: number;
+  readonly pointer: PointerKind;
+  readonly from: Point;
+  /** The points of the line drawn so far. Empty until the pointer has moved far enough to start drawing. */
+  readonly line: Point[];
+}
+
+export interface Stroke {
+  readonly drawing: boolean;
+  readonly marks: readonly CableCutMark[];
+  /** Returns the cut line drawn so far. The painter reads it once a frame. */
+  readonly current: () => { readonly line: readonly Point[]; readonly pointer: PointerKind } | null;
+  readonly cancel: () => void;
+  readonly handlers: PointerHandlers;
+}
+
+type Handler = (event: ReactPointerEvent<HTMLElement>) => void;
+
+export interface PointerHandlers {
+  readonly onPointerDown: Handler;
+  readonly onPointerMove: Handler;
+  readonly onPointerUp: Handler;
+  readonly onPointerCancel: Handler;
+}
+
+export const positionIn = (event: ReactPointerEvent<HTMLElement>): Point => {
+  const box = event.currentTarget.getBoundingClientRect();
+  return { x: event.clientX - box.left, y: event.clientY - box.top };
+};
+
+const sameMarks = (a: readonly CableCutMark[], b: readonly CableCutMark[]): boolean =>
+  a.length === b.length &&
+  a.every((mark, i) => mark.fibre === b[i]?.fibre && mark.where === b[i]?.where);
+
+const becomesLine = ({ pointer, from }: Press, at: Point, width: number): boolean => {
+  const atEdge = from.x < EDGE || from.x > width - EDGE;
+  return distance(from, at) >= SLACK[pointer] && !(pointer === 'finger' && atEdge);
+};
+
+const marksOn = (
+  { nodes, racks }: MapLayout,
+  { line, pointer }: Press,
+  cables: readonly CableCurve[],
+): CableCutMark[] =>
+  sparingRacks(strokeCuts(line, cables, Object.values(nodes), pointer), cables, racks);
+
+const cableUnder = (
+  at: Point,
+  cables: readonly CableCurve[],
+  pointer: PointerKind,
+): string | null => {
+  const near = cables
+    .map((cable) => ({ fibre: cable.fibre, far: nearestPlace(cable, at).distance }))
+    .sort((a, b) => a.far - b.far)[0];
+  return near && near.far <= REACH[pointer] ? near.fibre : null;
+};
+
+const signUnder = (target: EventTarget): string | null =>
+  target instanceof Element
+    ? (target.closest('[data-host]')?.getAttribute('data-host') ?? null)
+    : null;
+
+/** Handles a tap on a replica's label or, failing that, on a cable. Taps on messages are handled elsewhere. */
+const tap = (
+  { layout, onTap, onTapSign }: Options,
+  event: ReactPointerEvent<HTMLElement>,
+  pointer: PointerKind,
+): void => {
+  if (event.target instanceof Element && event.target.closest('[data-message]')) return;
+  const host = signUnder(event.target);
+  const fibre = cableUnder(positionIn(event), layout.cables, pointer);
+  if (host !== null) onTapSign(host);
+  else if (fibre !== null) onTap(fibre);
+};
+
+export const useStroke = (options: Options): Stroke => {
+  const press = useRef<Press | null>(null);
+  const shown = useRef<readonly CableCutMark[]>([]);
+  const [drawing, setDrawing] = useState(false);
+  const [marks, setMarks] = useState<readonly CableCutMark[]>([]);
+
+  const show = (next: readonly CableCutMark[]): void => {
+    if (sameMarks(shown.current, next)) return;
+    shown.current = next;
+    setMarks(next);
+    options.onMarks(next);
+  };
+  const finish = (): void => {
+    press.current = null;
+    shown.current = [];
+    setMarks([]);
+    setDrawing(false);
+  };
+  const cancel = (): void => {
+    const wasLine = (press.current?.line.length ?? 0) > 0;
+    finish();
+    if (wasLine) options.onCancel();
+  };
+  const latestCancel = useRef(cancel);
+  useEffect(() => {
+    latestCancel.current = cancel;
+  });
+  useEffect(() => {
+    if (!drawing) return undefined;
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.key === 'Escape') latestCancel.current();
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, [drawing]);
+
+  const marksNow = (held: Press, cables = options.whole) => marksOn(options.layout, held, cables);
+
+  const onPointerDown = (event: ReactPointerEvent<HTMLElement>): void => {
+    if (press.current) return cancel();
+    if (event.button !== 0) return;
+    const pointer = event.pointerType === 'touch' ? 'finger' : 'mouse';
+    press.current = { id: event.pointerId, pointer, from: positionIn(event), line: [] };
+  };
+
+  const onPointerMove = (event: ReactPointerEvent<HTMLElement>): void => {
+    const held = press.current;
+    if (!held || held.id !== event.pointerId || !options.enabled) return;
+    const at = positionIn(event);
+    const { line } = held;
+    if (line.length === 0) {
+      if (!becomesLine(held, at, options.layout.width)) return;
+      line.push(held.from);
+      event.currentTarget.setPointerCapture(event.pointerId);
+      setDrawing(true);
+      options.onStart();
+    }
+    const last = line.at(-1);
+    if (last && distance(last, at) < SAMPLE_EVERY) return;
+    line.push(at);
+    show(marksNow(held));
+  };
+
+  const onPointerUp = (event: ReactPointerEvent<HTMLElement>): void => {
+    const held = press.current;
+    if (!held || held.id !== event.pointerId) return;
+    if (held.line.length === 0) {
+      finish();
+      tap(options, event, held.pointer);
+      return;
+    }
+    const fresh = marksNow(held);
+    // If the drag crossed only links that are already cut, report those links so that the UI can tell the user.
+    const final = fresh.length > 0 ? fresh : marksNow(held, options.layout.cables);
+    finish();
+    if (final.length > 0) options.onEnd(final);
+    else options.onCancel();
+  };
+
+  const onPointerCancel = (event: ReactPointerEvent<HTMLElement>): void => {
+    if (press.current?.id === event.pointerId) cancel();
+  };
+
+  return {
+    drawing,
+    marks,
+    current: () => {
+      const held = press.current;
+      return held && held.line.length > 0 ? held : null;
+    },
+    cancel,
+    handlers: { onPointerDown, onPointerMove, onPointerUp, onPointerCancel },
+  };
+};

@@ -1,0 +1,187 @@
+import { useEffect, useLayoutEffect, useRef } from 'react';
+import type { PointerEvent as ReactPointerEvent, RefObject } from 'react';
+import { distance, lerpPoint } from '../render/geometry.ts';
+import type { Point } from '../render/geometry.ts';
+import type { ViewportSize } from '../render/layout.ts';
+import { isWholeMap, moved, panned, zoomedView } from '../render/view.ts';
+import type { MapViewTransform } from '../render/view.ts';
+import { positionIn } from './use-stroke.ts';
+
+/** Pixels per line of wheel movement, chosen so that a three-line notch is about 100 px. */
+const LINE = 32;
+/** Zoom change (log2) per pixel of wheel movement. `PINCH` is for trackpad pinches, which arrive as Ctrl+wheel. */
+const WHEEL = 1 / 500;
+const PINCH = 1 / 60;
+/** Maximum zoom change (log2) per wheel event. */
+const MOST_AT_ONCE = 0.6;
+
+type Change = (view: MapViewTransform) => MapViewTransform;
+
+interface Options {
+  readonly view: MapViewTransform;
+  /** Receives the new view after a zoom or pan. If undefined, the map cannot be zoomed or panned. */
+  readonly onView: ((view: MapViewTransform) => void) | undefined;
+  readonly size: ViewportSize;
+  readonly drawing: boolean;
+}
+
+type ConsumingHandler = (event: ReactPointerEvent<HTMLElement>) => boolean;
+
+/** Each handler returns true if the event pans or zooms the map, and so is not part of drawing a cut. */
+export interface ViewMoves {
+  readonly down: ConsumingHandler;
+  readonly move: ConsumingHandler;
+  readonly up: ConsumingHandler;
+}
+
+const useOncePerFrame = (
+  view: MapViewTransform,
+  onView: ((view: MapViewTransform) => void) | undefined,
+): ((change: Change) => void) => {
+  const pending = useRef(view);
+  const reported = useRef(view);
+  const handle = useRef(0);
+  const onViewRef = useRef(onView);
+  useLayoutEffect(() => {
+    onViewRef.current = onView;
+    // If something outside this hook changed the zoom or pan, continue from that view.
+    if (view !== reported.current) pending.current = view;
+    reported.current = view;
+  });
+  useEffect(() => () => cancelAnimationFrame(handle.current), []);
+  return (change) => {
+    pending.current = change(pending.current);
+    if (handle.current !== 0) return;
+    handle.current = requestAnimationFrame(() => {
+      handle.current = 0;
+      if (pending.current === reported.current) return;
+      reported.current = pending.current;
+      onViewRef.current?.(pending.current);
+    });
+  };
+};
+
+const pixels = (delta: number, mode: number, page: number): number =>
+  mode === WheelEvent.DOM_DELTA_LINE
+    ? delta * LINE
+    : mode === WheelEvent.DOM_DELTA_PAGE
+      ? delta * page
+      : delta;
+
+/** Converts a wheel event to a view change: vertical scrolling zooms about the pointer, and horizontal scrolling pans. */
+const wheelChange = (event: WheelEvent, at: Point, { width, height }: ViewportSize): Change => {
+  const dx = pixels(event.deltaX, event.deltaMode, width);
+  const dy = pixels(event.deltaY, event.deltaMode, height);
+  if (!event.ctrlKey && Math.abs(dx) > Math.abs(dy)) return (view) => panned(view, -dx / width, 0);
+  const power = -dy * (event.ctrlKey ? PINCH : WHEEL);
+  const factor = 2 ** Math.min(MOST_AT_ONCE, Math.max(-MOST_AT_ONCE, power));
+  return (view) => zoomedView(view, at, factor);
+};
+
+/** Handles the wheel on the map with a non-passive listener, so that it can stop the page from scrolling or zooming. */
+const useWheel = (
+  stage: RefObject<HTMLElement | null>,
+  { size, drawing }: Options,
+  change: (change: Change) => void,
+): void => {
+  const latest = useRef({ size, drawing, change });
+  useLayoutEffect(() => {
+    latest.current = { size, drawing, change };
+  });
+  useEffect(() => {
+    const element = stage.current;
+    if (!element) return undefined;
+    const onWheel = (event: WheelEvent): void => {
+      event.preventDefault();
+      const { size, drawing, change } = latest.current;
+      if (drawing) return;
+      const box = element.getBoundingClientRect();
+      const at = {
+        x: (event.clientX - box.left) / size.width,
+        y: (event.clientY - box.top) / size.height,
+      };
+      change(wheelChange(event, at, size));
+    };
+    element.addEventListener('wheel', onWheel, { passive: false });
+    return () => element.removeEventListener('wheel', onWheel);
+  }, [stage]);
+};
+
+interface PointerState {
+  /** Pointer id -> touch position, as a fraction of the map's size. */
+  readonly fingers: Map<number, Point>;
+  /** True during a multi-touch pan or zoom: from the second finger's touch until all fingers have lifted. */
+  together: boolean;
+  drag: { readonly id: number; at: Point } | null;
+}
+
+/** The pan and zoom implied by the first two fingers' positions before and after a move. */
+const pinched = (before: readonly Point[], after: readonly Point[], size: ViewportSize): Change => {
+  const [a, b] = before;
+  const [c, d] = after;
+  if (!a || !b || !c || !d) return (view) => view;
+  const span = (p: Point, q: Point): number =>
+    distance(
+      { x: p.x * size.width, y: p.y * size.height },
+      { x: q.x * size.width, y: q.y * size.height },
+    );
+  const factor = span(c, d) / Math.max(1, span(a, b));
+  return (view) => moved(view, lerpPoint(a, b, 0.5), lerpPoint(c, d, 0.5), factor);
+};
+
+/** Turns wheel and pointer events into zooming and panning. Runs before the handlers that draw cuts. */
+export const useViewMoves = (stage: RefObject<HTMLElement | null>, options: Options): ViewMoves => {
+  const { view, size } = options;
+  const pointers = useRef<PointerState>({ fingers: new Map(), together: false, drag: null });
+  const change = useOncePerFrame(view, options.onView);
+  useWheel(stage, options, change);
+
+  const share = (event: ReactPointerEvent<HTMLElement>): Point => {
+    const { x, y } = positionIn(event);
+    return { x: x / size.width, y: y / size.height };
+  };
+  const down: ConsumingHandler = (event) => {
+    const held = pointers.current;
+    if (event.pointerType === 'touch') {
+      // A primary touch starts a new gesture: drop touches whose pointerup was missed.
+      if (event.isPrimary) held.fingers.clear();
+      held.fingers.set(event.pointerId, share(event));
+      held.together = held.fingers.size > 1;
+      if (held.together) event.currentTarget.setPointerCapture(event.pointerId);
+      return held.together;
+    }
+    const drags = event.button === 1 || (event.button === 0 && event.shiftKey && !isWholeMap(view));
+    if (!drags || options.drawing) return false;
+    event.preventDefault();
+    event.currentTarget.setPointerCapture(event.pointerId);
+    held.drag = { id: event.pointerId, at: share(event) };
+    return true;
+  };
+  const move: ConsumingHandler = (event) => {
+    const held = pointers.current;
+    const at = share(event);
+    if (held.drag?.id === event.pointerId) {
+      const { x, y } = held.drag.at;
+      held.drag.at = at;
+      change((now) => panned(now, at.x - x, at.y - y));
+      return true;
+    }
+    if (!held.fingers.has(event.pointerId)) return false;
+    const before = [...held.fingers.values()];
+    held.fingers.set(event.pointerId, at);
+    if (held.together) change(pinched(before, [...held.fingers.values()], size));
+    return held.together;
+  };
+  const up: ConsumingHandler = (event) => {
+    const held = pointers.current;
+    if (held.drag?.id === event.pointerId) {
+      held.drag = null;
+      return true;
+    }
+    const ours = held.together && held.fingers.has(event.pointerId);
+    held.fingers.delete(event.pointerId);
+    if (held.fingers.size === 0) held.together = false;
+    return ours;
+  };
+  return { down, move, up };
+};
