@@ -10,7 +10,7 @@ import { offline } from './src/build/offline.ts';
 import { oldBrowser } from './src/build/old-browser.ts';
 import { plainExports } from './src/build/plain-exports.ts';
 import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
-import { BREAKPOINTS } from './src/ui/base/breakpoints.ts';
+import { BREAKPOINTS } from './src/kit/breakpoints.ts';
 
 /** Tests that mock modules and therefore need isolation from other test files. */
 const APART = [

@@ -8,9 +8,9 @@ import { enterPresenterOnPageDown } from './features/teach/presenter/presenter.t
 import { LiveMap } from './ui/page/map/map-wiring.tsx';
 import { AppShell } from './shell/app-shell.tsx';
 import { fetchPanels } from './ui/page/panels.tsx';
-import { createScreen } from './ui/base/screen.ts';
+import { createScreen } from './kit/screen.ts';
 import { attachSounds } from './shell/sound/attach-sounds.ts';
-import { fontsLoaded } from './ui/base/fonts.ts';
+import { fontsLoaded } from './kit/fonts.ts';
 import { applyEarlyPresses } from './ui/page/top/early-presses.ts';
 import { loadWords } from './i18n/load.ts';
 import { keepOffline } from './worker/base/trusted.ts';

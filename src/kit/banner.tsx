@@ -1,5 +1,5 @@
-import { useMessages } from '../ui/base/context.ts';
-import { ToolIcon } from '../ui/base/icons/icons.tsx';
+import { useMessages } from './context.ts';
+import { ToolIcon } from './icons/icons.tsx';
 import './banner.css';
 
 /** A message about the app as a whole. Unlike a toast, it stays until the user answers it. */

@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
 import type { ComponentType, ReactNode } from 'react';
-import { ToolButton } from '../ui/base/buttons.tsx';
-import { useActions, useApp, useMessages, useScreen } from '../ui/base/context.ts';
-import { ToolIcon } from '../ui/base/icons/icons.tsx';
-import { PanelFrame } from '../ui/base/panel/panel.tsx';
-import { linkTerms } from '../ui/base/terms.tsx';
+import { ToolButton } from './buttons.tsx';
+import { useActions, useApp, useMessages, useScreen } from './context.ts';
+import { ToolIcon } from './icons/icons.tsx';
+import { PanelFrame } from './panel/panel.tsx';
+import { linkTerms } from './terms.tsx';
 import './page.css';
 
 /** A full page below the header. The class `panel` gives its content the same typography as a sheet's. */

@@ -1,6 +1,6 @@
 import { playgroundOf } from '../store/state/destinations.ts';
-import { useApp, useShell } from '../ui/base/context.ts';
-import { useRunName } from '../ui/base/controls.ts';
+import { useApp, useShell } from './context.ts';
+import { useRunName } from './controls.ts';
 
 /** Names the run behind a page by its system or map, and its mode. */
 export function useRunTitle(): string {

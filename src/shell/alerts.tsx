@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
-import { useScreen, useShell } from '../ui/base/context.ts';
-import { useLazy } from '../ui/base/lazy.ts';
+import { useScreen, useShell } from '../kit/context.ts';
+import { useLazy } from '../kit/lazy.ts';
 import { newerBuild } from './newer-build.ts';
 
 const loadWorkAlerts = () => import('../features/my-work/alerts.tsx');

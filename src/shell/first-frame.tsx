@@ -9,8 +9,8 @@ import { en } from '../i18n/en.ts';
 import { mapModel } from '../ui/page/map/map-model.ts';
 import { MapStage } from '../map/components/map-stage.tsx';
 import { AppShell } from './app-shell.tsx';
-import type { ShellContext } from '../ui/base/context.ts';
-import { createScreen } from '../ui/base/screen.ts';
+import type { ShellContext } from '../kit/context.ts';
+import { createScreen } from '../kit/screen.ts';
 import { sharePaths } from './shared-paths.ts';
 import { createWorkLibrary } from '../store/my-work/library.ts';
 
@@ -43,7 +43,7 @@ function stillShell(): ShellContext {
   return { app, words: en, language: 'en', screen: createScreen(), still: true };
 }
 
-export { outlines } from '../ui/base/icons/devanagari.ts';
+export { outlines } from '../kit/icons/devanagari.ts';
 
 export function firstFrame(): string {
   const shell = stillShell();

@@ -1,6 +1,6 @@
 import type { State } from '../store/state/state.ts';
-import { useApp } from '../ui/base/context.ts';
-import { LazyPanel } from '../ui/base/panel/lazy-panel.tsx';
+import { useApp } from '../kit/context.ts';
+import { LazyPanel } from '../kit/panel/lazy-panel.tsx';
 import { loadOf } from '../ui/page/panels.tsx';
 import { Toast } from '../ui/page/toast/toast.tsx';
 

@@ -1,5 +1,5 @@
 /** Fetches a failed stylesheet again. Neither the browser nor Vite's loader asks twice for one. */
-import { keepTrying } from '../ui/base/retry.ts';
+import { keepTrying } from '../kit/retry.ts';
 
 /** After this many retries the code that waits for the stylesheet goes on without it. */
 const AWAITED_RETRIES = 3;

@@ -3,7 +3,7 @@ import { createSimulation } from '../../src/engine/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
 import { initialState } from '../../src/store/run/initial.ts';
-import { displayValueText } from '../../src/ui/base/value-text.ts';
+import { displayValueText } from '../../src/kit/value-text.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';

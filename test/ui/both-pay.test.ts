@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
 import { initialState } from '../../src/store/run/initial.ts';
-import { pressBoth } from '../../src/ui/base/offered.ts';
-import { createScreen } from '../../src/ui/base/screen.ts';
+import { pressBoth } from '../../src/kit/offered.ts';
+import { createScreen } from '../../src/kit/screen.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { simulated } from './runs.ts';
 

@@ -4,7 +4,7 @@ import type { Happening, RaftInspection, Simulation } from '../../src/engine/ind
 import { playerOf } from '../../src/store/lesson/player.ts';
 import { enabledBugs } from '../../src/store/run/fault-status.ts';
 import { secondsToMicros } from '../../src/store/run/small-runs.ts';
-import { createScreen } from '../../src/ui/base/screen.ts';
+import { createScreen } from '../../src/kit/screen.ts';
 import { ENTRIES } from '../../src/features/learn/glossary/entries.ts';
 import { openExample } from '../../src/features/learn/glossary/examples.ts';
 import { en } from '../../src/i18n/en.ts';

@@ -1,7 +1,7 @@
 import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { loadMoment } from '../../src/ui/proof/use-moment.ts';
-import { preload } from '../../src/ui/base/lazy.ts';
+import { preload } from '../../src/kit/lazy.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { DOUBLE_SPEND, runOf } from './runs.ts';

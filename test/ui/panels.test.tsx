@@ -1,7 +1,7 @@
 import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { PANELS } from '../../src/store/state/panels.ts';
-import { PANEL_KEYS } from '../../src/ui/base/commands.ts';
+import { PANEL_KEYS } from '../../src/kit/commands.ts';
 import { loadPanelComponent } from '../../src/shell/views.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { renderApp } from './render-app.tsx';

@@ -7,7 +7,7 @@ import { attachKeys } from '../../src/shell/keys/attach-keys.ts';
 import { enterPresenterOnPageDown } from '../../src/features/teach/presenter/presenter.ts';
 import { fetchPanels } from '../../src/ui/page/panels.tsx';
 import { AppShell } from '../../src/shell/app-shell.tsx';
-import { createScreen } from '../../src/ui/base/screen.ts';
+import { createScreen } from '../../src/kit/screen.ts';
 import type { Language } from '../../src/engine/internal.ts';
 import { isPage } from '../../src/store/state/destinations.ts';
 import type { PanelId, State } from '../../src/store/state/state.ts';

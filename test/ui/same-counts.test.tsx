@@ -7,7 +7,7 @@ import type { Mode } from '../../src/engine/index.ts';
 import { incidentIn } from '../../src/engine/internal.ts';
 import { wordingIn } from '../../src/cli/incident.ts';
 import { summaryOf } from '../../src/formats/report/operate/incident-report.ts';
-import { rendered } from '../../src/ui/base/report.tsx';
+import { rendered } from '../../src/kit/report.tsx';
 import { below } from '../../src/features/share/export/picture.ts';
 import { measureMetrics } from '../../src/worker/run/figures.ts';
 import { availabilitySteps } from '../../src/ui/text/chart-series.ts';

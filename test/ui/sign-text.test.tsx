@@ -2,7 +2,7 @@ import { render } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { DisplayValue } from '../../src/engine/index.ts';
 import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
-import { displayValueText, signText } from '../../src/ui/base/value-text.ts';
+import { displayValueText, signText } from '../../src/kit/value-text.ts';
 import { MapStage } from '../../src/map/components/map-stage.tsx';
 import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';

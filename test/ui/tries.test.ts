@@ -7,9 +7,9 @@ import {
   valuesOf,
 } from '../../src/engine/internal.ts';
 import type { SystemRecord, Try } from '../../src/engine/internal.ts';
-import { compareModes } from '../../src/ui/base/compare-modes.ts';
-import { createScreen } from '../../src/ui/base/screen.ts';
-import { filled } from '../../src/ui/base/system.ts';
+import { compareModes } from '../../src/kit/compare-modes.ts';
+import { createScreen } from '../../src/kit/screen.ts';
+import { filled } from '../../src/kit/system.ts';
 import { hurry, show } from '../../src/ui/panels/systems/show.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 import { simulated } from './runs.ts';

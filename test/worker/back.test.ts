@@ -8,7 +8,7 @@ import { isPage, pageBehind } from '../../src/store/state/destinations.ts';
 import type { PagePanel } from '../../src/store/state/destinations.ts';
 import type { PanelId } from '../../src/store/state/panels.ts';
 import type { AppPorts } from '../../src/store/app/ports.ts';
-import type { ShellContext } from '../../src/ui/base/context.ts';
+import type { ShellContext } from '../../src/kit/context.ts';
 
 /** Fake app state. `shown` stands for the run and time that are saved in the URL. */
 const page = { shown: '', panel: null as string | null };
@@ -91,9 +91,9 @@ async function load() {
   [forget, listeners] = [[], []];
   vi.resetModules();
   const { createBrowserApp } = await import('../../src/store/app/browser.ts');
-  const { useBack } = await import('../../src/ui/base/panel/use-back.ts');
-  const { Shell } = await import('../../src/ui/base/context.ts');
-  const { PanelStackContext } = await import('../../src/ui/base/panel/panel-stack.ts');
+  const { useBack } = await import('../../src/kit/panel/use-back.ts');
+  const { Shell } = await import('../../src/kit/context.ts');
+  const { PanelStackContext } = await import('../../src/kit/panel/panel-stack.ts');
   change({ panel: null });
   const app = createBrowserApp();
   const shell = { app } as ShellContext;
@@ -191,7 +191,7 @@ test('the browser’s Back button leaves a case study for the gallery and restor
 
 test('with panels open over a side-by-side comparison, the browser’s Back closes one panel at a time, then the comparison', async () => {
   const { play, open } = await load();
-  const { enterOverlay } = await import('../../src/ui/base/back.ts');
+  const { enterOverlay } = await import('../../src/kit/back.ts');
   const close = vi.fn<() => void>();
   play('1');
   enterOverlay('beside', { close });
@@ -269,7 +269,7 @@ test('when a panel opens while the previous panel’s `history.back()` is still 
 
 test('with presenter view and a comparison both open, the browser’s Back closes only the one opened last', async () => {
   const { play } = await load();
-  const { enterOverlay, leaveOverlay } = await import('../../src/ui/base/back.ts');
+  const { enterOverlay, leaveOverlay } = await import('../../src/kit/back.ts');
   const close = { beside: vi.fn<() => void>(), room: vi.fn<() => void>() };
   play('1');
   enterOverlay('beside', { close: close.beside });

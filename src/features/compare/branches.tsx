@@ -2,7 +2,7 @@ import type { Run } from '../../engine/index.ts';
 import { divergenceTime } from '../../store/run/branch-tree.ts';
 import type { State } from '../../store/state/state.ts';
 import type { ComparedDifferences, CompareMessages } from './text/en.ts';
-import { useLazy } from '../../ui/base/lazy.ts';
+import { useLazy } from '../../kit/lazy.ts';
 import { loadCatalogues, useCreateTimelineText } from '../../ui/text/time-kit.ts';
 import type { Catalogues } from '../../ui/text/time-kit.ts';
 import { branchDisplayName } from '../../ui/text/time-phrases.ts';

@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 import { optionInForce } from '../../store/run/choices.ts';
 import type { App } from '../../store/state/app.ts';
 import type { ComparedDifferences, CompareMessages } from './text/en.ts';
-import { useActions, useApp, useScreen, useShell } from '../../ui/base/context.ts';
-import { runUnder } from '../../ui/base/compare-modes.ts';
-import { useComparedChoices } from '../../ui/base/controls.ts';
-import { ToolIcon } from '../../ui/base/icons/icons.tsx';
-import { useLazy } from '../../ui/base/lazy.ts';
-import { useEverySystem } from '../../ui/base/systems.ts';
+import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
+import { runUnder } from '../../kit/compare-modes.ts';
+import { useComparedChoices } from '../../kit/controls.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { useLazy } from '../../kit/lazy.ts';
+import { useEverySystem } from '../../kit/systems.ts';
 import { headlineOf, systemNames } from './headline.ts';
 
 /** Maximum number of side-by-side runs, including the main one. */

@@ -1,8 +1,8 @@
 import type { State } from '../../store/state/state.ts';
 import { shortTime } from '../../i18n/format.ts';
 import type { CompareMessages } from './text/en.ts';
-import type { ShellContext } from '../../ui/base/context.ts';
-import { comparedRunName } from '../../ui/base/controls.ts';
+import type { ShellContext } from '../../kit/context.ts';
+import { comparedRunName } from '../../kit/controls.ts';
 import { availabilityText } from '../../ui/text/figures.ts';
 import { winnersOf } from './comparison.ts';
 import type { ComparedSystem } from './comparison.ts';

@@ -1,6 +1,6 @@
 import { loadCompareMessages } from './text/load.ts';
 import type { CompareMessages } from './text/en.ts';
-import type { Load } from '../../ui/base/lazy.ts';
+import type { Load } from '../../kit/lazy.ts';
 
 type Kit = { readonly says: CompareMessages } & typeof import('./comparison-view.tsx');
 

@@ -2,8 +2,8 @@ import type { Mode, Scenario } from '../../engine/index.ts';
 import { levelsOf } from '../../worker/shared/groups.ts';
 import { isVoted, currentMode } from '../../store/run/main-service.ts';
 import type { Messages } from '../../i18n/en.ts';
-import { useApp, useShell } from '../../ui/base/context.ts';
-import { useRunName } from '../../ui/base/controls.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { useRunName } from '../../kit/controls.ts';
 
 /** Returns the text shown beside a mode's name: its protocol ("Raft"), quorum sizes or consistency levels. */
 export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): string {

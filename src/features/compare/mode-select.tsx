@@ -1,6 +1,6 @@
 import type { CompareMessages } from './text/en.ts';
-import { useComparedChoices } from '../../ui/base/controls.ts';
-import { OptionSelect } from '../../ui/base/option-select.tsx';
+import { useComparedChoices } from '../../kit/controls.ts';
+import { OptionSelect } from '../../kit/option-select.tsx';
 
 export function ComparisonModeSelect({
   says: text,

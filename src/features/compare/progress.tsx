@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/shallow';
-import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
 
 export function ComparisonProgress({ name }: { readonly name?: string | undefined }) {
   const words = useMessages();

@@ -1,6 +1,6 @@
 import type { CompareMessages } from './text/en.ts';
-import { useApp } from '../../ui/base/context.ts';
-import { useRunName } from '../../ui/base/controls.ts';
+import { useApp } from '../../kit/context.ts';
+import { useRunName } from '../../kit/controls.ts';
 import { Scoreboard } from '../../ui/page/scoreboard/scoreboard.tsx';
 import { ComparisonRows } from './rows.tsx';
 import { ComparisonProgress } from './progress.tsx';

@@ -4,7 +4,7 @@
  */
 import { createContext, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { useEverySystem } from '../../ui/base/systems.ts';
+import { useEverySystem } from '../../kit/systems.ts';
 import { countScale, latencyScale } from './comparison.ts';
 
 export const Scales = createContext({ count: 1, latency: 1 });

@@ -1,5 +1,5 @@
-import { useApp, useScreen, useShell } from '../../ui/base/context.ts';
-import { shownPhones } from '../../ui/base/screen.ts';
+import { useApp, useScreen, useShell } from '../../kit/context.ts';
+import { shownPhones } from '../../kit/screen.ts';
 import { PhoneButtons } from '../../ui/page/phones/phone-buttons.tsx';
 import { Owner } from '../../ui/page/phones/phone-row.tsx';
 import { hasFlows } from '../../ui/page/trail/trail-place.tsx';

@@ -1,7 +1,7 @@
 /** Adds a history entry for the side-by-side view, so that the browser's Back returns to the single run. */
 import { useEffect } from 'react';
-import { above, enterOverlay, leaveOverlay } from '../../ui/base/back.ts';
-import { useShell } from '../../ui/base/context.ts';
+import { above, enterOverlay, leaveOverlay } from '../../kit/back.ts';
+import { useShell } from '../../kit/context.ts';
 
 export function useComparisonBack(): void {
   const { app } = useShell();

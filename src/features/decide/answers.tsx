@@ -9,8 +9,8 @@ import { decisionLevelName, siteName } from '../../formats/report/decision/text.
 import { estimatedRoundTrip, roundTripIn } from './state/decision-draft.ts';
 import { shownRoundTrip } from './state/decision-draft.ts';
 import type { Draft } from './state/decision-draft.ts';
-import { ToolIcon } from '../../ui/base/icons/icons.tsx';
-import { Checkbox, Radio } from '../../ui/base/inputs.tsx';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { Checkbox, Radio } from '../../kit/inputs.tsx';
 import { draft } from './jobs.ts';
 import { DecisionField } from './number-field.tsx';
 import { RemovedSites } from './removed-sites.tsx';

@@ -6,7 +6,7 @@ import type { GridCells } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { extraSiteText } from '../../formats/report/decision/site-loss.ts';
 import type { MeasuredGrid } from '../../formats/report/decision/text.ts';
-import { QuietButton } from '../../ui/base/buttons.tsx';
+import { QuietButton } from '../../kit/buttons.tsx';
 import { draft, extraSiteRuns, gridRuns } from './jobs.ts';
 
 /** Returns `grid`, with its extra site once that is measured. Those runs stop and resume with the grid's. */

@@ -2,9 +2,9 @@ import { useStore } from 'zustand';
 import { DECISION_LIMITS } from '../../engine/internal.ts';
 import { loadWork } from '../my-work/text/load.ts';
 import { decisionStorageOf } from './state/decision-storage.ts';
-import { LinkButton } from '../../ui/base/buttons.tsx';
-import { useShell } from '../../ui/base/context.ts';
-import { useLazy } from '../../ui/base/lazy.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
 import { draft } from './jobs.ts';
 
 /** Older removals appear as the later ones are brought back. */

@@ -2,7 +2,7 @@ import { isInIndia } from '../../engine/internal.ts';
 import type { DecisionFile } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { siteName } from '../../formats/report/decision/text.ts';
-import { Checkbox } from '../../ui/base/inputs.tsx';
+import { Checkbox } from '../../kit/inputs.tsx';
 import { draft } from './jobs.ts';
 
 /** The switch that keeps replicas in India. Hidden while every site's name places it there. */

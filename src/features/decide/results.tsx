@@ -23,9 +23,9 @@ import {
 } from '../../formats/report/decision/text.ts';
 import { table } from '../../formats/report/report.ts';
 import type { GridState } from './state/decision-runs.ts';
-import { useActions } from '../../ui/base/context.ts';
-import { rendered } from '../../ui/base/report.tsx';
-import { Button } from '../../ui/base/buttons.tsx';
+import { useActions } from '../../kit/context.ts';
+import { rendered } from '../../kit/report.tsx';
+import { Button } from '../../kit/buttons.tsx';
 import { Grid } from '../../ui/panels/grid/grid.tsx';
 
 const COLUMNS_MAX = 9;

@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { TAKEN_WHOLE, searchSites } from './state/decision-draft.ts';
 import type { Draft } from './state/decision-draft.ts';
-import { Checkbox } from '../../ui/base/inputs.tsx';
+import { Checkbox } from '../../kit/inputs.tsx';
 import { draft } from './jobs.ts';
 
 interface Props extends Pick<Draft, 'table' | 'ticked'> {

@@ -4,7 +4,7 @@ import type { CutSide } from '../../store/editor/cuts.ts';
 import { withValue, removeEntity } from '../../store/editor/edits.ts';
 import { list } from '../../i18n/format.ts';
 import { cutName, fibreName, placeName } from '../../i18n/names.ts';
-import { useMessages } from '../../ui/base/context.ts';
+import { useMessages } from '../../kit/context.ts';
 import { useEditor } from './context.ts';
 import { InputField, NameField, PicksField, useOptions, useSet } from './fields.tsx';
 import { AddButton, Item, Section } from './folds.tsx';

@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
 import { draftText, readDraft, reducedIn } from '../../store/editor/draft.ts';
-import { saveFile } from '../../ui/base/save-file.ts';
+import { saveFile } from '../../kit/save-file.ts';
 import { useEditor } from './context.ts';
 import { refusalText } from '../../ui/text/problem-text.ts';
-import { QuietButton } from '../../ui/base/buttons.tsx';
-import { FileButton } from '../../ui/base/inputs.tsx';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { FileButton } from '../../kit/inputs.tsx';
 import { scenarioContent } from '../../store/my-work/scenario-content.ts';
-import { useShell } from '../../ui/base/context.ts';
+import { useShell } from '../../kit/context.ts';
 
 const fileName = (name: unknown): string =>
   `${typeof name === 'string' && /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _-]*$/u.test(name) ? name : 'scenario'}.json`;

@@ -4,13 +4,13 @@ import { withValue } from '../../store/editor/edits.ts';
 import { namePath, isSameEntity } from './state/names.ts';
 import type { DraftEntity } from './state/names.ts';
 import { placeName } from '../../i18n/names.ts';
-import { useMessages, useShell } from '../../ui/base/context.ts';
+import { useMessages, useShell } from '../../kit/context.ts';
 import { useEditor, useEditing } from './context.ts';
 import { scenarioWarningText, draftProblemText } from '../../ui/text/problem-text.ts';
 import { parseInUnit, shownIn } from '../../ui/text/units.ts';
 import type { DisplayUnit } from '../../ui/text/units.ts';
-import { Checkbox, Select } from '../../ui/base/inputs.tsx';
-import type { Option } from '../../ui/base/inputs.tsx';
+import { Checkbox, Select } from '../../kit/inputs.tsx';
+import type { Option } from '../../kit/inputs.tsx';
 
 export const fieldId = (path: string): string => `edit-${path}`;
 

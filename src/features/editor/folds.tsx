@@ -2,11 +2,11 @@ import type { MouseEvent, ReactNode, SyntheticEvent } from 'react';
 import type { Scenario } from '../../engine/index.ts';
 import { count } from '../../i18n/format.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';
-import { useMessages } from '../../ui/base/context.ts';
+import { useMessages } from '../../kit/context.ts';
 import { useEditor, useEditing } from './context.ts';
 import { fieldId } from './fields.tsx';
 import { thingName } from '../../ui/text/problem-text.ts';
-import { QuietButton } from '../../ui/base/buttons.tsx';
+import { QuietButton } from '../../kit/buttons.tsx';
 
 type SectionName = keyof EditorMessages['sections'];
 

@@ -7,8 +7,8 @@ import { useEditor } from './context.ts';
 import { ChoiceField, NumberField, useSet, useValue } from './fields.tsx';
 import { AddButton } from './folds.tsx';
 import { shortTimes } from '../../ui/text/units.ts';
-import { LinkButton } from '../../ui/base/buttons.tsx';
-import { Checkbox } from '../../ui/base/inputs.tsx';
+import { LinkButton } from '../../kit/buttons.tsx';
+import { Checkbox } from '../../kit/inputs.tsx';
 
 const NUMBERS = {
   constant: ['micros'],

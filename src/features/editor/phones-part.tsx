@@ -2,8 +2,8 @@ import type { ClientSettings, Workload } from '../../engine/index.ts';
 import { freshId, removeEntity } from '../../store/editor/edits.ts';
 import { withServiceOf } from './state/services.ts';
 import { personName, placeName } from '../../i18n/names.ts';
-import { useMessages } from '../../ui/base/context.ts';
-import { Checkbox } from '../../ui/base/inputs.tsx';
+import { useMessages } from '../../kit/context.ts';
+import { Checkbox } from '../../kit/inputs.tsx';
 import { useEditor, useMessagesAt } from './context.ts';
 import {
   ChoiceField,

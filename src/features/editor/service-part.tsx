@@ -4,9 +4,9 @@ import { withHosts, withoutService, withoutWallet } from './state/services.ts';
 import { CONSISTENCY_LEVEL_NAMES } from '../../engine/index.ts';
 import { SERVICE_MODES } from '../../engine/internal.ts';
 import { hasLevels } from '../../store/run/main-service.ts';
-import { useMessages } from '../../ui/base/context.ts';
-import { LinkButton } from '../../ui/base/buttons.tsx';
-import type { Option } from '../../ui/base/inputs.tsx';
+import { useMessages } from '../../kit/context.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
+import type { Option } from '../../kit/inputs.tsx';
 import { useEditor, useMessagesAt } from './context.ts';
 import {
   CheckField,

@@ -7,8 +7,8 @@ import { withValue } from '../../store/editor/edits.ts';
 import { placeName } from '../../i18n/names.ts';
 import { isAcrossIndia } from '../../ui/text/map-choice.ts';
 import { AS_BUTTON } from '../../map/components/roles.ts';
-import { useMessages } from '../../ui/base/context.ts';
-import { LinkButton } from '../../ui/base/buttons.tsx';
+import { useMessages } from '../../kit/context.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
 import { useEditor } from './context.ts';
 import {
   MAP,

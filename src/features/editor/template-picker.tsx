@@ -7,12 +7,12 @@ import {
   smallDraft,
 } from '../../store/editor/draft.ts';
 import { BUILT_IN_NAMES } from '../../store/run/systems.ts';
-import { useShell } from '../../ui/base/context.ts';
-import { useLazy } from '../../ui/base/lazy.ts';
-import { loadTexts } from '../../ui/base/load-system.ts';
-import { QuietButton } from '../../ui/base/buttons.tsx';
-import { Select } from '../../ui/base/inputs.tsx';
-import type { Option } from '../../ui/base/inputs.tsx';
+import { useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { loadTexts } from '../../kit/load-system.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { Select } from '../../kit/inputs.tsx';
+import type { Option } from '../../kit/inputs.tsx';
 import { useEditor } from './context.ts';
 
 export function DraftTemplatePicker() {

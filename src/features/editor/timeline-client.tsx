@@ -10,7 +10,7 @@ import {
 import type { EditorMessages } from '../../i18n/editor/en.ts';
 import { personName } from '../../i18n/names.ts';
 import { requestVerb } from '../../ui/text/phone-text.ts';
-import type { Option } from '../../ui/base/inputs.tsx';
+import type { Option } from '../../kit/inputs.tsx';
 import { useEditor, useMessagesAt } from './context.ts';
 import {
   ChoiceField,

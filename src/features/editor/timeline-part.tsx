@@ -6,10 +6,10 @@ import type { Messages } from '../../i18n/en.ts';
 import { moment } from '../../i18n/format.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';
 import { fibreName, personName, placeName } from '../../i18n/names.ts';
-import { useMessages } from '../../ui/base/context.ts';
+import { useMessages } from '../../kit/context.ts';
 import { wordsAt } from '../../ui/text/words-at.ts';
-import { LinkButton } from '../../ui/base/buttons.tsx';
-import type { Option } from '../../ui/base/inputs.tsx';
+import { LinkButton } from '../../kit/buttons.tsx';
+import type { Option } from '../../kit/inputs.tsx';
 import { useEditor } from './context.ts';
 import { CablesField } from './cuts-part.tsx';
 import {

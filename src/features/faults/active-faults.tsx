@@ -7,8 +7,8 @@ import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-c
 import { groupHostPairs } from './group-pairs.ts';
 import { describeHostPairs } from '../../ui/text/host-pairs.ts';
 import type { DirectedHostPair } from '../../ui/text/host-pairs.ts';
-import { useActions } from '../../ui/base/context.ts';
-import { ToggleButton } from '../../ui/base/buttons.tsx';
+import { useActions } from '../../kit/context.ts';
+import { ToggleButton } from '../../kit/buttons.tsx';
 
 interface ActiveFault {
   readonly key: string;

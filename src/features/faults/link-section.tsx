@@ -3,12 +3,12 @@ import { crossingNow, losingNow, setIntervention } from '../../store/run/fault-s
 import { duration } from '../../i18n/format.ts';
 import { amount, share } from '../../i18n/faults/amounts.ts';
 import { cutName, fibreName, placeName } from '../../i18n/names.ts';
-import { useActions, useScreen, useShell } from '../../ui/base/context.ts';
+import { useActions, useScreen, useShell } from '../../kit/context.ts';
 import { RadioTiles } from './radio-tiles.tsx';
 import { FaultButton } from './replica-section.tsx';
 import { Presets } from './presets.tsx';
 import { capital } from '../../ui/text/fault-text-context.ts';
-import { LinkButton, ToggleButton } from '../../ui/base/buttons.tsx';
+import { LinkButton, ToggleButton } from '../../kit/buttons.tsx';
 import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
 
 const MILLI = 1000;

@@ -2,8 +2,8 @@
 import { useState } from 'react';
 import { inFlightMessages } from '../../store/run/in-flight.ts';
 import type { Frame } from '../../store/state/app.ts';
-import { useShell } from '../../ui/base/context.ts';
-import { LinkButton, ToggleButton } from '../../ui/base/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
+import { LinkButton, ToggleButton } from '../../kit/buttons.tsx';
 import { RadioTiles } from './radio-tiles.tsx';
 import { flightText, messageActions } from '../../ui/panels/faults/message-actions.ts';
 import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';

@@ -6,7 +6,7 @@ import { LinkStateIcon } from './link-state-icon.tsx';
 import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
 import { bothWays, isPair } from '../../ui/text/host-pairs.ts';
 import type { DirectedHostPair } from '../../ui/text/host-pairs.ts';
-import { Select } from '../../ui/base/inputs.tsx';
+import { Select } from '../../kit/inputs.tsx';
 
 export type PairFaultKind = 'block' | 'hold';
 

@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
-import { Panel } from '../../ui/base/panel/panel.tsx';
-import { useActions, useApp, useScreen, useShell } from '../../ui/base/context.ts';
-import type { FaultSelection } from '../../ui/base/screen.ts';
+import { Panel } from '../../kit/panel/panel.tsx';
+import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
+import type { FaultSelection } from '../../kit/screen.ts';
 import type { FaultMessages } from '../../i18n/faults/en.ts';
-import { Button, ToggleButton } from '../../ui/base/buttons.tsx';
+import { Button, ToggleButton } from '../../kit/buttons.tsx';
 import { WithPinnedFigures } from '../../ui/panels/meters/pinned-figures.tsx';
 import { ActiveFaults } from './active-faults.tsx';
 import { LinkFaultsSection } from './link-section.tsx';
@@ -15,7 +15,7 @@ import { useFaultPanelContext } from '../../ui/panels/faults/use-fault-panel-con
 import { useFaultKit } from '../../ui/panels/faults/use-fault-kit.ts';
 import { StormFaultsSection } from './storm-section.tsx';
 import { currentMode, isVoted } from '../../store/run/main-service.ts';
-import '../../ui/base/panel/inside.css';
+import '../../kit/panel/inside.css';
 import './faults-panel.css';
 
 const SECTIONS = {

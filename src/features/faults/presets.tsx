@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
-import { ToggleButton } from '../../ui/base/buttons.tsx';
-import type { Option } from '../../ui/base/inputs.tsx';
+import { ToggleButton } from '../../kit/buttons.tsx';
+import type { Option } from '../../kit/inputs.tsx';
 
 export function Presets(props: {
   readonly legend: string;

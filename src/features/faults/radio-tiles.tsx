@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import type { Option } from '../../ui/base/inputs.tsx';
+import type { Option } from '../../kit/inputs.tsx';
 
 export function RadioTiles<T extends string | number>(props: {
   readonly legend: string;

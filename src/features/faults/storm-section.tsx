@@ -2,10 +2,10 @@ import { useState } from 'react';
 import { SECOND } from '../../engine/internal.ts';
 import { amount } from '../../i18n/faults/amounts.ts';
 import { fibreName } from '../../i18n/names.ts';
-import { useActions, useShell } from '../../ui/base/context.ts';
+import { useActions, useShell } from '../../kit/context.ts';
 import { RadioTiles } from './radio-tiles.tsx';
 import { capital } from '../../ui/text/fault-text-context.ts';
-import { Button } from '../../ui/base/buttons.tsx';
+import { Button } from '../../kit/buttons.tsx';
 import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
 
 const LASTS = [5 * SECOND, 15 * SECOND, 60 * SECOND] as const;

@@ -2,8 +2,8 @@
 import { useState } from 'react';
 import { ISOLATION_MODELS } from '../../engine/internal.ts';
 import type { JudgedHistory } from '../../store/jobs/history-check.ts';
-import { QuietButton } from '../../ui/base/buttons.tsx';
-import { Select } from '../../ui/base/inputs.tsx';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { Select } from '../../kit/inputs.tsx';
 import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
 
 export function CheckOptions({

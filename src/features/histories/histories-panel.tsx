@@ -1,10 +1,10 @@
 /** The "Check a history" panel: checks an imported file without affecting the current run. */
 import { useStore } from 'zustand';
 import { openDroppedFile } from '../../store/jobs/history-check.ts';
-import { useShell } from '../../ui/base/context.ts';
-import { linkTerms } from '../../ui/base/terms.tsx';
-import { LinkButton, QuietButton } from '../../ui/base/buttons.tsx';
-import { FileButton } from '../../ui/base/inputs.tsx';
+import { useShell } from '../../kit/context.ts';
+import { linkTerms } from '../../kit/terms.tsx';
+import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
+import { FileButton } from '../../kit/inputs.tsx';
 import { HistoryCheckPanel } from '../../ui/panels/consistency/history-check-panel.tsx';
 import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
 import { HistoryDetail } from './history.tsx';

@@ -1,7 +1,7 @@
 /** Lets the user override the data model, which was guessed from the history's operations. */
 import { useStore } from 'zustand';
 import type { JudgedHistory } from '../../store/jobs/history-check.ts';
-import { Select } from '../../ui/base/inputs.tsx';
+import { Select } from '../../kit/inputs.tsx';
 import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
 
 export function ModelChoice({ history }: { readonly history: JudgedHistory }) {

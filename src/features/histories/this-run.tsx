@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { runFile } from '../../store/jobs/run-file.ts';
-import { useApp, useShell } from '../../ui/base/context.ts';
-import { QuietButton } from '../../ui/base/buttons.tsx';
+import { useApp, useShell } from '../../kit/context.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
 import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
 
 export function ThisRun() {

@@ -1,17 +1,17 @@
 import { createElement, useEffect, useId, useState } from 'react';
 import { Tabs } from '../../kit/tabs.tsx';
 import { loadInspect } from './text/load.ts';
-import { ToggleButton, ToolButton } from '../../ui/base/buttons.tsx';
-import { useShell } from '../../ui/base/context.ts';
-import { ToolIcon } from '../../ui/base/icons/icons.tsx';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
-import { useBack } from '../../ui/base/panel/use-back.ts';
+import { ToggleButton, ToolButton } from '../../kit/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { useBack } from '../../kit/panel/use-back.ts';
 import { Headline } from './headline.tsx';
 import { inspectStoreOf } from './state.ts';
 import type { InspectView, ViewProps } from './tab.ts';
 import { useViews } from './use-views.ts';
-import '../../ui/base/panel/panel.css';
-import '../../ui/base/panel/inside.css';
+import '../../kit/panel/panel.css';
+import '../../kit/panel/inside.css';
 import './drawer.css';
 
 export function InspectDrawer() {

@@ -1,7 +1,7 @@
 /** Notes that say which of a scenario's services or kinds of data a panel's figures cover. */
 import { focusOf, focusOptions } from '../../store/run/focus.ts';
 import { FOCUS_LABELS } from '../../i18n/datatypes/focus-labels.ts';
-import { useApp, useShell } from '../../ui/base/context.ts';
+import { useApp, useShell } from '../../kit/context.ts';
 
 export function FocusNote() {
   const { language } = useShell();

@@ -1,7 +1,7 @@
 /** The mode and the dashboard's figures, which the drawer would otherwise cover. */
-import { useApp, useMessages } from '../../ui/base/context.ts';
-import { SystemLabel } from '../../ui/base/panel/panel.tsx';
-import { Replaying } from '../../ui/base/replaying.tsx';
+import { useApp, useMessages } from '../../kit/context.ts';
+import { SystemLabel } from '../../kit/panel/panel.tsx';
+import { Replaying } from '../../kit/replaying.tsx';
 import { ModeRow } from '../../ui/page/mode/mode.tsx';
 import { windowName } from '../../ui/text/outcomes.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';

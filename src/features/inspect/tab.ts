@@ -1,8 +1,8 @@
 import type { ComponentType } from 'react';
 import type { InspectMessages } from './text/en.ts';
 import type { PanelId, State } from '../../store/state/state.ts';
-import type { ShellContext } from '../../ui/base/context.ts';
-import type { Load } from '../../ui/base/lazy.ts';
+import type { ShellContext } from '../../kit/context.ts';
+import type { Load } from '../../kit/lazy.ts';
 
 export interface ViewProps {
   readonly text: InspectMessages;

@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
-import { useApp, useShell } from '../../ui/base/context.ts';
+import { useApp, useShell } from '../../kit/context.ts';
 import { inspectStoreOf } from './state.ts';
 import type { InspectTab, InspectView } from './tab.ts';
 import { TABS } from './tabs.ts';

@@ -6,7 +6,7 @@ import { CUSTOM_EXPERIMENT } from './state.ts';
 import type { CustomQuorumSystem } from '../../engine/index.ts';
 import type { Laboratory } from './state.ts';
 import type { LaboratoryMessages } from './text/en.ts';
-import { Select } from '../../ui/base/inputs.tsx';
+import { Select } from '../../kit/inputs.tsx';
 import { FreshnessCurve } from './curve.tsx';
 import { Results } from './results.tsx';
 import { Running } from './running.tsx';

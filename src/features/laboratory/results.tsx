@@ -1,6 +1,6 @@
 import type { Measured, Published, ExperimentRow } from '../../engine/index.ts';
 import type { LaboratoryMessages } from './text/en.ts';
-import { RowTable } from '../../ui/base/facts.tsx';
+import { RowTable } from '../../kit/facts.tsx';
 import { Gauge } from './gauge.tsx';
 import { numberText, printedText, rangeText, subjectText } from './texts.ts';
 

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import type { Laboratory } from './state.ts';
 import type { LaboratoryMessages } from './text/en.ts';
-import { QuietButton } from '../../ui/base/buttons.tsx';
+import { QuietButton } from '../../kit/buttons.tsx';
 
 export function Running(props: {
   readonly says: LaboratoryMessages;

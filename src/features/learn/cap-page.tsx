@@ -1,7 +1,7 @@
 import { PageSection } from '../../kit/page.tsx';
 import { BUILT_IN_NAMES } from '../../store/run/systems.ts';
-import { LinkButton } from '../../ui/base/buttons.tsx';
-import { useShell } from '../../ui/base/context.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
 import { CapLetters } from '../../ui/panels/learn/definitions.tsx';
 import { useLessonTextContext } from '../../ui/panels/learn/kit.ts';
 import { openSystem } from '../../ui/panels/systems/open-system.ts';

@@ -1,5 +1,5 @@
 import type { Term } from '../../i18n/glossary/terms.ts';
-import { useShell } from '../../ui/base/context.ts';
+import { useShell } from '../../kit/context.ts';
 import { ENTRIES } from './glossary/entries.ts';
 
 const TERMS: readonly Term[] = [

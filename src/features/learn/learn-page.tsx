@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { Page } from '../../kit/page.tsx';
 import { LEARN_PAGES, PAGES } from '../../store/state/destinations.ts';
-import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { NavigationLink } from '../../ui/page/navigation/link.tsx';
 import '../../ui/panels/learn/learn.css';
 import './learn-page.css';

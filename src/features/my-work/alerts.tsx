@@ -4,8 +4,8 @@ import { useStore } from 'zustand';
 import { loadWork } from './text/load.ts';
 import { Banner } from '../../kit/banner.tsx';
 import type { WorkItem } from '../../store/state/work.ts';
-import { useShell } from '../../ui/base/context.ts';
-import { useLazy } from '../../ui/base/lazy.ts';
+import { useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
 import { exportItem, nameOf } from './export.ts';
 
 const askBeforeLeaving = (event: Event): void => event.preventDefault();

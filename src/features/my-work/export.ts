@@ -1,7 +1,7 @@
 import type { WorkMessages } from './text/en.ts';
 import { draftText, problemsOf, unfinishedDraft } from '../../store/editor/draft.ts';
 import type { WorkItem } from '../../store/state/work.ts';
-import { saveFile } from '../../ui/base/save-file.ts';
+import { saveFile } from '../../kit/save-file.ts';
 
 export function nameOf(text: WorkMessages, item: WorkItem): string {
   const name = item.name || item.title.trim() || text.kinds[item.kind];

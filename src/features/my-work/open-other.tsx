@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { loadPanels } from '../../i18n/panels/load.ts';
 import type { WorkMessages } from './text/en.ts';
-import { Button } from '../../ui/base/buttons.tsx';
-import { useShell } from '../../ui/base/context.ts';
-import { FileButton } from '../../ui/base/inputs.tsx';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { Button } from '../../kit/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
+import { FileButton } from '../../kit/inputs.tsx';
+import { usePanelChunk } from '../../kit/lazy.ts';
 import { openFile, openPastedLink } from './open.ts';
 
 export function OpenOther({ text }: { readonly text: WorkMessages }) {

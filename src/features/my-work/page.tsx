@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
 import { loadWork } from './text/load.ts';
 import type { WorkItem, WorkLibrary } from '../../store/state/work.ts';
-import { LinkButton, QuietButton } from '../../ui/base/buttons.tsx';
-import { useShell } from '../../ui/base/context.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
-import { Panel } from '../../ui/base/panel/panel.tsx';
+import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { Panel } from '../../kit/panel/panel.tsx';
 import { nameOf } from './export.ts';
 import { OpenOther } from './open-other.tsx';
 import { openNew } from './open.ts';

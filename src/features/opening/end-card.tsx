@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
-import { DrawnText } from '../../ui/base/icons/drawn.tsx';
-import { useActions, useApp, useScreen, useMessages } from '../../ui/base/context.ts';
-import { linkTerms } from '../../ui/base/terms.tsx';
+import { DrawnText } from '../../kit/icons/drawn.tsx';
+import { useActions, useApp, useScreen, useMessages } from '../../kit/context.ts';
+import { linkTerms } from '../../kit/terms.tsx';
 import './end-card.css';
 
 export function EndCard() {

@@ -19,7 +19,7 @@ import {
   worstAnswerOf,
 } from '../../formats/report/operate/wording.ts';
 import { TargetPresets } from './monitor-view.tsx';
-import { useActions } from '../../ui/base/context.ts';
+import { useActions } from '../../kit/context.ts';
 import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 

@@ -1,7 +1,7 @@
 import { BREAK_RUNS, GOALS, OUTAGE } from '../../engine/internal.ts';
 import { duration } from '../../i18n/format.ts';
 import { findingLines } from '../../formats/report/operate/wording.ts';
-import { useActions } from '../../ui/base/context.ts';
+import { useActions } from '../../kit/context.ts';
 import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 

@@ -12,9 +12,9 @@ import {
 } from '../../formats/report/operate/incident-report.ts';
 import { adviceText, hasImpact, noAdviceText } from '../../formats/report/operate/wording.ts';
 import { linkTo } from './state.ts';
-import { useApp, useShell } from '../../ui/base/context.ts';
-import { systemMessage, useRunName } from '../../ui/base/controls.ts';
-import { PrintedReport, rendered } from '../../ui/base/report.tsx';
+import { useApp, useShell } from '../../kit/context.ts';
+import { systemMessage, useRunName } from '../../kit/controls.ts';
+import { PrintedReport, rendered } from '../../kit/report.tsx';
 import { OperationsLink } from '../../ui/panels/meters/operations-link.tsx';
 import { usePageAddress } from '../../ui/panels/share/page-address.ts';
 import { JobButton, OpenButton } from './parts.tsx';

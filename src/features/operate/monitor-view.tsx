@@ -5,7 +5,7 @@ import { moment } from '../../i18n/format.ts';
 import { KPI_NAMES, kpiCell } from '../../formats/report/operate/incident-report.ts';
 import { suspicionText } from '../../formats/report/operate/wording.ts';
 import type { Wording } from '../../formats/report/operate/wording.ts';
-import { rendered } from '../../ui/base/report.tsx';
+import { rendered } from '../../kit/report.tsx';
 import { LimitField } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 

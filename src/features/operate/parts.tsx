@@ -2,7 +2,7 @@ import { useId, useState } from 'react';
 import type { Micros, Run } from '../../engine/index.ts';
 import type { Wording } from '../../formats/report/operate/wording.ts';
 import type { Operate, OperateState } from './state.ts';
-import { useActions } from '../../ui/base/context.ts';
+import { useActions } from '../../kit/context.ts';
 
 export interface ViewProps {
   readonly w: Wording;

@@ -3,8 +3,8 @@ import { MODES } from '../../engine/index.ts';
 import { fibreName, personName } from '../../i18n/names.ts';
 import type { OperateMessages } from '../../i18n/operate/en.ts';
 import type { Wording } from '../../formats/report/operate/wording.ts';
-import { useApp, useShell } from '../../ui/base/context.ts';
-import { systemMessage } from '../../ui/base/controls.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { systemMessage } from '../../kit/controls.ts';
 import { placesOf } from '../../ui/text/places.ts';
 
 export function useWording(says: OperateMessages): Wording {

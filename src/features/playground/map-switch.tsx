@@ -1,5 +1,5 @@
 import { PLAYGROUNDS, playgroundOf } from '../../store/state/destinations.ts';
-import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { NavigationLink } from '../../ui/page/navigation/link.tsx';
 import '../../ui/page/navigation/navigation.css';
 

@@ -5,8 +5,8 @@ import { bugSearchOf } from './state/bug-search.ts';
 import type { InjectedBugName } from '../../store/run/bugs.ts';
 import type { BugMessages } from '../../i18n/bugs/en.ts';
 import { evidenceText } from '../../ui/text/bug-text.ts';
-import { useShell } from '../../ui/base/context.ts';
-import { QuietButton } from '../../ui/base/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
 
 export function BugSearchControl(props: {
   readonly says: BugMessages;

@@ -5,10 +5,10 @@ import type { InjectedBugGroup, InjectedBugName } from '../../store/run/bugs.ts'
 import { list } from '../../i18n/format.ts';
 import { loadBugMessages } from '../../i18n/bugs/load.ts';
 import type { BugMessages } from '../../i18n/bugs/en.ts';
-import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
 import { BugSearchControl } from './bug-search.tsx';
-import { linkTerms } from '../../ui/base/terms.tsx';
+import { linkTerms } from '../../kit/terms.tsx';
 import './bugs.css';
 
 export function InjectedBugs() {

@@ -4,14 +4,14 @@ import type { ModelCard, OperationRecord, ServiceModel, DelayRange } from '../..
 import { scenarioModelCard } from '../../engine/index.ts';
 import { duration, span } from '../../i18n/format.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
-import { FactTable, TitledTable } from '../../ui/base/facts.tsx';
+import { FactTable, TitledTable } from '../../kit/facts.tsx';
 import { loadInside } from '../../i18n/inspector/load.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
-import { useApp, useMessages } from '../../ui/base/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { useApp, useMessages } from '../../kit/context.ts';
 import { PROTOCOL_UI } from '../../ui/protocols/index.ts';
 import { UpstreamDefaultsSection } from './upstream-defaults.tsx';
-import { linkTerms } from '../../ui/base/terms.tsx';
-import '../../ui/base/panel/inside.css';
+import { linkTerms } from '../../kit/terms.tsx';
+import '../../kit/panel/inside.css';
 import './model-card.css';
 
 export function ModelLimits() {

@@ -4,12 +4,12 @@ import type { Run } from '../../engine/index.ts';
 import { mainServiceOf } from '../../store/run/main-service.ts';
 import type { CityMessages } from './text/en.ts';
 import { loadCity } from './text/load.ts';
-import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
-import { QuietButton } from '../../ui/base/buttons.tsx';
-import { Radio } from '../../ui/base/inputs.tsx';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { Radio } from '../../kit/inputs.tsx';
 import { placeName } from '../../i18n/names.ts';
-import { linkTerms } from '../../ui/base/terms.tsx';
+import { linkTerms } from '../../kit/terms.tsx';
 
 /**
  * Choices for a host's processing time per message, in µs. With 200 clients, a host keeps up at 300 µs and is

@@ -5,11 +5,11 @@ import { MODES } from '../../engine/index.ts';
 import { mainServiceOf, currentMode } from '../../store/run/main-service.ts';
 import { MODE_SWITCH_TEXT } from '../../i18n/protocols/mode-switch.ts';
 import { loadFaultMessages } from '../../i18n/faults/load.ts';
-import { ModeIcon } from '../../ui/base/icons/icons.tsx';
-import { useActions, useApp, useShell, useMessages } from '../../ui/base/context.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
-import { RowButton } from '../../ui/base/buttons.tsx';
-import { linkTerms } from '../../ui/base/terms.tsx';
+import { ModeIcon } from '../../kit/icons/icons.tsx';
+import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { RowButton } from '../../kit/buttons.tsx';
+import { linkTerms } from '../../kit/terms.tsx';
 import './switch-mode.css';
 
 export function SwitchMode() {

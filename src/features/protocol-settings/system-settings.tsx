@@ -3,11 +3,11 @@ import { slidersOf } from '../../store/run/choices.ts';
 import type { Control } from '../../store/run/choices.ts';
 import { loadControls } from '../../i18n/controls/load.ts';
 import type { ControlMessages } from '../../i18n/controls/en.ts';
-import { compareOptions } from '../../ui/base/compare-modes.ts';
-import { useApp, useShell } from '../../ui/base/context.ts';
-import { choose, labelOf, systemMessage, useOptionInForce } from '../../ui/base/controls.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
-import { LinkButton } from '../../ui/base/buttons.tsx';
+import { compareOptions } from '../../kit/compare-modes.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { choose, labelOf, systemMessage, useOptionInForce } from '../../kit/controls.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
 import './system-settings.css';
 
 export function SystemSettings() {

@@ -6,11 +6,11 @@ import type { Micros } from '../../engine/index.ts';
 import { raftTiming } from '../../engine/internal.ts';
 import { focusOf } from '../../store/run/focus.ts';
 import { currentMode, isVoted } from '../../store/run/main-service.ts';
-import { useActions, useApp } from '../../ui/base/context.ts';
-import { Select } from '../../ui/base/inputs.tsx';
+import { useActions, useApp } from '../../kit/context.ts';
+import { Select } from '../../kit/inputs.tsx';
 import { useTuner } from '../../ui/page/mode/use-tunable.ts';
 import { useTunableWords } from './words.ts';
-import { linkTerms } from '../../ui/base/terms.tsx';
+import { linkTerms } from '../../kit/terms.tsx';
 import './quorums/quorums.css';
 
 /** The lower ends. A timeout is drawn from up to twice that, as in the Raft paper and etcd. */

@@ -8,8 +8,8 @@ import { agreesOnBlocks } from '../../engine/internal.ts';
 import { list } from '../../i18n/format.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import { PROTOCOL_UI } from '../../ui/protocols/index.ts';
-import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
-import { Button } from '../../ui/base/buttons.tsx';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { Button } from '../../kit/buttons.tsx';
 
 export function UpstreamDefaultsSection({ inside }: { readonly inside: InsideMessages }) {
   const words = inside.asShipped;

@@ -13,13 +13,13 @@ import { list } from '../../i18n/format.ts';
 import { interventionStatusText } from '../../ui/text/intervention-text.ts';
 import { amountIn, requestVerb } from '../../ui/text/phone-text.ts';
 import { faultTextContext } from '../../ui/text/fault-text-context.ts';
-import { useActions, useApp, useShell, useMessages } from '../../ui/base/context.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
 import { HashAt } from '../../ui/panels/hash-at.tsx';
 import { PANEL_LABELS } from '../../i18n/panels/labels.ts';
 import { usePanelWords } from '../../ui/panels/panel-words.tsx';
-import { Panel } from '../../ui/base/panel/panel.tsx';
-import { Button, QuietButton } from '../../ui/base/buttons.tsx';
+import { Panel } from '../../kit/panel/panel.tsx';
+import { Button, QuietButton } from '../../kit/buttons.tsx';
 
 export function AboutPanel() {
   const words = useMessages();

@@ -1,12 +1,12 @@
 /** Lists the keyboard shortcuts. Single-key ones can be disabled, as they may clash with speech input or the browser. */
 import type { PanelId } from '../../store/state/state.ts';
 import { cutName } from '../../i18n/names.ts';
-import { KEY_COMMANDS, PANEL_KEYS } from '../../ui/base/commands.ts';
-import { useActions, useApp, useShell, useMessages } from '../../ui/base/context.ts';
+import { KEY_COMMANDS, PANEL_KEYS } from '../../kit/commands.ts';
+import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
 import { panelLabel } from '../../i18n/panels/labels.ts';
 import { usePanelWords } from '../../ui/panels/panel-words.tsx';
-import { Panel } from '../../ui/base/panel/panel.tsx';
-import { Checkbox } from '../../ui/base/inputs.tsx';
+import { Panel } from '../../kit/panel/panel.tsx';
+import { Checkbox } from '../../kit/inputs.tsx';
 
 export function KeysPanel() {
   const words = useMessages();

@@ -1,6 +1,6 @@
 import { PANEL_LABELS } from '../../i18n/panels/labels.ts';
-import { useShell } from '../../ui/base/context.ts';
-import { Panel } from '../../ui/base/panel/panel.tsx';
+import { useShell } from '../../kit/context.ts';
+import { Panel } from '../../kit/panel/panel.tsx';
 import { usePanelWords } from '../../ui/panels/panel-words.tsx';
 
 export function ManualPanel() {

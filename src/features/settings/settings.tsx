@@ -1,11 +1,11 @@
 import { useShallow } from 'zustand/shallow';
 import type { Theme } from '../../store/state/state.ts';
-import { useActions, useApp, useScreen, useShell } from '../../ui/base/context.ts';
-import { LanguageChips } from '../../ui/base/language-chips.tsx';
-import { RowButton } from '../../ui/base/buttons.tsx';
-import { Checkbox, Radio } from '../../ui/base/inputs.tsx';
+import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
+import { LanguageChips } from '../../kit/language-chips.tsx';
+import { RowButton } from '../../kit/buttons.tsx';
+import { Checkbox, Radio } from '../../kit/inputs.tsx';
 import { usePanelWords } from '../../ui/panels/panel-words.tsx';
-import { Panel } from '../../ui/base/panel/panel.tsx';
+import { Panel } from '../../kit/panel/panel.tsx';
 import { DestinationMenu } from '../../ui/page/navigation/destinations.tsx';
 import { PANEL_LABELS } from '../../i18n/panels/labels.ts';
 import './settings.css';

@@ -1,4 +1,4 @@
-import type { Load } from '../../ui/base/lazy.ts';
+import type { Load } from '../../kit/lazy.ts';
 import { runFileText } from '../../store/persistence/documents.ts';
 import type { App } from '../../store/state/app.ts';
 import { PAGES } from '../../store/state/destinations.ts';

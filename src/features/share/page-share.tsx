@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import type { ShareMessages } from '../../i18n/share/en.ts';
 import type { PagePanel } from '../../store/state/destinations.ts';
-import { QuietButton } from '../../ui/base/buttons.tsx';
-import { useShell } from '../../ui/base/context.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
-import { Panel } from '../../ui/base/panel/panel.tsx';
-import { saveFile } from '../../ui/base/save-file.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { Panel } from '../../kit/panel/panel.tsx';
+import { saveFile } from '../../kit/save-file.ts';
 import { ShareLink } from '../../ui/panels/share/share-link.tsx';
 import { contentReaderOf } from './page-content.ts';
 

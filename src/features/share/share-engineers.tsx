@@ -1,6 +1,6 @@
 import { exactSeconds } from '../../i18n/format.ts';
 import type { ShareMessages } from '../../i18n/share/en.ts';
-import { useApp } from '../../ui/base/context.ts';
+import { useApp } from '../../kit/context.ts';
 import { HashAt } from '../../ui/panels/hash-at.tsx';
 
 export function ReproduceSection(props: {

@@ -2,8 +2,8 @@ import { otherBranches } from '../../store/run/branch-tree.ts';
 import type { ShareLinkOptions } from '../../store/state/state.ts';
 import { EARLIER, TITLE_MAX } from '../../store/persistence/sharing.ts';
 import type { ShareMessages } from '../../i18n/share/en.ts';
-import { useApp, useShell } from '../../ui/base/context.ts';
-import { Checkbox, Radio } from '../../ui/base/inputs.tsx';
+import { useApp, useShell } from '../../kit/context.ts';
+import { Checkbox, Radio } from '../../kit/inputs.tsx';
 
 export type ShareOptions = Required<ShareLinkOptions>;
 

@@ -2,10 +2,10 @@ import { useState } from 'react';
 import type { FormEvent } from 'react';
 import type { Micros } from '../../engine/index.ts';
 import type { BranchNode } from '../../store/run/branch-tree.ts';
-import { useActions, useApp } from '../../ui/base/context.ts';
+import { useActions, useApp } from '../../kit/context.ts';
 import { useTimelineText } from '../../ui/text/time-kit.ts';
 import { branchDisplayNames } from '../../ui/text/time-phrases.ts';
-import { LinkButton } from '../../ui/base/buttons.tsx';
+import { LinkButton } from '../../kit/buttons.tsx';
 import type { Scale } from '../../ui/panels/timeline/scale.ts';
 
 /** Only this many of the newest branches are drawn, to keep the tree readable. */

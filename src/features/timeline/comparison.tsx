@@ -4,11 +4,11 @@ import type { BranchNode } from '../../store/run/branch-tree.ts';
 import { exactMoment } from '../../i18n/format.ts';
 import { personName } from '../../i18n/names.ts';
 import { amountAsked } from '../../ui/text/phone-text.ts';
-import { useActions, useApp } from '../../ui/base/context.ts';
+import { useActions, useApp } from '../../kit/context.ts';
 import { SORTS, sorted } from './differing.ts';
 import { useTimelineText } from '../../ui/text/time-kit.ts';
 import { branchDisplayName } from '../../ui/text/time-phrases.ts';
-import { LinkButton, QuietButton } from '../../ui/base/buttons.tsx';
+import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
 
 /** Operations listed per category: `MOST` at first, plus `MORE` for each click on "more". */
 const MOST = 6;

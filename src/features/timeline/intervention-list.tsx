@@ -6,7 +6,7 @@ import { runDifference, divergenceTime } from '../../store/run/branch-tree.ts';
 import type { State } from '../../store/state/state.ts';
 import { duration, exactMoment } from '../../i18n/format.ts';
 import { capital } from '../../ui/text/fault-text-context.ts';
-import { useActions, useApp } from '../../ui/base/context.ts';
+import { useActions, useApp } from '../../kit/context.ts';
 import { useTimelineText } from '../../ui/text/time-kit.ts';
 import { interventionPhrase } from '../../ui/text/time-phrases.ts';
 

@@ -1,7 +1,7 @@
 import type { StepKind } from '../../store/state/state.ts';
 import { count } from '../../i18n/format.ts';
-import { ToolIcon } from '../../ui/base/icons/icons.tsx';
-import { useActions } from '../../ui/base/context.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { useActions } from '../../kit/context.ts';
 import { Bands, useBands } from '../../ui/panels/timeline/bands.tsx';
 import { useTimelineText } from '../../ui/text/time-kit.ts';
 import { COLUMNS } from '../../ui/panels/timeline/scale.ts';

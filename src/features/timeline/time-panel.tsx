@@ -3,9 +3,9 @@ import { useShallow } from 'zustand/shallow';
 import { branchTree } from '../../store/run/branch-tree.ts';
 import { currentMode } from '../../store/run/main-service.ts';
 import { exactMoment, moment, wholeSeconds } from '../../i18n/format.ts';
-import { Panel } from '../../ui/base/panel/panel.tsx';
-import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { Panel } from '../../kit/panel/panel.tsx';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
 import { PolicyChanges } from '../../ui/panels/policy/policy-changes.tsx';
 import { PolicyChart } from '../../ui/panels/policy/policy-chart.tsx';
 import { BranchComparison } from './comparison.tsx';
@@ -18,7 +18,7 @@ import {
   useCreateTimelineText,
 } from '../../ui/text/time-kit.ts';
 import type { Catalogues } from '../../ui/text/time-kit.ts';
-import { LinkButton, QuietButton } from '../../ui/base/buttons.tsx';
+import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
 import { interventionTimes, evenScale, foldedScale, timelineSpan } from '../../ui/panels/timeline/scale.ts';
 import type { Scale } from '../../ui/panels/timeline/scale.ts';
 import { TimeSlider } from '../../ui/panels/timeline/slider.tsx';

@@ -1,6 +1,6 @@
 import { Page } from '../../kit/page.tsx';
 import { TOOL_PAGES } from '../../store/state/destinations.ts';
-import { useMessages } from '../../ui/base/context.ts';
+import { useMessages } from '../../kit/context.ts';
 import { DescribedLink } from '../../ui/page/navigation/destinations.tsx';
 
 /** Lists the tools where the header has no space for their menu. */

@@ -6,7 +6,7 @@ import { squareAround } from '../render/geometry.ts';
 import type { Point, Rect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { shownPlace } from '../render/zoomed.ts';
-import { useMeasured } from '../../ui/base/use-measured.ts';
+import { useMeasured } from '../../kit/use-measured.ts';
 
 /** An action offered for a selected map element. `more` lists further actions, shown after it in a menu. */
 export interface MapAction {

@@ -7,7 +7,7 @@ import type { SignModel } from '../render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { lazyModule } from '../../store/app/lazy-module.ts';
 import { isAcrossIndia, isAroundMumbai, isDrawnTopology } from '../../ui/text/map-choice.ts';
-import { keepTrying } from '../../ui/base/retry.ts';
+import { keepTrying } from '../../kit/retry.ts';
 
 export interface SignedAtlas extends MapAtlas {
   /** Converts the per-host labels into those that this map shows, e.g. by merging all labels in a city into one. */

@@ -1,6 +1,6 @@
 import type { RefObject } from 'react';
 import type { ViewportSize } from '../render/layout.ts';
-import { useMeasured } from '../../ui/base/use-measured.ts';
+import { useMeasured } from '../../kit/use-measured.ts';
 
 /** The browser's default font size relative to 16 px, regardless of the page's own font size. */
 export const fontScaleOf = (element: HTMLElement): number => {

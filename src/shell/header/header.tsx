@@ -1,6 +1,6 @@
-import { useApp, useScreen, useMessages } from '../../ui/base/context.ts';
-import { DrawnText } from '../../ui/base/icons/drawn.tsx';
-import { LanguageChips } from '../../ui/base/language-chips.tsx';
+import { useApp, useScreen, useMessages } from '../../kit/context.ts';
+import { DrawnText } from '../../kit/icons/drawn.tsx';
+import { LanguageChips } from '../../kit/language-chips.tsx';
 import { LanguageMenu, SkipButton } from '../../ui/page/top/top.tsx';
 import { Destinations } from '../../ui/page/navigation/destinations.tsx';
 import { PageTools } from '../../ui/page/navigation/page-tools.tsx';

@@ -2,8 +2,8 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../store/state/app.ts';
 import type { State } from '../../store/state/state.ts';
-import { PANEL_KEYS, runShortcut } from '../../ui/base/commands.ts';
-import type { Screen } from '../../ui/base/screen.ts';
+import { PANEL_KEYS, runShortcut } from '../../kit/commands.ts';
+import type { Screen } from '../../kit/screen.ts';
 import { watchPointerFocus } from './pointer-focus.ts';
 
 /** True once a run is shown. Until then, a key press would act on a placeholder that is about to be replaced. */

@@ -1,6 +1,6 @@
 /** Shows the run's trace hash with its time, since hashes are comparable only at the same time. */
 import { useShallow } from 'zustand/shallow';
-import { useApp } from '../base/context.ts';
+import { useApp } from '../../kit/context.ts';
 import { usePanelWords } from './panel-words.tsx';
 
 export function HashAt() {

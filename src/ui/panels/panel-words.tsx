@@ -2,7 +2,7 @@ import { createContext, useContext } from 'react';
 import type { ComponentType } from 'react';
 import { loadPanels } from '../../i18n/panels/load.ts';
 import type { PanelMessages } from '../../i18n/panels/en.ts';
-import { usePanelChunk } from '../base/lazy.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
 
 const PanelWords = createContext<PanelMessages | null>(null);
 

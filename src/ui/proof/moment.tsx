@@ -18,7 +18,7 @@ import { textWidth } from '../../map/render/text-width.ts';
 import { rupees } from '../../i18n/format.ts';
 import type { HighlightLayers } from '../../map/components/map-stage.tsx';
 import { amountAsked } from '../text/phone-text.ts';
-import { useActions, useApp, useMessages } from '../base/context.ts';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { evidenceContext } from '../text/evidence.ts';
 import type { EvidenceContext } from '../text/evidence.ts';
 import { causeLinks, missedIn, momentText } from './cause-text.ts';

@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import { layOutProof } from '../../map/render/proof-layout.ts';
 import type { PlacedArrow, PlacedBar, ProofLayout } from '../../map/render/proof-layout.ts';
 import type { ProofDiagramModel, PictureBar } from './picture.ts';
-import { useMeasured, widthAndFontSize } from '../base/use-measured.ts';
+import { useMeasured, widthAndFontSize } from '../../kit/use-measured.ts';
 import './proof.css';
 
 export function ProofPicture({

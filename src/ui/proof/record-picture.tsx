@@ -4,7 +4,7 @@ import type { ProofMessages } from '../../i18n/proof/en.ts';
 import type { RecordMessages } from '../../i18n/history-io/en.ts';
 import { letter, operationNotation } from '../../i18n/history-io/explanation-text.ts';
 import type { ExplanationLike } from '../../i18n/history-io/explanation-text.ts';
-import { useLazy } from '../base/lazy.ts';
+import { useLazy } from '../../kit/lazy.ts';
 import { noteOf, proofRoles, buildProofDiagram } from './picture.ts';
 import type { ProofDiagramModel } from './picture.ts';
 import { ProofPicture } from './proof-picture.tsx';

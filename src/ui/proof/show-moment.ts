@@ -3,7 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { FoundViolation } from '../../engine/index.ts';
 import type { App } from '../../store/state/app.ts';
 import { WHOLE } from '../../map/render/view.ts';
-import type { Screen } from '../base/screen.ts';
+import type { Screen } from '../../kit/screen.ts';
 
 export function showMoment(
   { store, actions }: App,

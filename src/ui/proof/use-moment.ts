@@ -1,9 +1,9 @@
 import type { ViolationMoment } from '../../store/state/state.ts';
 import { loadProof } from '../../i18n/proof/load.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
-import { useApp } from '../base/context.ts';
-import { useLazy } from '../base/lazy.ts';
-import type { Load } from '../base/lazy.ts';
+import { useApp } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import type { Load } from '../../kit/lazy.ts';
 
 export interface ShownMoment {
   readonly moment: ViolationMoment;

@@ -1,5 +1,5 @@
 import type { ChainInspection } from '../../engine/internal.ts';
-import { RowTable } from '../base/facts.tsx';
+import { RowTable } from '../../kit/facts.tsx';
 import { shortHash } from '../text/block-sentence.ts';
 import { operationName } from '../text/parts.ts';
 import type { InspectorContext } from './inspector-context.ts';

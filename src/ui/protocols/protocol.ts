@@ -3,7 +3,7 @@ import type { ComponentType } from 'react';
 import type { ReplicaInspection, ServiceModel, UpstreamDefaultId } from '../../engine/index.ts';
 import type { ServiceDefaults } from '../../store/run/as-shipped.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
-import type { Fact } from '../base/facts.tsx';
+import type { Fact } from '../../kit/facts.tsx';
 import type { InspectorContext } from './inspector-context.ts';
 
 export interface PartsProps {

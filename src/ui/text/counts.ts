@@ -3,7 +3,7 @@ import { requestsSinceCut } from '../../store/run/meter-counts.ts';
 import type { State } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { placeName } from '../../i18n/names.ts';
-import type { MarkKind } from '../base/icons/icons.tsx';
+import type { MarkKind } from '../../kit/icons/icons.tsx';
 import { rivalsAmong } from './evidence.ts';
 import { cityIn, hasTornCities, sideName } from './sides.ts';
 import { askedHost, homeOf } from './client-location.ts';

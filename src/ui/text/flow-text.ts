@@ -8,7 +8,7 @@ import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';
 import type { FlowMessages } from '../../i18n/flows/en.ts';
 import { personName, placeName } from '../../i18n/names.ts';
-import type { MarkKind } from '../base/icons/icons.tsx';
+import type { MarkKind } from '../../kit/icons/icons.tsx';
 import type { Ticket } from './phone-text.ts';
 import { fillInSettings } from './setting-text.ts';
 

@@ -2,8 +2,8 @@
 import type { Change, OperationRecord, Replacement, DisplayValue } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { placeName, shortPlaceName } from '../../i18n/names.ts';
-import { signText } from '../base/value-text.ts';
-import type { MarkKind } from '../base/icons/icons.tsx';
+import { signText } from '../../kit/value-text.ts';
+import type { MarkKind } from '../../kit/icons/icons.tsx';
 
 export interface Ticket {
   readonly mark: MarkKind;

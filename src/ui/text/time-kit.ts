@@ -7,8 +7,8 @@ import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import type { TimeMessages } from '../../i18n/timeline/en.ts';
 import { faultTextContext } from './fault-text-context.ts';
 import { placesOf } from './places.ts';
-import { useApp, useMessages } from '../base/context.ts';
-import type { Load } from '../base/lazy.ts';
+import { useApp, useMessages } from '../../kit/context.ts';
+import type { Load } from '../../kit/lazy.ts';
 import type { TimelineTextContext } from './time-phrases.ts';
 
 export interface Catalogues {

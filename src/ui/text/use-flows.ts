@@ -4,9 +4,9 @@ import type { Trail, Language } from '../../engine/internal.ts';
 import { focusOf } from '../../store/run/focus.ts';
 import type { RunSummary, State } from '../../store/state/state.ts';
 import { loadFlowWords } from '../../i18n/flows/load.ts';
-import { useApp, useScreen, useShell } from '../base/context.ts';
-import { useLazy } from '../base/lazy.ts';
-import type { Screen } from '../base/screen.ts';
+import { useApp, useScreen, useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import type { Screen } from '../../kit/screen.ts';
 
 export async function loadFlows(language: Language) {
   const [format, says] = await Promise.all([import('./flow-text.ts'), loadFlowWords(language)]);

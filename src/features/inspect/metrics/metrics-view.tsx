@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { loadMeters } from '../../../i18n/meters/load.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
-import { usePanelChunk } from '../../../ui/base/lazy.ts';
+import { usePanelChunk } from '../../../kit/lazy.ts';
 import { bandsOf } from '../../../ui/panels/charts/bands.ts';
 import { closedByColumn, columnsOf } from '../../../ui/panels/charts/buckets.ts';
 import { DivergenceChart, MessagesChart } from '../../../ui/panels/charts/charts.tsx';

@@ -2,9 +2,9 @@ import type { FlowsSeen } from '../../../engine/internal.ts';
 import { isServed } from '../../../engine/internal.ts';
 import { count } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { useApp } from '../../../ui/base/context.ts';
-import { usePending } from '../../../ui/base/use-pending.ts';
-import { FactTable, RowTable } from '../../../ui/base/facts.tsx';
+import { useApp } from '../../../kit/context.ts';
+import { usePending } from '../../../kit/use-pending.ts';
+import { FactTable, RowTable } from '../../../kit/facts.tsx';
 import type { FlowWords } from '../../../ui/text/flow-text.ts';
 import { useFlowWords } from '../../../ui/text/use-flows.ts';
 

@@ -9,15 +9,15 @@ import type { Messages } from '../../../i18n/en.ts';
 import { count, exactMoment, shortTime, wholeSeconds } from '../../../i18n/format.ts';
 import { loadDashboard } from '../../../i18n/dashboard/load.ts';
 import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
-import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
-import { useModeName } from '../../../ui/base/controls.ts';
-import { RowTable } from '../../../ui/base/facts.tsx';
-import { usePanelChunk } from '../../../ui/base/lazy.ts';
-import { OtherModeSwitch } from '../../../ui/base/other-mode-switch.tsx';
+import { useActions, useApp, useMessages } from '../../../kit/context.ts';
+import { useModeName } from '../../../kit/controls.ts';
+import { RowTable } from '../../../kit/facts.tsx';
+import { usePanelChunk } from '../../../kit/lazy.ts';
+import { OtherModeSwitch } from '../../../kit/other-mode-switch.tsx';
 import { SECOND } from '../../../engine/internal.ts';
 import { behindLabel } from '../../../ui/text/figures.ts';
 import { sideName } from '../../../ui/text/sides.ts';
-import { NumberButton, QuietButton } from '../../../ui/base/buttons.tsx';
+import { NumberButton, QuietButton } from '../../../kit/buttons.tsx';
 
 const ROWS = 30;
 

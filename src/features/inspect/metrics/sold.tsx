@@ -1,6 +1,6 @@
 import { loadProof } from '../../../i18n/proof/load.ts';
-import { useApp } from '../../../ui/base/context.ts';
-import { useLazy } from '../../../ui/base/lazy.ts';
+import { useApp } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
 import { Stock } from '../../../ui/proof/merged-run.tsx';
 import { Heading } from '../heading.tsx';
 

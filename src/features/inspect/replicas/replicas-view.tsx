@@ -4,13 +4,13 @@ import type { InspectedReplica } from '../../../store/state/state.ts';
 import type { TextContext } from '../../../ui/text/parts.ts';
 import { placesOf } from '../../../ui/text/places.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
-import { useActions, useApp, useMessages, useShell } from '../../../ui/base/context.ts';
+import { useActions, useApp, useMessages, useShell } from '../../../kit/context.ts';
 import { PROTOCOL_UI } from '../../../ui/protocols/index.ts';
 import type { InspectorContext } from '../../../ui/protocols/inspector-context.ts';
-import { ToggleButton } from '../../../ui/base/buttons.tsx';
+import { ToggleButton } from '../../../kit/buttons.tsx';
 import { loadInside } from '../../../i18n/inspector/load.ts';
-import { usePanelChunk } from '../../../ui/base/lazy.ts';
-import '../../../ui/base/panel/inside.css';
+import { usePanelChunk } from '../../../kit/lazy.ts';
+import '../../../kit/panel/inside.css';
 import './replicas.css';
 
 export function ReplicasView() {

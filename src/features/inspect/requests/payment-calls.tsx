@@ -3,12 +3,12 @@ import type { Trail } from '../../../engine/internal.ts';
 import { enabledBugs } from '../../../store/run/fault-status.ts';
 import { count, moment } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { useApp } from '../../../ui/base/context.ts';
-import { RowTable } from '../../../ui/base/facts.tsx';
+import { useApp } from '../../../kit/context.ts';
+import { RowTable } from '../../../kit/facts.tsx';
 import { callName, checksText, effectOf, ticketOf, trailName } from '../../../ui/text/flow-text.ts';
 import type { FlowWords } from '../../../ui/text/flow-text.ts';
 import { useCoarseTime, useFlowWords, useTrail } from '../../../ui/text/use-flows.ts';
-import { linkTerms } from '../../../ui/base/terms.tsx';
+import { linkTerms } from '../../../kit/terms.tsx';
 
 /** Infers how a multi-step payment handles timeouts, from the service calls in its definition. */
 function approachOf({ table: { calls, request }, operation }: Trail, scenario: Scenario) {

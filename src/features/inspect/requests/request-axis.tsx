@@ -2,8 +2,8 @@ import type { ScaleLinear } from 'd3';
 import type { OutcomeWindow } from '../../../engine/internal.ts';
 import { loadDashboard } from '../../../i18n/dashboard/load.ts';
 import { exactSeconds, wholeSeconds } from '../../../i18n/format.ts';
-import { usePanelChunk } from '../../../ui/base/lazy.ts';
-import { useBreakpoint } from '../../../ui/base/use-breakpoint.ts';
+import { usePanelChunk } from '../../../kit/lazy.ts';
+import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 
 /** Labels the chart's time. An arrow points to a fault that began before the chart does. */
 export function RequestAxis(props: {

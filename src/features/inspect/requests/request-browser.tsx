@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import type { RequestFilter, RequestList } from '../../../engine/internal.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
-import { useShell } from '../../../ui/base/context.ts';
+import { useShell } from '../../../kit/context.ts';
 import { inspectStoreOf } from '../state.ts';
 import type { ViewProps } from '../tab.ts';
 import { RequestChart } from './request-chart.tsx';

@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/shallow';
-import { useApp } from '../../../ui/base/context.ts';
+import { useApp } from '../../../kit/context.ts';
 
 /** The colour that each side of the window's partition has on the map, by its id. */
 export const useSideColours = (): Readonly<Record<number, string>> =>

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { RequestFilter, RequestList, RequestQuery } from '../../../engine/internal.ts';
-import { useApp } from '../../../ui/base/context.ts';
-import { useWanted } from '../../../ui/base/system.ts';
+import { useApp } from '../../../kit/context.ts';
+import { useWanted } from '../../../kit/system.ts';
 
 /** The page holds three blocks of requests: the one in view, and one on either side. */
 const BLOCK = 60;

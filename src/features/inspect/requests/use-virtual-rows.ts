@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
 import type { RefObject, UIEvent } from 'react';
-import { useMeasured } from '../../../ui/base/use-measured.ts';
+import { useMeasured } from '../../../kit/use-measured.ts';
 
 /** Browsers limit an element's height, Firefox to some 17 million pixels. A longer list scrolls faster instead. */
 const MOST_PIXELS = 8_000_000;

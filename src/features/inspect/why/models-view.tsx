@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { watchConsistency } from './run-consistency.ts';
 import type { RunConsistencyReport as Judged } from './run-consistency.ts';
-import { useApp, useShell } from '../../../ui/base/context.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
 import { HistoryCheckProvider } from '../../../ui/panels/consistency/history-check-panel.tsx';
 import { useHistoryCheck } from '../../../ui/panels/consistency/history-check-context.ts';
 import { CheckingModels, ModelReportView } from '../../../ui/panels/consistency/model-report.tsx';

@@ -4,7 +4,7 @@ import type { FoundViolation } from '../../../engine/index.ts';
 import type { JudgedRequest } from '../../../engine/internal.ts';
 import { leadingViolation } from '../../../store/run/recounts.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
-import { useApp, useShell } from '../../../ui/base/context.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
 import { inspectStoreOf } from '../state.ts';
 

@@ -1,8 +1,8 @@
 import type { Term } from '../../../i18n/glossary/terms.ts';
 import type { GlossaryMessages } from '../../../i18n/glossary/en.ts';
-import { useShell } from '../../../ui/base/context.ts';
-import { linkTerms } from '../../../ui/base/terms.tsx';
-import { Button } from '../../../ui/base/buttons.tsx';
+import { useShell } from '../../../kit/context.ts';
+import { linkTerms } from '../../../kit/terms.tsx';
+import { Button } from '../../../kit/buttons.tsx';
 import { ENTRIES } from './entries.ts';
 import { openExample } from './examples.ts';
 import './glossary.css';

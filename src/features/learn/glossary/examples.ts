@@ -3,7 +3,7 @@ import { playerOf } from '../../../store/lesson/player.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
 import { openSmallRun } from '../../../store/run/small-runs.ts';
 import type { SmallRun } from '../../../store/run/small-runs.ts';
-import type { ShellContext } from '../../../ui/base/context.ts';
+import type { ShellContext } from '../../../kit/context.ts';
 import { show } from '../../../ui/panels/systems/show.ts';
 
 export type Example =

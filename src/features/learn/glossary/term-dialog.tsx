@@ -2,10 +2,10 @@
 import { useEffect, useRef } from 'react';
 import { loadGlossary } from '../../../i18n/glossary/load.ts';
 import type { Language } from '../../../i18n/load.ts';
-import { enterOverlay, leaveOverlay } from '../../../ui/base/back.ts';
-import { useShell } from '../../../ui/base/context.ts';
-import { ToolIcon } from '../../../ui/base/icons/icons.tsx';
-import { LinkButton, ToolButton } from '../../../ui/base/buttons.tsx';
+import { enterOverlay, leaveOverlay } from '../../../kit/back.ts';
+import { useShell } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { LinkButton, ToolButton } from '../../../kit/buttons.tsx';
 import { GlossaryEntry, Name } from './entry.tsx';
 import type { EntryProps } from './entry.tsx';
 

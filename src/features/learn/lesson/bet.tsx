@@ -1,7 +1,7 @@
 import { readingsIn } from '../../../engine/index.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
-import { useShell } from '../../../ui/base/context.ts';
-import { linkTerms } from '../../../ui/base/terms.tsx';
+import { useShell } from '../../../kit/context.ts';
+import { linkTerms } from '../../../kit/terms.tsx';
 import { usePlayer } from '../../../ui/panels/learn/kit.ts';
 import { Tick } from '../sheets/tick.tsx';
 import { betQuestionText, optionText, readingText, lessonTextOf } from '../../../ui/text/lesson-text.ts';

@@ -3,9 +3,9 @@ import type { BoxRow, FigureData, FigureBox, QuorumRow } from '../../../engine/i
 import { count, duration, exactMoment, rupees } from '../../../i18n/format.ts';
 import { personName, shortPlaceName } from '../../../i18n/names.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
-import { useApp, useShell } from '../../../ui/base/context.ts';
-import { signText } from '../../../ui/base/value-text.ts';
-import { linkTerms } from '../../../ui/base/terms.tsx';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { signText } from '../../../kit/value-text.ts';
+import { linkTerms } from '../../../kit/terms.tsx';
 import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
 import { outcomeText, lessonTextOf } from '../../../ui/text/lesson-text.ts';
 import { useReplicas } from '../../../ui/text/use-replicas.ts';

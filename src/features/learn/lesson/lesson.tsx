@@ -7,10 +7,10 @@ import type { LessonProgress, Unplayable } from '../../../store/lesson/progress.
 import { builtInLesson } from '../../../store/lesson/talks.ts';
 import { loadProblems } from '../../../i18n/problems/load.ts';
 import { problemText } from '../../../i18n/problems.ts';
-import { useApp, useShell } from '../../../ui/base/context.ts';
-import { ToolIcon } from '../../../ui/base/icons/icons.tsx';
-import { useLazy } from '../../../ui/base/lazy.ts';
-import { linkTerms } from '../../../ui/base/terms.tsx';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useLazy } from '../../../kit/lazy.ts';
+import { linkTerms } from '../../../kit/terms.tsx';
 import { useLessonTextContext, usePlayer, useProgress } from '../../../ui/panels/learn/kit.ts';
 import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
 import { readingText, stepText, lessonTextOf } from '../../../ui/text/lesson-text.ts';

@@ -7,7 +7,7 @@ import type { ProofReplies, ProofWorld } from '../../../engine/index.ts';
 import { isSound } from '../../../engine/index.ts';
 import { list } from '../../../i18n/format.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
-import { useApp } from '../../../ui/base/context.ts';
+import { useApp } from '../../../kit/context.ts';
 import { usePlayer } from '../../../ui/panels/learn/kit.ts';
 import { Tick } from '../sheets/tick.tsx';
 import { useEntry } from './step.ts';

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
-import { useLazy } from '../../../ui/base/lazy.ts';
+import { useLazy } from '../../../kit/lazy.ts';
 import { useProgress } from '../../../ui/panels/learn/kit.ts';
 import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
 import { isLocalOnly, usePageAddress } from '../../../ui/panels/share/page-address.ts';

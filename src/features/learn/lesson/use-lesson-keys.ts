@@ -1,7 +1,7 @@
 /** Lesson shortcuts: Enter presses the main button, a digit picks an answer, and a presentation remote changes step. */
 import { useEffect } from 'react';
 import { stepOf } from '../../../store/lesson/progress.ts';
-import { useShell } from '../../../ui/base/context.ts';
+import { useShell } from '../../../kit/context.ts';
 import { usePlayer } from '../../../ui/panels/learn/kit.ts';
 
 /** Elements that handle Enter themselves. */

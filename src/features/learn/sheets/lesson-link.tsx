@@ -1,5 +1,5 @@
 import { loadShare } from '../../../i18n/share/load.ts';
-import { useLazy } from '../../../ui/base/lazy.ts';
+import { useLazy } from '../../../kit/lazy.ts';
 import { ShareLink } from '../../../ui/panels/share/share-link.tsx';
 import '../../../ui/panels/share/share.css';
 

@@ -3,8 +3,8 @@ import { LESSON_LIMITS } from '../../../engine/index.ts';
 import { LESSON_GOALS_MAX, choicesOf, subjectsOf } from '../state/maker.ts';
 import type { MadeLesson, LessonSourceRun } from '../state/maker.ts';
 import { readingName, readingValueText } from '../../../ui/text/lesson-text.ts';
-import { Checkbox, Select } from '../../../ui/base/inputs.tsx';
-import type { Option } from '../../../ui/base/inputs.tsx';
+import { Checkbox, Select } from '../../../kit/inputs.tsx';
+import type { Option } from '../../../kit/inputs.tsx';
 import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
 
 export interface LessonMakerProps extends LessonTextProps {

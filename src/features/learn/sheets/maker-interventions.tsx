@@ -4,10 +4,10 @@ import { SHORTEST_END, interventionGroups } from '../state/maker.ts';
 import type { LessonSourceRun } from '../state/maker.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { RUN_END } from '../../../store/run/pacing.ts';
-import { useApp, useShell } from '../../../ui/base/context.ts';
-import { offeredAmount, isReadOnlyClient } from '../../../ui/base/offered.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { offeredAmount, isReadOnlyClient } from '../../../kit/offered.ts';
 import { lessonActionText } from '../../../ui/text/lesson-text.ts';
-import { LinkButton, QuietButton } from '../../../ui/base/buttons.tsx';
+import { LinkButton, QuietButton } from '../../../kit/buttons.tsx';
 import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
 import { demoOf } from '../state/draft-storage.ts';
 

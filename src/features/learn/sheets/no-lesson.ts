@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { useActions } from '../../../ui/base/context.ts';
+import { useActions } from '../../../kit/context.ts';
 
 /** Closes a lesson's panel that has nothing to show, as when the browser's Forward opens it after the lesson. */
 export function NoLesson() {

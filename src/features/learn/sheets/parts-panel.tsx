@@ -1,9 +1,9 @@
 import { Fragment } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
-import { useActions, useApp } from '../../../ui/base/context.ts';
-import { Panel } from '../../../ui/base/panel/panel.tsx';
+import { useActions, useApp } from '../../../kit/context.ts';
+import { Panel } from '../../../kit/panel/panel.tsx';
 import { stepText, titleOf } from '../../../ui/text/lesson-text.ts';
-import { RowButton } from '../../../ui/base/buttons.tsx';
+import { RowButton } from '../../../kit/buttons.tsx';
 import { useLessonTextContext, usePlayer, useProgress } from '../../../ui/panels/learn/kit.ts';
 import { LessonLink } from './lesson-link.tsx';
 import { NoLesson } from './no-lesson.ts';

@@ -1,8 +1,8 @@
 import { BEGINNER_PATH, NUMBERED } from '../../../store/lesson/talks.ts';
-import { useActions } from '../../../ui/base/context.ts';
-import { Panel } from '../../../ui/base/panel/panel.tsx';
+import { useActions } from '../../../kit/context.ts';
+import { Panel } from '../../../kit/panel/panel.tsx';
 import { titleOf } from '../../../ui/text/lesson-text.ts';
-import { Button, QuietButton } from '../../../ui/base/buttons.tsx';
+import { Button, QuietButton } from '../../../kit/buttons.tsx';
 import { TermList } from '../../../ui/panels/learn/definitions.tsx';
 import { useLessonTextContext, usePlayer } from '../../../ui/panels/learn/kit.ts';
 

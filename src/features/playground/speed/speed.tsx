@@ -1,7 +1,7 @@
-import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
+import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { factor } from '../../../i18n/format.ts';
-import { Panel } from '../../../ui/base/panel/panel.tsx';
-import { Radio } from '../../../ui/base/inputs.tsx';
+import { Panel } from '../../../kit/panel/panel.tsx';
+import { Radio } from '../../../kit/inputs.tsx';
 
 const PRESETS = [1 / 25, 1 / 4, 1, 10, 100];
 

@@ -4,9 +4,9 @@ import type { App } from '../../../store/state/app.ts';
 import { enabledBugs } from '../../../store/run/fault-status.ts';
 import { disableBugsChanges } from '../../../store/run/bugs.ts';
 import { loadBugMessages } from '../../../i18n/bugs/load.ts';
-import { useApp } from '../../../ui/base/context.ts';
-import { useLazy } from '../../../ui/base/lazy.ts';
-import { useEverySystem, useSystems } from '../../../ui/base/systems.ts';
+import { useApp } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import { useEverySystem, useSystems } from '../../../kit/systems.ts';
 import { enabledBugsSentence } from '../../../ui/text/bug-text.ts';
 import './bug-banner.css';
 

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { Micros } from '../../../engine/index.ts';
 import { isSerial } from '../../../engine/internal.ts';
 import type { ModeField } from '../../../store/run/tuning.ts';
-import { Checkbox, Radio } from '../../../ui/base/inputs.tsx';
+import { Checkbox, Radio } from '../../../kit/inputs.tsx';
 import { OriginNote } from './origin-note.tsx';
 import type { Tuner } from '../../../ui/page/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';

@@ -1,4 +1,4 @@
-import { Select } from '../../../ui/base/inputs.tsx';
+import { Select } from '../../../kit/inputs.tsx';
 import type { Tuner } from '../../../ui/page/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
 import { OriginNote } from './origin-note.tsx';

@@ -1,9 +1,9 @@
 import { useId } from 'react';
 import { isPresetInForce, presetsFor } from '../../../store/run/presets.ts';
-import { ToggleButton } from '../../../ui/base/buttons.tsx';
+import { ToggleButton } from '../../../kit/buttons.tsx';
 import type { Tuner } from '../../../ui/page/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
-import '../../../ui/base/panel/inside.css';
+import '../../../kit/panel/inside.css';
 
 export function QuorumPresets({ tuner }: { readonly tuner: Tuner }) {
   const text = useTunableWords();

@@ -5,8 +5,8 @@ import { hasLevels } from '../../../store/run/main-service.ts';
 import type { MouseEvent } from 'react';
 import type { QuorumAnalysis } from '../../../engine/index.ts';
 import { pushRunEntry } from '../../../store/app/browser-history.ts';
-import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
-import { QuietButton } from '../../../ui/base/buttons.tsx';
+import { useActions, useApp, useMessages } from '../../../kit/context.ts';
+import { QuietButton } from '../../../kit/buttons.tsx';
 import { QuorumReplicaTiles } from './replicas.tsx';
 import { QuorumFields } from './fields.tsx';
 import { HALF_DONE_WRITE, HALF_DONE_WRITE_NAME } from './pinned.ts';
@@ -16,7 +16,7 @@ import { AdvancedQuorumSettings } from './advanced-settings.tsx';
 import { useTuner } from '../../../ui/page/mode/use-tunable.ts';
 import type { Tuner } from '../../../ui/page/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
-import { linkTerms } from '../../../ui/base/terms.tsx';
+import { linkTerms } from '../../../kit/terms.tsx';
 import './quorums.css';
 
 export function Quorums() {

@@ -2,7 +2,7 @@
 import type { QuorumReplica } from '../../../engine/index.ts';
 import type { TunableMessages } from './text/en.ts';
 import { placeName, shortPlaceName } from '../../../i18n/names.ts';
-import { useMessages } from '../../../ui/base/context.ts';
+import { useMessages } from '../../../kit/context.ts';
 import { useTunableWords } from '../words.ts';
 
 type Cover = keyof TunableMessages['box'];

@@ -5,10 +5,10 @@
 import type { ComponentType } from 'react';
 import type { Language } from '../../../i18n/load.ts';
 import { isAsShipped } from '../../../engine/index.ts';
-import { useApp, useShell } from '../../../ui/base/context.ts';
-import { preload, useLazy } from '../../../ui/base/lazy.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { preload, useLazy } from '../../../kit/lazy.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
-import { compareModes } from '../../../ui/base/compare-modes.ts';
+import { compareModes } from '../../../kit/compare-modes.ts';
 import { PageTools } from '../../../ui/page/navigation/page-tools.tsx';
 import { SharedRunIntro } from './shared-run-intro.tsx';
 import './shared-link-banner.css';

@@ -1,8 +1,8 @@
 import type { Run } from '../../../engine/index.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
-import { ToolIcon } from '../../../ui/base/icons/icons.tsx';
-import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 
 export function SharedRunIntro(props: { readonly run: Run; readonly says: ShareMessages['lent'] }) {
   const { run, says: text } = props;

@@ -6,12 +6,12 @@ import { gridRun } from './grid-runs.ts';
 import { moment } from '../../../i18n/format.ts';
 import { loadGrid } from '../../../i18n/grid/load.ts';
 import type { GridMessages } from '../../../i18n/grid/en.ts';
-import { useApp, useShell } from '../../../ui/base/context.ts';
-import { systemMessage } from '../../../ui/base/controls.ts';
-import { usePanelChunk } from '../../../ui/base/lazy.ts';
-import { Panel } from '../../../ui/base/panel/panel.tsx';
-import { formatReading } from '../../../ui/base/system.ts';
-import { useSampling } from '../../../ui/base/use-sampling.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { systemMessage } from '../../../kit/controls.ts';
+import { usePanelChunk } from '../../../kit/lazy.ts';
+import { Panel } from '../../../kit/panel/panel.tsx';
+import { formatReading } from '../../../kit/system.ts';
+import { useSampling } from '../../../kit/use-sampling.ts';
 import { Grid, GridProgress } from '../../../ui/panels/grid/grid.tsx';
 import type { Cell } from '../../../ui/panels/grid/grid.tsx';
 

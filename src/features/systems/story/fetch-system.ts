@@ -1,8 +1,8 @@
 /** Preloads the case study page's code and messages while the gallery is open, so that a case study opens at once. */
 import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import type { ShellContext } from '../../../ui/base/context.ts';
-import { preload } from '../../../ui/base/lazy.ts';
+import type { ShellContext } from '../../../kit/context.ts';
+import { preload } from '../../../kit/lazy.ts';
 import { loadFlows } from '../../../ui/text/use-flows.ts';
 
 /** Preloads the code for a case study's page. Failures are ignored, since a chunk is fetched again when it is needed. */
@@ -17,7 +17,7 @@ export async function fetchSystem({
     import('../../../ui/page/trail/trail.tsx'),
     import('../../../ui/page/phones/flow-phone.tsx'),
     import('../../../ui/page/map/service-signs.ts'),
-    import('../../../ui/base/system-names.ts'),
+    import('../../../kit/system-names.ts'),
     preload(loadFlows, language),
     import('../../../i18n/datatypes/page/index.ts').then(({ wordsAbout }) =>
       Promise.all(

@@ -1,6 +1,6 @@
-import { useActions, useApp, useShell } from '../../../ui/base/context.ts';
-import { systemMessage } from '../../../ui/base/controls.ts';
-import { storyTime } from '../../../ui/base/story-clock.ts';
+import { useActions, useApp, useShell } from '../../../kit/context.ts';
+import { systemMessage } from '../../../kit/controls.ts';
+import { storyTime } from '../../../kit/story-clock.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** The bar that shows a scripted demo's caption and button while runs are compared side by side. */
 import { loadGallery } from '../../../i18n/gallery/load.ts';
-import { useScreen, useShell } from '../../../ui/base/context.ts';
-import { useLazy } from '../../../ui/base/lazy.ts';
+import { useScreen, useShell } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
 import { hurry } from '../../../ui/panels/systems/show.ts';
 import { TryCaption } from './story.tsx';
 

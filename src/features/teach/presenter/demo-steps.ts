@@ -11,11 +11,11 @@ import { focusOf } from '../../../store/run/focus.ts';
 import type { State } from '../../../store/state/state.ts';
 import type { PresenterMessages } from './text/en.ts';
 import { cutName, personName } from '../../../i18n/names.ts';
-import type { Texts } from '../../../ui/base/load-system.ts';
-import { offeredAmount, isReadOnlyClient } from '../../../ui/base/offered.ts';
-import { shownPhones } from '../../../ui/base/screen.ts';
-import type { ShellContext } from '../../../ui/base/context.ts';
-import type { Screen } from '../../../ui/base/screen.ts';
+import type { Texts } from '../../../kit/load-system.ts';
+import { offeredAmount, isReadOnlyClient } from '../../../kit/offered.ts';
+import { shownPhones } from '../../../kit/screen.ts';
+import type { ShellContext } from '../../../kit/context.ts';
+import type { Screen } from '../../../kit/screen.ts';
 import { show as showTry } from '../../../ui/panels/systems/show.ts';
 import { tryTitle } from '../../../ui/panels/systems/use-said.ts';
 

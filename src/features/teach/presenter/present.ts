@@ -1,6 +1,6 @@
 /** Presenter view: light theme, screen wake lock and control by a presentation remote. */
-import * as back from '../../../ui/base/back.ts';
-import type { ShellContext } from '../../../ui/base/context.ts';
+import * as back from '../../../kit/back.ts';
+import type { ShellContext } from '../../../kit/context.ts';
 import { listenToClicker } from './clicker.ts';
 import { watchRun } from './presenter-navigation.ts';
 import './presenter.css';

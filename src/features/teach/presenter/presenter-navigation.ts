@@ -8,8 +8,8 @@ import { isTuned, isVoted, currentMode } from '../../../store/run/main-service.t
 import type { Micros } from '../../../engine/index.ts';
 import type { State } from '../../../store/state/state.ts';
 import type { DailyPrice } from '../../../i18n/price/en.ts';
-import type { ShellContext } from '../../../ui/base/context.ts';
-import type { Screen } from '../../../ui/base/screen.ts';
+import type { ShellContext } from '../../../kit/context.ts';
+import type { Screen } from '../../../kit/screen.ts';
 import { performDemoStep, remainingDemoSteps } from './demo-steps.ts';
 import type { DemoStep } from './demo-steps.ts';
 import { hurry } from '../../../ui/panels/systems/show.ts';

@@ -3,10 +3,10 @@ import { useShallow } from 'zustand/shallow';
 import { useStore } from 'zustand';
 import { loadPresenterMessages } from './text/load.ts';
 import type { PresenterMessages } from './text/en.ts';
-import { ToolIcon } from '../../../ui/base/icons/icons.tsx';
-import { useApp, useScreen, useShell, useMessages } from '../../../ui/base/context.ts';
-import { useLazy } from '../../../ui/base/lazy.ts';
-import { loadTexts } from '../../../ui/base/load-system.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useApp, useScreen, useShell, useMessages } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import { loadTexts } from '../../../kit/load-system.ts';
 import { loadCatalogues, useCreateTimelineText } from '../../../ui/text/time-kit.ts';
 import type { Catalogues } from '../../../ui/text/time-kit.ts';
 import {

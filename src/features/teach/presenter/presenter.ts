@@ -1,5 +1,5 @@
 /** Entry points to presenter view. Its code is lazy-loaded, since only presenters need it. */
-import type { ShellContext } from '../../../ui/base/context.ts';
+import type { ShellContext } from '../../../kit/context.ts';
 
 type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 

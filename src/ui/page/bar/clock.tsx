@@ -1,8 +1,8 @@
 import { useShallow } from 'zustand/shallow';
 import { factor, wholeSeconds } from '../../../i18n/format.ts';
 import type { TimeMessages } from '../../../i18n/timeline/en.ts';
-import { useActions, useApp, useShell } from '../../base/context.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useActions, useApp, useShell } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
 
 /** The moment on screen, which opens the timeline, and, if it is in the past, the way back to the present. */
 export function Clock({ says: text }: { readonly says: TimeMessages }) {

@@ -5,8 +5,8 @@ import { ASHA_AMOUNT } from '../../../features/opening/state/opening-steps.ts';
 import type { State } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { rupees } from '../../../i18n/format.ts';
-import { useApp, useMessages } from '../../base/context.ts';
-import { OutcomeMark } from '../../base/icons/icons.tsx';
+import { useApp, useMessages } from '../../../kit/context.ts';
+import { OutcomeMark } from '../../../kit/icons/icons.tsx';
 import './opening-bet.css';
 
 type Option = boolean | number;

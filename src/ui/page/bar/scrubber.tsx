@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { TimeMessages } from '../../../i18n/timeline/en.ts';
-import { useActions, useApp } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
+import { useActions, useApp } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
 import { Bands, useBands } from '../../panels/timeline/bands.tsx';
 import { loadCatalogues, useCreateTimelineText } from '../../text/time-kit.ts';
 import type { Catalogues } from '../../text/time-kit.ts';

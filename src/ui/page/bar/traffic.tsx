@@ -7,8 +7,8 @@ import {
   levelOfSize,
 } from '../../../store/run/traffic.ts';
 import type { TrafficLevel } from '../../../store/state/state.ts';
-import { useActions, useApp, useMessages } from '../../base/context.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useActions, useApp, useMessages } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import './traffic.css';
 
 export function TrafficChoice() {

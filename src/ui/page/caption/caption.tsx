@@ -1,9 +1,9 @@
 /** The large main caption, an ARIA live region. Its height is fixed so that nothing below it moves. */
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { useApp, useScreen, useShell } from '../../base/context.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { linkTerms } from '../../base/terms.tsx';
+import { useApp, useScreen, useShell } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { linkTerms } from '../../../kit/terms.tsx';
 import { captionText, plainCaption } from '../../text/caption-text.ts';
 import { useFlowCaption } from './use-flow-caption.ts';
 import './caption.css';

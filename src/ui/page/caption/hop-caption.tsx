@@ -7,8 +7,8 @@ import { loadInside } from '../../../i18n/inspector/load.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import { placesOf } from '../../text/places.ts';
 import { sentenceOf } from '../../text/sentence.ts';
-import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
+import { useActions, useApp, useShell, useMessages } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
 import { captionText } from '../../text/caption-text.ts';
 
 /** When the user steps through messages one by one, a step with nothing to describe is skipped after this delay. */

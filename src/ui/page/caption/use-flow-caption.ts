@@ -1,4 +1,4 @@
-import { useApp } from '../../base/context.ts';
+import { useApp } from '../../../kit/context.ts';
 import { useFlowWords, useTrail } from '../../text/use-flows.ts';
 
 /** Returns a caption about multi-step payments, such as the selected payment's stage. Null if none applies. */

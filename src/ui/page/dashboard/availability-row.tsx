@@ -3,8 +3,8 @@ import type { Availability, Scenario } from '../../../engine/index.ts';
 import { focusOf, focusOptions } from '../../../store/run/focus.ts';
 import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { useMessages, useShell } from '../../base/context.ts';
-import { systemMessage } from '../../base/controls.ts';
+import { useMessages, useShell } from '../../../kit/context.ts';
+import { systemMessage } from '../../../kit/controls.ts';
 import { availabilitySteps, recentRequests } from '../../text/chart-series.ts';
 import {
   COUNTS_BELOW,

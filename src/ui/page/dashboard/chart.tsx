@@ -4,7 +4,7 @@
  */
 import { area, curveLinear, curveStepAfter, line, scaleLinear } from 'd3';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
-import { useShell } from '../../base/context.ts';
+import { useShell } from '../../../kit/context.ts';
 import type { ChartPoint } from '../../text/chart-series.ts';
 import type { Counted, DashboardView, ViewProps } from './view.ts';
 

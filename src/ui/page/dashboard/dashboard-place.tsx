@@ -2,9 +2,9 @@
 import { useCallback } from 'react';
 import { loadDashboard } from '../../../i18n/dashboard/load.ts';
 import type { Language } from '../../../engine/internal.ts';
-import { useApp, useShell } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import '../../base/replay.css';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import '../../../kit/replay.css';
 
 export async function loadDashboardView(language: Language) {
   const [{ Dashboard }, messages] = await Promise.all([

@@ -1,7 +1,7 @@
 import { wholeSeconds } from '../../../i18n/format.ts';
 import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
-import { useApp } from '../../base/context.ts';
-import { Replaying } from '../../base/replaying.tsx';
+import { useApp } from '../../../kit/context.ts';
+import { Replaying } from '../../../kit/replaying.tsx';
 import { AvailabilityRow } from './availability-row.tsx';
 import { ConsistencyRow } from './consistency-row.tsx';
 import { LatencyRow } from './latency-row.tsx';

@@ -1,9 +1,9 @@
 import { memo } from 'react';
 import type { ReactNode } from 'react';
 import type { RequestFilter } from '../../../engine/internal.ts';
-import { useActions } from '../../base/context.ts';
-import { linkTerms } from '../../base/terms.tsx';
-import { useBreakpoint } from '../../base/use-breakpoint.ts';
+import { useActions } from '../../../kit/context.ts';
+import { linkTerms } from '../../../kit/terms.tsx';
+import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import type { Grade } from '../../text/figures.ts';
 import type { ViewProps } from './view.ts';
 

@@ -8,8 +8,8 @@ import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
 import { currentMode, isVoted } from '../../../store/run/main-service.ts';
 import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import type { Metrics, ShownOutcomes } from '../../../worker/shared/metrics.ts';
-import { useApp } from '../../base/context.ts';
-import { useModeName } from '../../base/controls.ts';
+import { useApp } from '../../../kit/context.ts';
+import { useModeName } from '../../../kit/controls.ts';
 
 /** Minimum span of the time axis, so that a new run fills the charts from the left. */
 const LEAST_SPAN: Micros = 10 * SECOND;

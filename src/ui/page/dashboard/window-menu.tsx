@@ -1,8 +1,8 @@
-import { useApp, useShell } from '../../base/context.ts';
-import { Dropdown } from '../../base/dropdown.tsx';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { OtherModeSwitch } from '../../base/other-mode-switch.tsx';
-import { useBreakpoint } from '../../base/use-breakpoint.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { Dropdown } from '../../../kit/dropdown.tsx';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { OtherModeSwitch } from '../../../kit/other-mode-switch.tsx';
+import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { windowName } from '../../text/outcomes.ts';
 import { LatencyRow } from './latency-row.tsx';
 import type { ViewProps } from './view.ts';

@@ -3,7 +3,7 @@ import type { State } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { cutOffName, strandedText } from '../../text/caption-facts.ts';
-import { useApp, useShell } from '../../base/context.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
 import { useFlowCaption } from '../caption/use-flow-caption.ts';
 
 export function Live() {

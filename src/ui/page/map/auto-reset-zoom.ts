@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
 import { WHOLE } from '../../../map/render/view.ts';
-import type { Screen } from '../../base/screen.ts';
+import type { Screen } from '../../../kit/screen.ts';
 
 /** True if the guided intro's current step should begin with the whole map in view. */
 const needsWholeMap = ({ asked, openingStep }: State): boolean =>

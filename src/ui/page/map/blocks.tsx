@@ -7,7 +7,7 @@ import type { SignModel } from '../../../map/render/map-model.ts';
 import type { BlockMessages } from '../../../i18n/blocks/en.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { personInitial, placeName } from '../../../i18n/names.ts';
-import { useApp, useMessages, useScreen } from '../../base/context.ts';
+import { useApp, useMessages, useScreen } from '../../../kit/context.ts';
 import { AS_IMAGE } from '../../../map/components/roles.ts';
 import { cityIn } from '../../text/sides.ts';
 import { blockLanes } from './block-lanes.ts';

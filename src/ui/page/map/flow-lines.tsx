@@ -2,7 +2,7 @@
 import type { Point } from '../../../map/render/geometry.ts';
 import type { MapLayout } from '../../../map/render/layout.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import { useApp } from '../../base/context.ts';
+import { useApp } from '../../../kit/context.ts';
 
 const line = (from: Point | undefined, to: Point | undefined): string =>
   from && to

@@ -16,7 +16,7 @@ import type { Messages } from '../../../i18n/en.ts';
 import { rupees } from '../../../i18n/format.ts';
 import type { LegendMessages } from '../../../i18n/legend/en.ts';
 import { personInitial, placeName } from '../../../i18n/names.ts';
-import { useMessages } from '../../base/context.ts';
+import { useMessages } from '../../../kit/context.ts';
 import { MapCables } from '../../../map/components/map-cables.tsx';
 import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../../map/components/map-crowd.tsx';
 import type { Tone } from '../../../map/components/map-crowd.tsx';

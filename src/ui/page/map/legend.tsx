@@ -1,8 +1,8 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import type { LegendMessages } from '../../../i18n/legend/en.ts';
-import { useMessages } from '../../base/context.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useMessages } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { grouped, marksOn } from './legend-entries.ts';
 import { LegendMark } from './legend-marks.tsx';
 import './legend.css';

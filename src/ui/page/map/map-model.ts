@@ -22,7 +22,7 @@ import {
   placeName,
   shortPlaceName,
 } from '../../../i18n/names.ts';
-import { displayValueText, signText } from '../../base/value-text.ts';
+import { displayValueText, signText } from '../../../kit/value-text.ts';
 import type { SignedAtlas } from '../../../map/components/use-atlas.ts';
 import { slotsOf } from '../../text/slots.ts';
 import { whereIs } from '../../text/client-location.ts';

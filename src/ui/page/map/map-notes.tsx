@@ -2,9 +2,9 @@ import { useCallback, useRef, useState } from 'react';
 import { focusOf } from '../../../store/run/focus.ts';
 import { loadLegendWords } from '../../../i18n/legend/load.ts';
 import type { Language } from '../../../i18n/load.ts';
-import { useActions, useApp, useMessages, useShell } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useActions, useApp, useMessages, useShell } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import './map-notes.css';
 
 async function loadLegend(language: Language) {

@@ -4,7 +4,7 @@ import type { State } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { fibreName } from '../../../i18n/names.ts';
 import type { MapStageProps } from '../../../map/components/map-stage.tsx';
-import type { FaultSelection, Screen } from '../../base/screen.ts';
+import type { FaultSelection, Screen } from '../../../kit/screen.ts';
 import type { LoadedFaultLayers } from './use-fault-layers.ts';
 import { hostAt } from '../../text/client-location.ts';
 

@@ -14,7 +14,7 @@ import type { MapLayout, ViewportSize } from '../../../map/render/layout.ts';
 import type { SignModel } from '../../../map/render/map-model.ts';
 import { buttonCentre, tagSpot } from '../../../map/render/tags.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { useApp, useShell } from '../../base/context.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
 import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../../map/components/map-crowd.tsx';
 import type { TrafficProps } from '../../../map/components/map-stage.tsx';
 import { AS_IMAGE } from '../../../map/components/roles.ts';

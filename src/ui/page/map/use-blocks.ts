@@ -1,7 +1,7 @@
 import { loadBlockWords } from '../../../i18n/blocks/load.ts';
 import type { Language } from '../../../i18n/load.ts';
-import { useApp } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
+import { useApp } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
 
 async function load(language: Language) {
   const [code, says] = await Promise.all([import('./blocks.tsx'), loadBlockWords(language)]);

@@ -4,7 +4,7 @@ import type { ReplicaFrame } from '../../../store/state/app.ts';
 import { useFaultKit } from '../../panels/faults/use-fault-kit.ts';
 import type { FaultKit } from '../../panels/faults/use-fault-kit.ts';
 import { dotsOf } from './dots.ts';
-import { useApp, useScreen, useShell } from '../../base/context.ts';
+import { useApp, useScreen, useShell } from '../../../kit/context.ts';
 
 const NO_OPERATIONS: Parameters<typeof dotsOf>[0]['operations'] = new Map();
 

@@ -2,8 +2,8 @@ import { useShallow } from 'zustand/shallow';
 import type { Details } from '../../../map/render/collapsed.ts';
 import type { MapModel } from '../../../map/render/map-model.ts';
 import { isPlayground } from '../../../store/state/destinations.ts';
-import { useApp, useScreen } from '../../base/context.ts';
-import { shownPhones } from '../../base/screen.ts';
+import { useApp, useScreen } from '../../../kit/context.ts';
+import { shownPhones } from '../../../kit/screen.ts';
 
 /**
  * The playground's clients that have no phone on screen and have done nothing, and the places where only they live.

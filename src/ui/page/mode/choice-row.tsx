@@ -3,16 +3,16 @@ import type { SystemRecord } from '../../../engine/internal.ts';
 import { choicesInView, slidersOf, viewIn } from '../../../store/run/choices.ts';
 import type { Control } from '../../../store/run/choices.ts';
 import { loadControls } from '../../../i18n/controls/load.ts';
-import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
+import { useActions, useApp, useScreen, useShell } from '../../../kit/context.ts';
 import {
   choose,
   labelOf,
   systemMessage,
   useChoiceKey,
   useOptionInForce,
-} from '../../base/controls.ts';
-import { useLazy } from '../../base/lazy.ts';
-import { OptionSelect } from '../../base/option-select.tsx';
+} from '../../../kit/controls.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import { OptionSelect } from '../../../kit/option-select.tsx';
 import { fillInSettings } from '../../text/setting-text.ts';
 import { ModeNumbers, SettingsButton } from './mode.tsx';
 import './choice-row.css';

@@ -1,7 +1,7 @@
 import { focusOf, focusOptions } from '../../../store/run/focus.ts';
 import { FOCUS_LABELS } from '../../../i18n/datatypes/focus-labels.ts';
 import { list } from '../../../i18n/format.ts';
-import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
+import { useActions, useApp, useShell, useMessages } from '../../../kit/context.ts';
 import './focus-selector.css';
 
 export function FocusSelector() {

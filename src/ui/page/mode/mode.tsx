@@ -12,12 +12,12 @@ import {
   currentMode,
 } from '../../../store/run/main-service.ts';
 import { upperFirst } from '../../../i18n/datatypes/record.ts';
-import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import type { Load } from '../../base/lazy.ts';
+import { useActions, useApp, useShell, useMessages } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import type { Load } from '../../../kit/lazy.ts';
 import { levelsInForce } from '../../text/caption-text.ts';
 import type { PanelId } from '../../../store/state/panels.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import './mode.css';
 
 const loadFocusSelector: Load<ComponentType> = async () =>

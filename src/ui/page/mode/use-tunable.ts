@@ -13,7 +13,7 @@ import {
 } from '../../../store/run/tunable.ts';
 import type { ModeValues, Tunable } from '../../../store/run/tunable.ts';
 import type { ModeField } from '../../../store/run/tuning.ts';
-import { useActions, useApp } from '../../base/context.ts';
+import { useActions, useApp } from '../../../kit/context.ts';
 
 export interface Tuner {
   readonly tunable: Tunable;

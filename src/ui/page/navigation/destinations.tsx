@@ -1,9 +1,9 @@
 import { PAGES, PLAYGROUNDS, TOOL_PAGES } from '../../../store/state/destinations.ts';
 import type { PagePanel } from '../../../store/state/destinations.ts';
 import type { Messages } from '../../../i18n/en.ts';
-import { useActions, useApp, useMessages } from '../../base/context.ts';
-import { Dropdown } from '../../base/dropdown.tsx';
-import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useActions, useApp, useMessages } from '../../../kit/context.ts';
+import { Dropdown } from '../../../kit/dropdown.tsx';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { NavigationLink } from './link.tsx';
 import { useDestination } from './use-destination.ts';
 

@@ -1,5 +1,5 @@
-import { useActions, useApp, useMessages } from '../../base/context.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useActions, useApp, useMessages } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
 
 const TOOLS = ['share', 'settings'] as const;
 

@@ -1,8 +1,8 @@
 import { playgroundOf } from '../../../store/state/destinations.ts';
-import { ToolButton } from '../../base/buttons.tsx';
-import { useApp, useShell } from '../../base/context.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { pressBoth } from '../../base/offered.ts';
+import { ToolButton } from '../../../kit/buttons.tsx';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { pressBoth } from '../../../kit/offered.ts';
 
 export function BothPay() {
   const { app, screen, words } = useShell();

@@ -3,7 +3,7 @@ import type { SubmitEvent, ToggleEvent } from 'react';
 import type { DisplayValue } from '../../../engine/index.ts';
 import { isWaiting } from '../../../store/run/focus.ts';
 import { OWN_ACTS } from '../../../i18n/datatypes/own-acts.ts';
-import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
+import { useActions, useApp, useShell, useMessages } from '../../../kit/context.ts';
 import { ticketText } from '../../text/phone-text.ts';
 import './edit-popover.css';
 

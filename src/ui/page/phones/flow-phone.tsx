@@ -1,7 +1,7 @@
 /** A client's panel for multi-step payments. It shows the payment's outcome instead of a balance. */
-import { transferFor, transfersOf } from '../../base/offered.ts';
-import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
-import { OutcomeMark } from '../../base/icons/icons.tsx';
+import { transferFor, transfersOf } from '../../../kit/offered.ts';
+import { useActions, useApp, useScreen, useShell } from '../../../kit/context.ts';
+import { OutcomeMark } from '../../../kit/icons/icons.tsx';
 import { checksText, ownerOf, paymentText, ticketOf } from '../../text/flow-text.ts';
 import { useCoarseTime, useFlowWords } from '../../text/use-flows.ts';
 

@@ -2,11 +2,11 @@ import { createElement, memo } from 'react';
 import type { ComponentType } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { CHANGES, focusOf } from '../../../store/run/focus.ts';
-import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import type { Load } from '../../base/lazy.ts';
-import { amountsFor, offeredAmount, isReadOnlyClient } from '../../base/offered.ts';
-import { shownPhones } from '../../base/screen.ts';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import type { Load } from '../../../kit/lazy.ts';
+import { amountsFor, offeredAmount, isReadOnlyClient } from '../../../kit/offered.ts';
+import { shownPhones } from '../../../kit/screen.ts';
 import { personName } from '../../../i18n/names.ts';
 import { useCards } from './phone-parts.tsx';
 

@@ -1,9 +1,9 @@
 import type { Phone } from '../../../store/state/state.ts';
 import { personName } from '../../../i18n/names.ts';
-import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
-import { OutcomeMark } from '../../base/icons/icons.tsx';
-import { useLazy } from '../../base/lazy.ts';
-import { shownPhones } from '../../base/screen.ts';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../../kit/context.ts';
+import { OutcomeMark } from '../../../kit/icons/icons.tsx';
+import { useLazy } from '../../../kit/lazy.ts';
+import { shownPhones } from '../../../kit/screen.ts';
 import { latestOf } from '../../text/use-flows.ts';
 import { GradeMark } from '../../panels/meters/grade-mark.tsx';
 import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';

@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { ASHA_AMOUNT } from '../../../features/opening/state/opening.ts';
-import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
-import { OutcomeMark } from '../../base/icons/icons.tsx';
-import { shownPhones } from '../../base/screen.ts';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../../kit/context.ts';
+import { OutcomeMark } from '../../../kit/icons/icons.tsx';
+import { shownPhones } from '../../../kit/screen.ts';
 import { followedIn } from '../../text/use-flows.ts';
 import { TrackPlace } from '../track/track-place.tsx';
 import { TrailPlace, hasFlows } from '../trail/trail-place.tsx';

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
 import { loadControls } from '../../../i18n/controls/load.ts';
-import { useShell } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import { useScoreboard } from '../../base/scoreboard.ts';
-import { formatReading, useReadings } from '../../base/system.ts';
+import { useShell } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import { useScoreboard } from '../../../kit/scoreboard.ts';
+import { formatReading, useReadings } from '../../../kit/system.ts';
 import { GradeMark } from '../../panels/meters/grade-mark.tsx';
 import './scoreboard.css';
 

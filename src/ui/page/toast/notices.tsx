@@ -5,9 +5,9 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Notice } from '../../../store/state/state.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useMoment } from '../../proof/use-moment.ts';
-import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { noticeText } from '../../text/notice-text.ts';
 import { positionToast } from './position-toast.ts';
 import { useLazyNotice } from './use-lazy-notice.ts';

@@ -1,4 +1,4 @@
-import { BREAKPOINTS } from '../../base/breakpoints.ts';
+import { BREAKPOINTS } from '../../../kit/breakpoints.ts';
 
 const STEP = 8;
 const MARGIN = 4;

@@ -6,9 +6,9 @@ import { loadProblems } from '../../../i18n/problems/load.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
 import { personName } from '../../../i18n/names.ts';
 import { useFaultKit } from '../../panels/faults/use-fault-kit.ts';
-import { useApp, useMessages } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import type { Load } from '../../base/lazy.ts';
+import { useApp, useMessages } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import type { Load } from '../../../kit/lazy.ts';
 
 /** A notice's lazy-loaded text. Undefined while loading; null if loading failed or the notice needs no such text. */
 type LazyText = string | null | undefined;

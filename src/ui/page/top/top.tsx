@@ -1,8 +1,8 @@
 import { useRef, useState } from 'react';
-import { DrawnText } from '../../base/icons/drawn.tsx';
-import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
-import { EarlyPress, LanguageChips } from '../../base/language-chips.tsx';
-import { useCloseOutside } from '../../base/use-close-outside.ts';
+import { DrawnText } from '../../../kit/icons/drawn.tsx';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../../kit/context.ts';
+import { EarlyPress, LanguageChips } from '../../../kit/language-chips.tsx';
+import { useCloseOutside } from '../../../kit/use-close-outside.ts';
 import './top.css';
 
 export function SkipButton() {

@@ -1,8 +1,8 @@
 import type { MapLayout } from '../../../map/render/layout.ts';
 import { loadTrack } from '../../../i18n/track/load.ts';
 import type { Language } from '../../../i18n/load.ts';
-import { useShell } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
+import { useShell } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
 
 async function load(language: Language) {
   const [code, says] = await Promise.all([import('./track.tsx'), loadTrack(language)]);

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
 import type { TrackSettings } from '../../../engine/internal.ts';
-import { useApp, useShell } from '../../base/context.ts';
-import { trackLength, trackPosition } from '../../base/track-position.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { trackLength, trackPosition } from '../../../kit/track-position.ts';
 
 /** A moving client's state at the playhead. Positions are in metres from the start of its route. */
 export interface Journey {

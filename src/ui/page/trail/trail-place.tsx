@@ -1,7 +1,7 @@
 import { focusOf } from '../../../store/run/focus.ts';
 import type { State } from '../../../store/state/state.ts';
-import { useApp } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
+import { useApp } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
 
 const loadTrail = () => import('./trail.tsx');
 

@@ -2,9 +2,9 @@
 import type { FlowTable, Trail } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { count } from '../../../i18n/format.ts';
-import { useActions, useApp } from '../../base/context.ts';
-import { OutcomeMark, ToolIcon } from '../../base/icons/icons.tsx';
-import { usePending } from '../../base/use-pending.ts';
+import { useActions, useApp } from '../../../kit/context.ts';
+import { OutcomeMark, ToolIcon } from '../../../kit/icons/icons.tsx';
+import { usePending } from '../../../kit/use-pending.ts';
 import { trailName } from '../../text/flow-text.ts';
 import type { FlowWords } from '../../text/flow-text.ts';
 import { useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';

@@ -1,4 +1,4 @@
-import { useApp, useMessages } from '../../base/context.ts';
+import { useApp, useMessages } from '../../../kit/context.ts';
 
 export function Trouble() {
   const words = useMessages();

@@ -2,7 +2,7 @@
 import { useCallback } from 'react';
 import { lazyModule } from '../../../store/app/lazy-module.ts';
 import { isPrelude } from '../../../store/run/first-run.ts';
-import { useApp, useShell } from '../../base/context.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
 import { useLazyMapPart } from '../../../map/components/lazy-parts.tsx';
 import './verdict.css';
 

@@ -2,10 +2,10 @@ import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { OperationRecord, Verdict as EngineVerdict } from '../../../engine/index.ts';
 import { outcomesOf } from '../../../store/run/recounts.ts';
-import { ToolIcon, TrackIcon } from '../../base/icons/icons.tsx';
-import type { Track } from '../../base/icons/icons.tsx';
+import { ToolIcon, TrackIcon } from '../../../kit/icons/icons.tsx';
+import type { Track } from '../../../kit/icons/icons.tsx';
 import { amountAsked, balanceInReply } from '../../text/phone-text.ts';
-import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import {
   operationsWithReplies,
   evidenceContext,

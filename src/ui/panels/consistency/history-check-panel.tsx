@@ -4,9 +4,9 @@ import { historyCheckOf } from '../../../store/jobs/history-check.ts';
 import { loadJudge } from '../../../i18n/consistency/load.ts';
 import { loadRecords } from '../../../i18n/history-io/load.ts';
 import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
-import { Panel } from '../../base/panel/panel.tsx';
-import { useShell } from '../../base/context.ts';
-import { usePanelChunk } from '../../base/lazy.ts';
+import { Panel } from '../../../kit/panel/panel.tsx';
+import { useShell } from '../../../kit/context.ts';
+import { usePanelChunk } from '../../../kit/lazy.ts';
 import { HistoryCheckContext } from './history-check-context.ts';
 import './judge.css';
 

@@ -1,6 +1,6 @@
 /** Icons for check results. Each has its own shape, so colour is never the only cue. */
 import type { HistoryFinding } from '../../../store/jobs/history-check.ts';
-import { MarkShape, TrackIcon } from '../../base/icons/icons.tsx';
+import { MarkShape, TrackIcon } from '../../../kit/icons/icons.tsx';
 import type { ModelStatus } from './model-status.ts';
 
 const TRACKS = { ok: 'fits', violated: 'contradicts', unknown: 'unknown' } as const;

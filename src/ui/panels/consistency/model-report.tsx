@@ -11,7 +11,7 @@ import { ViolationEvidence } from './evidence.tsx';
 import { Lattice } from './lattice.tsx';
 import { modelStatusOf, modelStatusText } from './model-status.ts';
 import { ModelListItem } from './model-item.tsx';
-import { linkTerms } from '../../base/terms.tsx';
+import { linkTerms } from '../../../kit/terms.tsx';
 import './model-report.css';
 import './marked-once.css';
 

@@ -7,7 +7,7 @@ import { withMovedClients } from '../../../map/render/moved-clients.ts';
 import { personName } from '../../../i18n/names.ts';
 import type { MapLayers } from '../../../map/components/map-stage.tsx';
 import type { MapAction } from '../../../map/components/picked-button.tsx';
-import type { FaultSelection } from '../../base/screen.ts';
+import type { FaultSelection } from '../../../kit/screen.ts';
 import { CableMarks, FaultTags, linkFaultTexts, strainOf, hostFaultTexts } from './map-marks.tsx';
 import { MessageTool } from './message-tool.tsx';
 import { StormTool } from './storm-tool.tsx';

@@ -7,7 +7,7 @@ import type { MapLayout } from '../../../map/render/layout.ts';
 import type { DotModel } from '../../../map/render/map-model.ts';
 import { messagePosition, routesOf } from '../../../map/render/paint.ts';
 import type { Routes } from '../../../map/render/paint.ts';
-import { useApp } from '../../base/context.ts';
+import { useApp } from '../../../kit/context.ts';
 import { ActionMenu } from '../../../map/components/picked-button.tsx';
 import type { MapAction } from '../../../map/components/picked-button.tsx';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';

@@ -7,7 +7,7 @@ import type { MapLayout } from '../../../map/render/layout.ts';
 import { fibresUnder, stormRadius } from '../../../map/render/fault-marks.ts';
 import { capital } from '../../text/fault-text-context.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
-import { Button, QuietButton } from '../../base/buttons.tsx';
+import { Button, QuietButton } from '../../../kit/buttons.tsx';
 import './storm-tool.css';
 
 const STEPS: Readonly<Record<string, Point>> = {

@@ -3,7 +3,7 @@ import { SECOND } from '../../../engine/internal.ts';
 import { setIntervention } from '../../../store/run/fault-settings.ts';
 import type { RunSummary, UntimedIntervention } from '../../../store/state/state.ts';
 import { fibreName, personName } from '../../../i18n/names.ts';
-import type { FaultSelection } from '../../base/screen.ts';
+import type { FaultSelection } from '../../../kit/screen.ts';
 import type { MapAction } from '../../../map/components/picked-button.tsx';
 import { hostIsolation } from './connectivity.ts';
 import { standsAt } from '../../text/fault-text-context.ts';

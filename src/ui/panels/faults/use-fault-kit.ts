@@ -2,8 +2,8 @@
 import { useCallback, useState } from 'react';
 import { loadFaultMessages } from '../../../i18n/faults/load.ts';
 import type { FaultMessages } from '../../../i18n/faults/en.ts';
-import { useLazy } from '../../base/lazy.ts';
-import type { Load } from '../../base/lazy.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import type { Load } from '../../../kit/lazy.ts';
 
 export interface FaultKit {
   readonly says: FaultMessages;

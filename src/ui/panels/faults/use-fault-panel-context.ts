@@ -5,7 +5,7 @@ import type { ReplicaFrame } from '../../../store/state/app.ts';
 import type { FaultMessages } from '../../../i18n/faults/en.ts';
 import { placesOf } from '../../text/places.ts';
 import { useReplicas } from '../../text/use-replicas.ts';
-import { useApp, useShell } from '../../base/context.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
 import { faultTextContext } from '../../text/fault-text-context.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 

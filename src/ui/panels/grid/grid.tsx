@@ -1,5 +1,5 @@
 import type { GridMessages } from '../../../i18n/grid/en.ts';
-import { QuietButton } from '../../base/buttons.tsx';
+import { QuietButton } from '../../../kit/buttons.tsx';
 import './grid.css';
 
 interface Figure {

@@ -1,5 +1,5 @@
-import { Panel } from '../../base/panel/panel.tsx';
-import { linkTerms } from '../../base/terms.tsx';
+import { Panel } from '../../../kit/panel/panel.tsx';
+import { linkTerms } from '../../../kit/terms.tsx';
 import { useLessonTextContext } from './kit.ts';
 import type { LessonTextProps } from './kit.ts';
 import './learn.css';

@@ -4,8 +4,8 @@ import { playerOf } from '../../../store/lesson/player.ts';
 import type { Player } from '../../../store/lesson/player.ts';
 import type { LessonProgress } from '../../../store/lesson/progress.ts';
 import { loadLearn } from '../../../i18n/learn/load.ts';
-import { useShell } from '../../base/context.ts';
-import { usePanelChunk } from '../../base/lazy.ts';
+import { useShell } from '../../../kit/context.ts';
+import { usePanelChunk } from '../../../kit/lazy.ts';
 import type { LessonTextContext } from '../../text/lesson-text.ts';
 
 export interface LessonTextProps {

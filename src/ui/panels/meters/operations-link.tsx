@@ -1,7 +1,7 @@
 /** A number that, when clicked, lists the operations it counts. Renders `otherwise` if there are none. */
 import type { ReactNode } from 'react';
-import { useActions } from '../../base/context.ts';
-import { NumberButton } from '../../base/buttons.tsx';
+import { useActions } from '../../../kit/context.ts';
+import { NumberButton } from '../../../kit/buttons.tsx';
 import './operations-link.css';
 
 export function OperationsLink({

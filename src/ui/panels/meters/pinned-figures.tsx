@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useApp } from '../../base/context.ts';
+import { useApp } from '../../../kit/context.ts';
 import { HeadlineFigures } from './headline-figures.tsx';
 import './pinned-figures.css';
 

@@ -4,7 +4,7 @@
  */
 import { useRef } from 'react';
 import type { State } from '../../../store/state/state.ts';
-import { useApp } from '../../base/context.ts';
+import { useApp } from '../../../kit/context.ts';
 
 type RunView = Pick<State, 'scenario' | 'slice' | 'run'>;
 

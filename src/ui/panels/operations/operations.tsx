@@ -3,15 +3,15 @@ import type { OperationRecord } from '../../../engine/index.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { loadProof } from '../../../i18n/proof/load.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
-import { OutcomeMark } from '../../base/icons/icons.tsx';
+import { OutcomeMark } from '../../../kit/icons/icons.tsx';
 import { operationMarkKind } from '../../text/counts.ts';
 import { askedHost } from '../../text/client-location.ts';
 import { contentEditOf } from '../../text/content-edit.ts';
 import { amountAsked, ticketText } from '../../text/phone-text.ts';
-import { useApp, useMessages } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
+import { useApp, useMessages } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
 import { evidenceContext, clientName } from '../../text/evidence.ts';
-import { LinkButton } from '../../base/buttons.tsx';
+import { LinkButton } from '../../../kit/buttons.tsx';
 
 export interface OperationProofRole {
   readonly kind: 'origin' | 'clash';

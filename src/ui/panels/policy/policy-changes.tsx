@@ -2,8 +2,8 @@
 import { lineOfNote } from '../../../engine/index.ts';
 import { loadPolicyMessages } from '../../../i18n/policy/load.ts';
 import { moment } from '../../../i18n/format.ts';
-import { useActions, useApp } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
+import { useActions, useApp } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
 import { sentenceOf } from '../../text/sentence.ts';
 import { useTimelineText } from '../../text/time-kit.ts';
 import './policy-chart.css';

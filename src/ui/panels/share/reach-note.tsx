@@ -1,6 +1,6 @@
 /** A note beside a share link or QR code that says who can open it. Omitted if anyone can. */
 import { loadShare } from '../../../i18n/share/load.ts';
-import { useLazy } from '../../base/lazy.ts';
+import { useLazy } from '../../../kit/lazy.ts';
 import { isLocalOnly } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';
 import './reach-note.css';

@@ -1,10 +1,10 @@
 import { createElement, useState } from 'react';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
-import { useMessages } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import type { Load } from '../../base/lazy.ts';
-import { CopyField } from '../../base/copy-field.tsx';
-import { QuietButton } from '../../base/buttons.tsx';
+import { useMessages } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import type { Load } from '../../../kit/lazy.ts';
+import { CopyField } from '../../../kit/copy-field.tsx';
+import { QuietButton } from '../../../kit/buttons.tsx';
 import { embedCode } from './embed-code.ts';
 import { usePageAddress } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';

@@ -2,8 +2,8 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { encode } from 'uqr';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { ToolButton } from '../../base/buttons.tsx';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { ToolButton } from '../../../kit/buttons.tsx';
 import { isLocalOnly } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';
 import { ReachNote } from './reach-note.tsx';

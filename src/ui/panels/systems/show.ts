@@ -3,9 +3,9 @@ import { isSameRunPart, otherRun } from '../../../engine/internal.ts';
 import type { Action, Try } from '../../../engine/internal.ts';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
-import type { ShellContext } from '../../base/context.ts';
-import { transfersOf } from '../../base/offered.ts';
-import { whenLoaded } from '../../base/when-loaded.ts';
+import type { ShellContext } from '../../../kit/context.ts';
+import { transfersOf } from '../../../kit/offered.ts';
+import { whenLoaded } from '../../../kit/when-loaded.ts';
 import { captionStep } from './captions.ts';
 import { asOneStep } from './one-step.ts';
 

@@ -2,9 +2,9 @@ import { endingOf, readingsForEndings } from '../../../engine/internal.ts';
 import type { SystemText, Try } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { loadGallery } from '../../../i18n/gallery/load.ts';
-import { useApp, useScreen, useShell } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import { filled, useReadings, useSystemText } from '../../base/system.ts';
+import { useApp, useScreen, useShell } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import { filled, useReadings, useSystemText } from '../../../kit/system.ts';
 
 export const tryTitle = (text: SystemText | undefined, id: string): string =>
   text?.[`try.${id}`] ?? id;

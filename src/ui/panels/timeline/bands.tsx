@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/shallow';
 import type { TimeMessages } from '../../../i18n/timeline/en.ts';
 import { bandsOf } from '../charts/bands.ts';
 import type { Band } from '../charts/bands.ts';
-import { useApp } from '../../base/context.ts';
+import { useApp } from '../../../kit/context.ts';
 import type { Scale } from './scale.ts';
 
 export function useBands(): readonly Band[] {

@@ -9,7 +9,7 @@ import { loadTime } from '../../../i18n/timeline/load.ts';
 import type { TimeMessages } from '../../../i18n/timeline/en.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { useShallow } from 'zustand/shallow';
-import { useApp } from '../../base/context.ts';
+import { useApp } from '../../../kit/context.ts';
 import './timeline.css';
 
 export async function differencesIn(language: Language): Promise<HighlightLayers> {

@@ -4,7 +4,7 @@ import type { KeyboardEvent, PointerEvent, ReactNode, RefObject } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Micros } from '../../../engine/index.ts';
 import type { TimeMessages } from '../../../i18n/timeline/en.ts';
-import { useActions, useApp, useShell } from '../../base/context.ts';
+import { useActions, useApp, useShell } from '../../../kit/context.ts';
 import { FARTHEST } from './scale.ts';
 import type { Scale } from './scale.ts';
 

@@ -1,7 +1,7 @@
 import type { HighlightLayers } from '../../../map/components/map-stage.tsx';
-import { useApp } from '../../base/context.ts';
-import { useLazy } from '../../base/lazy.ts';
-import type { Load } from '../../base/lazy.ts';
+import { useApp } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import type { Load } from '../../../kit/lazy.ts';
 
 const load: Load<HighlightLayers> = async (language) =>
   (await import('./map-differences.tsx')).differencesIn(language);

@@ -6,7 +6,7 @@ import { useEffect } from 'react';
 import type { Intervention, Micros } from '../../../engine/index.ts';
 import { runDifference, divergenceTime } from '../../../store/run/branch-tree.ts';
 import type { State } from '../../../store/state/state.ts';
-import { useShell } from '../../base/context.ts';
+import { useShell } from '../../../kit/context.ts';
 import { interventionPhrases } from '../../text/time-phrases.ts';
 import type { TimelineTextContext } from '../../text/time-phrases.ts';
 

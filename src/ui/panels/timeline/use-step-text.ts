@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/shallow';
-import { useApp } from '../../base/context.ts';
+import { useApp } from '../../../kit/context.ts';
 import { steppedText } from '../../text/time-phrases.ts';
 import type { TimelineTextContext } from '../../text/time-phrases.ts';
 

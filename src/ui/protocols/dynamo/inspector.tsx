@@ -5,9 +5,9 @@ import type {
 } from '../../../engine/index.ts';
 import { fineMoment } from '../../../i18n/format.ts';
 import { operationName } from '../../text/parts.ts';
-import { FactTable, RowTable, TitledTable } from '../../base/facts.tsx';
+import { FactTable, RowTable, TitledTable } from '../../../kit/facts.tsx';
 import type { InspectorContext } from '../inspector-context.ts';
-import { useMessages } from '../../base/context.ts';
+import { useMessages } from '../../../kit/context.ts';
 import type { PartsProps } from '../protocol.ts';
 import { Acceptors, Proposers } from './paxos-inspector.tsx';
 import type { DynamoProps } from './paxos-inspector.tsx';

@@ -2,7 +2,7 @@ import type { DynamoConfig, ServiceModel } from '../../../engine/index.ts';
 import { isSerial } from '../../../engine/internal.ts';
 import { count, duration } from '../../../i18n/format.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
-import type { Fact } from '../../base/facts.tsx';
+import type { Fact } from '../../../kit/facts.tsx';
 import type { ProtocolUi, SimulatedFeatures } from '../protocol.ts';
 
 function dynamoRuns(

@@ -1,6 +1,6 @@
 /** Inspector sections for Paxos: what a replica has promised and accepted, and what it is proposing. */
 import type { DynamoInspection } from '../../../engine/index.ts';
-import { TitledTable } from '../../base/facts.tsx';
+import { TitledTable } from '../../../kit/facts.tsx';
 import { operationName } from '../../text/parts.ts';
 import { ballotNumber, ballotText } from '../../text/paxos-sentence.ts';
 import type { InspectorContext } from '../inspector-context.ts';

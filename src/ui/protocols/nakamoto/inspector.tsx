@@ -1,5 +1,5 @@
 import type { NakamotoInspection } from '../../../engine/internal.ts';
-import { FactTable } from '../../base/facts.tsx';
+import { FactTable } from '../../../kit/facts.tsx';
 import { BlockTable } from '../block-table.tsx';
 import type { PartsProps } from '../protocol.ts';
 

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import type { ReplicaInspection, RaftInspection, InspectedEntry } from '../../../engine/index.ts';
 import { operationName } from '../../text/parts.ts';
-import { ToolIcon } from '../../base/icons/icons.tsx';
-import { FactTable, RowTable, TitledTable } from '../../base/facts.tsx';
-import type { Fact } from '../../base/facts.tsx';
-import { linkTerms } from '../../base/terms.tsx';
-import { ToolButton } from '../../base/buttons.tsx';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { FactTable, RowTable, TitledTable } from '../../../kit/facts.tsx';
+import type { Fact } from '../../../kit/facts.tsx';
+import { linkTerms } from '../../../kit/terms.tsx';
+import { ToolButton } from '../../../kit/buttons.tsx';
 import type { InspectorContext } from '../inspector-context.ts';
 import type { PartsProps } from '../protocol.ts';
 import { alignedLogs, firstColumn, lastColumn } from './aligned-logs.ts';

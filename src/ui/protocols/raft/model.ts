@@ -1,7 +1,7 @@
 import type { RaftConfig } from '../../../engine/index.ts';
 import { duration, span } from '../../../i18n/format.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
-import type { Fact } from '../../base/facts.tsx';
+import type { Fact } from '../../../kit/facts.tsx';
 import type { ProtocolUi, SimulatedFeatures } from '../protocol.ts';
 
 function raftRuns(

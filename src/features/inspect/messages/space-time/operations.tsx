@@ -1,5 +1,5 @@
 import { textWidth } from '../../../../map/render/text-width.ts';
-import { MarkShape } from '../../../../ui/base/icons/icons.tsx';
+import { MarkShape } from '../../../../kit/icons/icons.tsx';
 import { ticketText } from '../../../../ui/text/phone-text.ts';
 import { operationForms } from './forms.ts';
 import type { DiagramLayout } from './marks.ts';

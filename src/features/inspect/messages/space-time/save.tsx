@@ -2,9 +2,9 @@ import { useState } from 'react';
 import { traceFile } from './trace-file.ts';
 import type { TraceFormat } from './diagram-store.ts';
 import { personName } from '../../../../i18n/names.ts';
-import { saveFile } from '../../../../ui/base/save-file.ts';
-import { useShell } from '../../../../ui/base/context.ts';
-import { QuietButton } from '../../../../ui/base/buttons.tsx';
+import { saveFile } from '../../../../kit/save-file.ts';
+import { useShell } from '../../../../kit/context.ts';
+import { QuietButton } from '../../../../kit/buttons.tsx';
 import type { DiagramProps, DiagramTextContext } from './text-context.ts';
 
 /** Maps host and client ids to display names, so that an exported trace is readable by itself. */

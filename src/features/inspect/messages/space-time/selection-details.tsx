@@ -10,8 +10,8 @@ import type {
 } from './diagram-store.ts';
 import { fineMoment } from '../../../../i18n/format.ts';
 import { personName } from '../../../../i18n/names.ts';
-import { useActions } from '../../../../ui/base/context.ts';
-import { Button, QuietButton } from '../../../../ui/base/buttons.tsx';
+import { useActions } from '../../../../kit/context.ts';
+import { Button, QuietButton } from '../../../../kit/buttons.tsx';
 import { selectionKey, noteText, operationResultText } from './marks.ts';
 import { contentsText, endsText, fateText, shortText } from './message-text.ts';
 import { byId, endName, operationNameById } from './text-context.ts';

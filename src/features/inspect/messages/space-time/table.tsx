@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { fineMoment } from '../../../../i18n/format.ts';
-import { LinkButton } from '../../../../ui/base/buttons.tsx';
+import { LinkButton } from '../../../../kit/buttons.tsx';
 import { selectionKey, diagramMarks } from './marks.ts';
 import type { ControlProps, DiagramProps } from './text-context.ts';
 

@@ -8,7 +8,7 @@ import type {
   DiagramStoreState,
 } from './diagram-store.ts';
 import { bandsOf } from '../../../../ui/panels/charts/bands.ts';
-import { useApp, useShell } from '../../../../ui/base/context.ts';
+import { useApp, useShell } from '../../../../kit/context.ts';
 import { ConflictCaptions } from './conflict-parts.tsx';
 import { diagramConflicts } from './conflicts.ts';
 import { Hover } from './hover.tsx';
@@ -27,7 +27,7 @@ import type { FaultStrip } from './diagram-svg.tsx';
 import type { ControlProps, DiagramProps } from './text-context.ts';
 import { useGestures } from './use-gestures.ts';
 import { zoomDiagramWindow } from './zoom.ts';
-import { useMeasured, widthAndFontSize } from '../../../../ui/base/use-measured.ts';
+import { useMeasured, widthAndFontSize } from '../../../../kit/use-measured.ts';
 
 /** Fault kinds drawn as strips at the top of the diagram, since they belong to no single row. */
 const ON_TOP = ['blocked', 'held', 'storm', 'slow', 'skew'] as const;

@@ -5,8 +5,8 @@ import { focusOf, focusOptions } from '../../../../store/run/focus.ts';
 import { count, moment, rupees } from '../../../../i18n/format.ts';
 import type { ControlMessages } from '../../../../i18n/controls/en.ts';
 import { personName, placeName } from '../../../../i18n/names.ts';
-import { useActions, useApp, useMessages } from '../../../../ui/base/context.ts';
-import { LinkButton } from '../../../../ui/base/buttons.tsx';
+import { useActions, useApp, useMessages } from '../../../../kit/context.ts';
+import { LinkButton } from '../../../../kit/buttons.tsx';
 
 /** The number of rows that the table shows until the user expands it. */
 const FEW = 4;

@@ -6,12 +6,12 @@ import type { NamedReading } from '../../../../engine/internal.ts';
 import { count, rupees } from '../../../../i18n/format.ts';
 import { loadControls } from '../../../../i18n/controls/load.ts';
 import type { ControlMessages } from '../../../../i18n/controls/en.ts';
-import { useScreen, useShell } from '../../../../ui/base/context.ts';
-import { usePanelChunk } from '../../../../ui/base/lazy.ts';
-import { useScoreboard } from '../../../../ui/base/scoreboard.ts';
-import { formatReading, useCases, useReadings, useSystemText } from '../../../../ui/base/system.ts';
+import { useScreen, useShell } from '../../../../kit/context.ts';
+import { usePanelChunk } from '../../../../kit/lazy.ts';
+import { useScoreboard } from '../../../../kit/scoreboard.ts';
+import { formatReading, useCases, useReadings, useSystemText } from '../../../../kit/system.ts';
 import { CaseTable } from './case-table.tsx';
-import { linkTerms } from '../../../../ui/base/terms.tsx';
+import { linkTerms } from '../../../../kit/terms.tsx';
 import './cases.css';
 
 /** True for the metric that totals all reconciliation discrepancies. The view shows it by default. */

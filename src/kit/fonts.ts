@@ -1,4 +1,4 @@
-import type { Language } from '../../engine/internal.ts';
+import type { Language } from '../engine/internal.ts';
 
 /** How long to wait for the fonts before rendering with the system's. */
 const LONGEST_WAIT_MS = 3000;

@@ -1,15 +1,15 @@
 import { useEffect, useMemo } from 'react';
-import type { Mode } from '../../engine/index.ts';
+import type { Mode } from '../engine/index.ts';
 import {
   changesTo,
   comparedChoices,
   optionForMode,
   optionInForce,
   slidersOf,
-} from '../../store/run/choices.ts';
-import type { Chosen, Control, ControlOption } from '../../store/run/choices.ts';
-import { currentMode } from '../../store/run/main-service.ts';
-import type { App } from '../../store/state/app.ts';
+} from '../store/run/choices.ts';
+import type { Chosen, Control, ControlOption } from '../store/run/choices.ts';
+import { currentMode } from '../store/run/main-service.ts';
+import type { App } from '../store/state/app.ts';
 import { useApp, useShell } from './context.ts';
 import type { ShellContext } from './context.ts';
 import { takeKeys } from './keys.ts';

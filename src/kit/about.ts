@@ -2,10 +2,10 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
-import { CHANGES, focusOf } from '../../store/run/focus.ts';
-import type { StoredValueKind } from '../../store/run/focus.ts';
-import type { Messages } from '../../i18n/en.ts';
-import { count } from '../../i18n/format.ts';
+import { CHANGES, focusOf } from '../store/run/focus.ts';
+import type { StoredValueKind } from '../store/run/focus.ts';
+import type { Messages } from '../i18n/en.ts';
+import { count } from '../i18n/format.ts';
 import type { ShellContext } from './context.ts';
 import { storyTime } from './story-clock.ts';
 import { kilometresAt } from './track-position.ts';
@@ -51,7 +51,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
     // If the case study's values are timestamps in milliseconds, show them as times of day.
     const asTime = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
     const format = tracked ? (n: number) => kilometresAt(tracked, n) : asTime;
-    void import('../../i18n/datatypes/page/index.ts')
+    void import('../i18n/datatypes/page/index.ts')
       .then(({ wordsAbout }) =>
         wordsAbout(from, language, kept, darkens, { value, write, read, noun, format }),
       )

@@ -1,5 +1,5 @@
-import type { DisplayValue } from '../../engine/index.ts';
-import type { Messages } from '../../i18n/en.ts';
+import type { DisplayValue } from '../engine/index.ts';
+import type { Messages } from '../i18n/en.ts';
 
 /** Formats a key's value: its list or text (`shown`) if that is non-empty, or else its number (`sees`). */
 export function displayValueText(

@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import type { ReactNode } from 'react';
-import { LANGUAGE_CHOICES } from '../../i18n/load.ts';
-import type { Language } from '../../i18n/load.ts';
+import { LANGUAGE_CHOICES } from '../i18n/load.ts';
+import type { Language } from '../i18n/load.ts';
 import { useActions, useShell, useMessages } from './context.ts';
 import { DrawnText } from './icons/drawn.tsx';
 

@@ -1,5 +1,5 @@
 /** Finds the case study that a scenario belongs to. Loaded on demand, because it imports every built-in case study. */
-import type { Run } from '../../engine/index.ts';
+import type { Run } from '../engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
   borrowedSystem,
@@ -8,10 +8,10 @@ import {
   readCarriedSystem,
   textIn,
   withoutVariant,
-} from '../../engine/internal.ts';
-import type { SystemText } from '../../engine/internal.ts';
-import { loadGallery } from '../../i18n/gallery/load.ts';
-import type { Notice } from '../../store/state/state.ts';
+} from '../engine/internal.ts';
+import type { SystemText } from '../engine/internal.ts';
+import { loadGallery } from '../i18n/gallery/load.ts';
+import type { Notice } from '../store/state/state.ts';
 import type { ShellContext } from './context.ts';
 
 /** When invalid parts of a case study are left out, the warning names at most this many of them. */

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react';
-import { PLACEHOLDER, readingsInTemplate } from '../../engine/internal.ts';
-import type { CaseGroup, NamedReading, Readings } from '../../engine/internal.ts';
-import { count, metres, rupees, shortTime } from '../../i18n/format.ts';
+import { PLACEHOLDER, readingsInTemplate } from '../engine/internal.ts';
+import type { CaseGroup, NamedReading, Readings } from '../engine/internal.ts';
+import { count, metres, rupees, shortTime } from '../i18n/format.ts';
 import { useActions, useApp, useShell } from './context.ts';
 
 export type SystemReadingValues = Readonly<Record<string, number | null>>;

@@ -1,9 +1,9 @@
 import { createElement } from 'react';
 import type { ReactNode } from 'react';
 import { createPortal } from 'react-dom';
-import { framed } from '../../formats/report/report.ts';
-import type { Report, ReportNode } from '../../formats/report/report.ts';
-import '../../formats/report/report.css';
+import { framed } from '../formats/report/report.ts';
+import type { Report, ReportNode } from '../formats/report/report.ts';
+import '../formats/report/report.css';
 import './report-print.css';
 
 /**

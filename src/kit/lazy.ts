@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { ValueKind } from '../../i18n/datatypes/record.ts';
-import type { Language } from '../../i18n/load.ts';
+import type { ValueKind } from '../i18n/datatypes/record.ts';
+import type { Language } from '../i18n/load.ts';
 import { useShell } from './context.ts';
 import { keepTrying } from './retry.ts';
 

@@ -1,13 +1,13 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { StoreApi } from 'zustand/vanilla';
-import type { Run } from '../../engine/index.ts';
-import type { SystemRecord, SystemText, Language } from '../../engine/internal.ts';
-import type { ShownRecord } from '../../store/run/choices.ts';
-import type { App } from '../../store/state/app.ts';
-import type { Actions, State } from '../../store/state/state.ts';
-import type { Messages } from '../../i18n/en.ts';
-import type { ValueKind } from '../../i18n/datatypes/record.ts';
+import type { Run } from '../engine/index.ts';
+import type { SystemRecord, SystemText, Language } from '../engine/internal.ts';
+import type { ShownRecord } from '../store/run/choices.ts';
+import type { App } from '../store/state/app.ts';
+import type { Actions, State } from '../store/state/state.ts';
+import type { Messages } from '../i18n/en.ts';
+import type { ValueKind } from '../i18n/datatypes/record.ts';
 import type { Screen } from './screen.ts';
 
 export interface ShellContext {
