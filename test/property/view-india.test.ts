@@ -7,7 +7,7 @@ import {
   india,
 } from '../../src/engine/scenario/library/india.ts';
 import { countryAtlasOf } from '../../src/map/components/country-atlas.ts';
-import { isAcrossIndia } from '../../src/ui/text/map-choice.ts';
+import { isAcrossIndia } from '../../src/wording/map-choice.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { connectedComponents, withJunctions } from '../../src/map/render/groups.ts';
 import { nearestPlace, pointOnCable } from '../../src/map/render/cable-curve.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
 import { merging } from '../../src/engine/systems/merging/scenario.ts';
-import { answeredRows } from '../../src/ui/text/counts.ts';
+import { answeredRows } from '../../src/wording/counts.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { en } from '../../src/i18n/en.ts';
 import { ISLAND, pay, runOf, SECOND, simulated } from '../engine/runs.ts';

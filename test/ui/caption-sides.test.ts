@@ -5,7 +5,7 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { State } from '../../src/store/state/state.ts';
 import { initialState } from '../../src/store/run/initial.ts';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
-import { captionText } from '../../src/ui/text/caption-text.ts';
+import { captionText } from '../../src/wording/caption-text.ts';
 import { liveText } from '../../src/ui/page/live/live.tsx';
 import { countryAtlasOf } from '../../src/map/components/country-atlas.ts';
 import { citySigns } from '../../src/map/components/city-signs.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { india } from '../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { interventionStatusText } from '../../src/ui/text/intervention-text.ts';
-import { faultTextContext } from '../../src/ui/text/fault-text-context.ts';
-import { homeOf, hostAt } from '../../src/ui/text/client-location.ts';
+import { interventionStatusText } from '../../src/wording/intervention-text.ts';
+import { faultTextContext } from '../../src/wording/fault-text-context.ts';
+import { homeOf, hostAt } from '../../src/wording/client-location.ts';
 import { en } from '../../src/i18n/en.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 

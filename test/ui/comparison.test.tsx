@@ -6,7 +6,7 @@ import { en as room } from '../../src/features/teach/presenter/text/en.ts';
 import { shortTime } from '../../src/i18n/format.ts';
 import { builtIn } from '../../src/engine/index.ts';
 import { countOutcomes } from '../../src/engine/internal.ts';
-import { levelsInForce } from '../../src/ui/text/caption-text.ts';
+import { levelsInForce } from '../../src/wording/caption-text.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { runOf, simulated } from './runs.ts';

@@ -10,8 +10,8 @@ import {
   availabilitySteps,
   divergenceSteps,
   latencyPoints,
-} from '../../src/ui/text/chart-series.ts';
-import { availabilityText } from '../../src/ui/text/figures.ts';
+} from '../../src/wording/chart-series.ts';
+import { availabilityText } from '../../src/wording/figures.ts';
 import { exactSeconds } from '../../src/i18n/format.ts';
 import { measureMetrics } from '../../src/worker/run/figures.ts';
 import { renderApp, renderFreePlay } from './render-app.tsx';

@@ -5,8 +5,8 @@ import { MERGING } from '../../src/engine/systems/merging/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 import { diagramClients } from '../../src/features/inspect/messages/space-time/diagram-store.ts';
 import { lifelinesOf } from '../../src/features/inspect/messages/space-time/lifelines.ts';
-import { logFocusFilter } from '../../src/ui/text/focus-filter.ts';
-import { slotsOf } from '../../src/ui/text/slots.ts';
+import { logFocusFilter } from '../../src/wording/focus-filter.ts';
+import { slotsOf } from '../../src/wording/slots.ts';
 import { DiagramBuilder } from '../../src/worker/space-time/diagram-builder.ts';
 import { runOf, SECOND, simulated } from '../engine/runs.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { noticeText } from '../../src/ui/text/notice-text.ts';
+import { noticeText } from '../../src/wording/notice-text.ts';
 import { en } from '../../src/i18n/en.ts';
 import { hi } from '../../src/i18n/hi.ts';
 import { hiLatn } from '../../src/i18n/hi-latn.ts';

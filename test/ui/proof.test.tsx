@@ -11,7 +11,7 @@ import type { ProofDiagramModel } from '../../src/ui/proof/picture.ts';
 import { ProofPicture } from '../../src/ui/proof/proof-picture.tsx';
 import { recordPicture } from '../../src/ui/proof/record-picture.tsx';
 import { runProof } from '../../src/ui/proof/run-proof.ts';
-import { evidenceContext } from '../../src/ui/text/evidence.ts';
+import { evidenceContext } from '../../src/wording/evidence.ts';
 import { layOutProof } from '../../src/map/render/proof-layout.ts';
 import { textWidth } from '../../src/map/render/text-width.ts';
 import { en as recordsEn } from '../../src/i18n/history-io/en.ts';

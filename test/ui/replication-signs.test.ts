@@ -15,8 +15,8 @@ import { countryAtlasOf } from '../../src/map/components/country-atlas.ts';
 import { useLayout } from '../../src/map/components/map-selectors.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { withReplication } from '../../src/ui/page/map/replication-signs.ts';
-import { captionText } from '../../src/ui/text/caption-text.ts';
-import { sideName } from '../../src/ui/text/sides.ts';
+import { captionText } from '../../src/wording/caption-text.ts';
+import { sideName } from '../../src/wording/sides.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { runOf, simulated } from '../engine/runs.ts';
 

@@ -5,8 +5,8 @@ import { hiLatn } from '../../src/i18n/hi-latn.ts';
 import { hi } from '../../src/i18n/hi.ts';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
 import { initialState } from '../../src/store/run/initial.ts';
-import { captionText } from '../../src/ui/text/caption-text.ts';
-import { runCaption } from '../../src/ui/text/run-caption.ts';
+import { captionText } from '../../src/wording/caption-text.ts';
+import { runCaption } from '../../src/wording/run-caption.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import {
   ISLAND,

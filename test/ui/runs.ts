@@ -1,7 +1,7 @@
 import type { Simulation } from '../../src/engine/index.ts';
 import { runProof } from '../../src/ui/proof/run-proof.ts';
 import type { RunProof } from '../../src/ui/proof/run-proof.ts';
-import { evidenceContext } from '../../src/ui/text/evidence.ts';
+import { evidenceContext } from '../../src/wording/evidence.ts';
 import { en } from '../../src/i18n/en.ts';
 import type { Messages } from '../../src/i18n/en.ts';
 import { hiLatn } from '../../src/i18n/hi-latn.ts';

@@ -3,7 +3,7 @@ import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
 import { india } from '../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Scenario } from '../../src/engine/index.ts';
-import { isAroundMumbai, isDrawnTopology } from '../../src/ui/text/map-choice.ts';
+import { isAroundMumbai, isDrawnTopology } from '../../src/wording/map-choice.ts';
 import { atlasOf } from '../../src/map/components/scenario-atlas.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { initialState, initialSummary } from '../../src/store/run/initial.ts';

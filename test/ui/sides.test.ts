@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { builtIn, sidesOf } from '../../src/engine/index.ts';
-import { answeredRows } from '../../src/ui/text/counts.ts';
-import { sideName } from '../../src/ui/text/sides.ts';
+import { answeredRows } from '../../src/wording/counts.ts';
+import { sideName } from '../../src/wording/sides.ts';
 import { en } from '../../src/i18n/en.ts';
 import { renderApp } from './render-app.tsx';
 

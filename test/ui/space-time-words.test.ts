@@ -3,7 +3,7 @@ import { createSimulation } from '../../src/engine/index.ts';
 import type { DynamoMessage, Intervention, RaftMessage, Run } from '../../src/engine/index.ts';
 import { RunLog } from '../../src/formats/history/run-log.ts';
 import type { DiagramMessageDetails } from '../../src/features/inspect/messages/space-time/diagram-store.ts';
-import { placesOf } from '../../src/ui/text/places.ts';
+import { placesOf } from '../../src/wording/places.ts';
 import {
   contentsText,
   fateText,

@@ -2,7 +2,7 @@ import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, test } from 'vitest';
 import { preload } from '../../src/kit/lazy.ts';
-import { loadCatalogues } from '../../src/ui/text/time-kit.ts';
+import { loadCatalogues } from '../../src/wording/time-kit.ts';
 import { exactMoment } from '../../src/i18n/format.ts';
 import { loadTime } from '../../src/i18n/timeline/load.ts';
 import { ISLAND } from '../engine/runs.ts';

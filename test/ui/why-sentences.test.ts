@@ -7,7 +7,7 @@ import type {
   Simulation,
 } from '../../src/engine/index.ts';
 import { updateOpeningFacts, NO_FACTS } from '../../src/features/opening/state/opening-facts.ts';
-import { captionText } from '../../src/ui/text/caption-text.ts';
+import { captionText } from '../../src/wording/caption-text.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { whyText } from '../../src/ui/panels/operations/operations.tsx';
 import { en } from '../../src/i18n/en.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Mode, OperationRecord, Simulation } from '../../src/engine/index.ts';
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
 import { eventsOf } from '../../src/engine/history/recorder.ts';
-import { answeredRows, sinceCut } from '../../src/ui/text/counts.ts';
+import { answeredRows, sinceCut } from '../../src/wording/counts.ts';
 import { en } from '../../src/i18n/en.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ISLAND, runOf, SECOND, simulated } from '../engine/runs.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { decodeLink } from '../../src/formats/link/link.ts';
-import { answeredRows } from '../../src/ui/text/counts.ts';
+import { answeredRows } from '../../src/wording/counts.ts';
 import { en } from '../../src/i18n/en.ts';
 import { freshPlay } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';

@@ -3,9 +3,9 @@ import { divergenceTime } from '../../store/run/branch-tree.ts';
 import type { State } from '../../store/state/state.ts';
 import type { ComparedDifferences, CompareMessages } from './text/en.ts';
 import { useLazy } from '../../kit/lazy.ts';
-import { loadCatalogues, useCreateTimelineText } from '../../ui/text/time-kit.ts';
-import type { Catalogues } from '../../ui/text/time-kit.ts';
-import { branchDisplayName } from '../../ui/text/time-phrases.ts';
+import { loadCatalogues, useCreateTimelineText } from '../../wording/time-kit.ts';
+import type { Catalogues } from '../../wording/time-kit.ts';
+import { branchDisplayName } from '../../wording/time-phrases.ts';
 
 export function runDifferences(runs: readonly Run[]): ComparedDifferences {
   const differ = (part: (run: Run) => unknown): boolean =>

@@ -7,7 +7,7 @@ import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
 import type { State } from '../../store/state/state.ts';
 import { shortTime } from '../../i18n/format.ts';
 import type { Messages } from '../../i18n/en.ts';
-import { outcomeGrade, gradedVerdict } from '../../ui/text/outcomes.ts';
+import { outcomeGrade, gradedVerdict } from '../../wording/outcomes.ts';
 
 export type ComparedSystem = Pick<
   State,

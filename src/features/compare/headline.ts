@@ -3,7 +3,7 @@ import { shortTime } from '../../i18n/format.ts';
 import type { CompareMessages } from './text/en.ts';
 import type { ShellContext } from '../../kit/context.ts';
 import { comparedRunName } from '../../kit/controls.ts';
-import { availabilityText } from '../../ui/text/figures.ts';
+import { availabilityText } from '../../wording/figures.ts';
 import { winnersOf } from './comparison.ts';
 import type { ComparedSystem } from './comparison.ts';
 

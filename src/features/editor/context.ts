@@ -4,8 +4,8 @@ import type { Scenario, Problem } from '../../engine/index.ts';
 import type { ScenarioWarning } from '../../store/editor/draft.ts';
 import type { Editing, Editor } from './state/editing.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';
-import { wordsAt } from '../../ui/text/words-at.ts';
-import type { ProblemTextContext } from '../../ui/text/problem-text.ts';
+import { wordsAt } from '../../wording/words-at.ts';
+import type { ProblemTextContext } from '../../wording/problem-text.ts';
 
 export interface EditorContextValue {
   readonly editor: Editor;

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { draftText, readDraft, reducedIn } from '../../store/editor/draft.ts';
 import { saveFile } from '../../kit/save-file.ts';
 import { useEditor } from './context.ts';
-import { refusalText } from '../../ui/text/problem-text.ts';
+import { refusalText } from '../../wording/problem-text.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 import { FileButton } from '../../kit/inputs.tsx';
 import { scenarioContent } from '../../store/my-work/scenario-content.ts';

@@ -21,7 +21,7 @@ import { Documents } from './documents.tsx';
 import { NumberField, EditorTextField, fieldId } from './fields.tsx';
 import { Section } from './folds.tsx';
 import { ClientsSection } from './phones-part.tsx';
-import { scenarioWarningText, draftProblemText } from '../../ui/text/problem-text.ts';
+import { scenarioWarningText, draftProblemText } from '../../wording/problem-text.ts';
 import { Button, LinkButton, QuietButton } from '../../kit/buttons.tsx';
 import { Services } from './service-part.tsx';
 import { Fibres, Hosts, Sites } from './topology-sections.tsx';

@@ -6,9 +6,9 @@ import type { DraftEntity } from './state/names.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useMessages, useShell } from '../../kit/context.ts';
 import { useEditor, useEditing } from './context.ts';
-import { scenarioWarningText, draftProblemText } from '../../ui/text/problem-text.ts';
-import { parseInUnit, shownIn } from '../../ui/text/units.ts';
-import type { DisplayUnit } from '../../ui/text/units.ts';
+import { scenarioWarningText, draftProblemText } from '../../wording/problem-text.ts';
+import { parseInUnit, shownIn } from '../../wording/units.ts';
+import type { DisplayUnit } from '../../wording/units.ts';
 import { Checkbox, Select } from '../../kit/inputs.tsx';
 import type { Option } from '../../kit/inputs.tsx';
 

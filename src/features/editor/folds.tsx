@@ -5,7 +5,7 @@ import type { EditorMessages } from '../../i18n/editor/en.ts';
 import { useMessages } from '../../kit/context.ts';
 import { useEditor, useEditing } from './context.ts';
 import { fieldId } from './fields.tsx';
-import { thingName } from '../../ui/text/problem-text.ts';
+import { thingName } from '../../wording/problem-text.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 
 type SectionName = keyof EditorMessages['sections'];

@@ -6,7 +6,7 @@ import { count } from '../../i18n/format.ts';
 import { useEditor } from './context.ts';
 import { ChoiceField, NumberField, useSet, useValue } from './fields.tsx';
 import { AddButton } from './folds.tsx';
-import { shortTimes } from '../../ui/text/units.ts';
+import { shortTimes } from '../../wording/units.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { Checkbox } from '../../kit/inputs.tsx';
 

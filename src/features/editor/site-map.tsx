@@ -5,7 +5,7 @@ import type { LonLat } from '../../map/atlas/mumbai.ts';
 import type { Scenario } from '../../engine/index.ts';
 import { withValue } from '../../store/editor/edits.ts';
 import { placeName } from '../../i18n/names.ts';
-import { isAcrossIndia } from '../../ui/text/map-choice.ts';
+import { isAcrossIndia } from '../../wording/map-choice.ts';
 import { AS_BUTTON } from '../../map/components/roles.ts';
 import { useMessages } from '../../kit/context.ts';
 import { LinkButton } from '../../kit/buttons.tsx';

@@ -9,7 +9,7 @@ import {
 } from './state/services.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';
 import { personName } from '../../i18n/names.ts';
-import { requestVerb } from '../../ui/text/phone-text.ts';
+import { requestVerb } from '../../wording/phone-text.ts';
 import type { Option } from '../../kit/inputs.tsx';
 import { useEditor, useMessagesAt } from './context.ts';
 import {

@@ -7,7 +7,7 @@ import { moment } from '../../i18n/format.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';
 import { fibreName, personName, placeName } from '../../i18n/names.ts';
 import { useMessages } from '../../kit/context.ts';
-import { wordsAt } from '../../ui/text/words-at.ts';
+import { wordsAt } from '../../wording/words-at.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import type { Option } from '../../kit/inputs.tsx';
 import { useEditor } from './context.ts';

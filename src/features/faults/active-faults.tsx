@@ -1,12 +1,12 @@
-import { messageText } from '../../ui/text/message-intervention-text.ts';
+import { messageText } from '../../wording/message-intervention-text.ts';
 import { setIntervention } from '../../store/run/fault-settings.ts';
 import type { UntimedIntervention } from '../../store/state/state.ts';
 import { fibreName, personName } from '../../i18n/names.ts';
-import { capital } from '../../ui/text/fault-text-context.ts';
+import { capital } from '../../wording/fault-text-context.ts';
 import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
 import { groupHostPairs } from './group-pairs.ts';
-import { describeHostPairs } from '../../ui/text/host-pairs.ts';
-import type { DirectedHostPair } from '../../ui/text/host-pairs.ts';
+import { describeHostPairs } from '../../wording/host-pairs.ts';
+import type { DirectedHostPair } from '../../wording/host-pairs.ts';
 import { useActions } from '../../kit/context.ts';
 import { ToggleButton } from '../../kit/buttons.tsx';
 

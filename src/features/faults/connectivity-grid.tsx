@@ -5,10 +5,10 @@ import { shortPlaceName } from '../../i18n/names.ts';
 import { linkStateBetween } from '../../ui/panels/faults/connectivity.ts';
 import { LinkStateIcon } from './link-state-icon.tsx';
 import type { PairFaultKind } from './pair-section.tsx';
-import type { FaultTextContext } from '../../ui/text/fault-text-context.ts';
+import type { FaultTextContext } from '../../wording/fault-text-context.ts';
 import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
-import { allFrom, allTo, isPair } from '../../ui/text/host-pairs.ts';
-import type { DirectedHostPair } from '../../ui/text/host-pairs.ts';
+import { allFrom, allTo, isPair } from '../../wording/host-pairs.ts';
+import type { DirectedHostPair } from '../../wording/host-pairs.ts';
 
 type GridPosition = readonly [row: number, column: number];
 

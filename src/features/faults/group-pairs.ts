@@ -1,5 +1,5 @@
-import { allFrom, allTo, bothWays, isPair } from '../../ui/text/host-pairs.ts';
-import type { DirectedHostPair } from '../../ui/text/host-pairs.ts';
+import { allFrom, allTo, bothWays, isPair } from '../../wording/host-pairs.ts';
+import type { DirectedHostPair } from '../../wording/host-pairs.ts';
 
 /**
  * Groups (sender, receiver) host pairs so that they can be described briefly. In order of preference, a group is:

@@ -7,7 +7,7 @@ import { useActions, useScreen, useShell } from '../../kit/context.ts';
 import { RadioTiles } from './radio-tiles.tsx';
 import { FaultButton } from './replica-section.tsx';
 import { Presets } from './presets.tsx';
-import { capital } from '../../ui/text/fault-text-context.ts';
+import { capital } from '../../wording/fault-text-context.ts';
 import { LinkButton, ToggleButton } from '../../kit/buttons.tsx';
 import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { personName } from '../../i18n/names.ts';
 import { RadioTiles } from './radio-tiles.tsx';
-import { standsAt } from '../../ui/text/fault-text-context.ts';
+import { standsAt } from '../../wording/fault-text-context.ts';
 import { ToggleButton } from '../../kit/buttons.tsx';
 import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
 

@@ -4,7 +4,7 @@ import { amount } from '../../i18n/faults/amounts.ts';
 import { fibreName } from '../../i18n/names.ts';
 import { useActions, useShell } from '../../kit/context.ts';
 import { RadioTiles } from './radio-tiles.tsx';
-import { capital } from '../../ui/text/fault-text-context.ts';
+import { capital } from '../../wording/fault-text-context.ts';
 import { Button } from '../../kit/buttons.tsx';
 import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
 

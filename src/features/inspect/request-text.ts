@@ -4,9 +4,9 @@ import type { Messages } from '../../i18n/en.ts';
 import { exactMoment } from '../../i18n/format.ts';
 import { personName, shortPlaceName } from '../../i18n/names.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
-import { askedHost } from '../../ui/text/client-location.ts';
+import { askedHost } from '../../wording/client-location.ts';
 import { whyText } from '../../ui/panels/operations/operations.tsx';
-import { ticketText } from '../../ui/text/phone-text.ts';
+import { ticketText } from '../../wording/phone-text.ts';
 
 function describeWrite(words: Messages, scenario: Scenario, write: OperationRecord) {
   const host = askedHost(scenario, write);

@@ -5,7 +5,7 @@ import type { OperateMessages } from '../../i18n/operate/en.ts';
 import type { Wording } from '../../formats/report/operate/wording.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { systemMessage } from '../../kit/controls.ts';
-import { placesOf } from '../../ui/text/places.ts';
+import { placesOf } from '../../wording/places.ts';
 
 export function useWording(says: OperateMessages): Wording {
   const { words, system } = useShell();

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { bugSearchOf } from './state/bug-search.ts';
 import type { InjectedBugName } from '../../store/run/bugs.ts';
 import type { BugMessages } from '../../i18n/bugs/en.ts';
-import { evidenceText } from '../../ui/text/bug-text.ts';
+import { evidenceText } from '../../wording/bug-text.ts';
 import { useShell } from '../../kit/context.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 

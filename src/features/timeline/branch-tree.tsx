@@ -3,8 +3,8 @@ import type { FormEvent } from 'react';
 import type { Micros } from '../../engine/index.ts';
 import type { BranchNode } from '../../store/run/branch-tree.ts';
 import { useActions, useApp } from '../../kit/context.ts';
-import { useTimelineText } from '../../ui/text/time-kit.ts';
-import { branchDisplayNames } from '../../ui/text/time-phrases.ts';
+import { useTimelineText } from '../../wording/time-kit.ts';
+import { branchDisplayNames } from '../../wording/time-phrases.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import type { Scale } from '../../ui/panels/timeline/scale.ts';
 

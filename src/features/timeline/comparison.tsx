@@ -3,11 +3,11 @@ import type { Comparison, OperationDifference } from '../../store/state/state.ts
 import type { BranchNode } from '../../store/run/branch-tree.ts';
 import { exactMoment } from '../../i18n/format.ts';
 import { personName } from '../../i18n/names.ts';
-import { amountAsked } from '../../ui/text/phone-text.ts';
+import { amountAsked } from '../../wording/phone-text.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 import { SORTS, sorted } from './differing.ts';
-import { useTimelineText } from '../../ui/text/time-kit.ts';
-import { branchDisplayName } from '../../ui/text/time-phrases.ts';
+import { useTimelineText } from '../../wording/time-kit.ts';
+import { branchDisplayName } from '../../wording/time-phrases.ts';
 import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
 
 /** Operations listed per category: `MOST` at first, plus `MORE` for each click on "more". */

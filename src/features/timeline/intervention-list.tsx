@@ -5,10 +5,10 @@ import type { Intervention, Micros, Run } from '../../engine/index.ts';
 import { runDifference, divergenceTime } from '../../store/run/branch-tree.ts';
 import type { State } from '../../store/state/state.ts';
 import { duration, exactMoment } from '../../i18n/format.ts';
-import { capital } from '../../ui/text/fault-text-context.ts';
+import { capital } from '../../wording/fault-text-context.ts';
 import { useActions, useApp } from '../../kit/context.ts';
-import { useTimelineText } from '../../ui/text/time-kit.ts';
-import { interventionPhrase } from '../../ui/text/time-phrases.ts';
+import { useTimelineText } from '../../wording/time-kit.ts';
+import { interventionPhrase } from '../../wording/time-phrases.ts';
 
 const BY: Micros = 200_000;
 /** Maximum number of interventions listed, keeping the newest. */

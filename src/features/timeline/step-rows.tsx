@@ -3,7 +3,7 @@ import { count } from '../../i18n/format.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useActions } from '../../kit/context.ts';
 import { Bands, useBands } from '../../ui/panels/timeline/bands.tsx';
-import { useTimelineText } from '../../ui/text/time-kit.ts';
+import { useTimelineText } from '../../wording/time-kit.ts';
 import { COLUMNS } from '../../ui/panels/timeline/scale.ts';
 import type { Scale } from '../../ui/panels/timeline/scale.ts';
 import { useMarks } from './use-marks.ts';

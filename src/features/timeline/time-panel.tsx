@@ -16,8 +16,8 @@ import {
   loadCatalogues,
   useTimelineText,
   useCreateTimelineText,
-} from '../../ui/text/time-kit.ts';
-import type { Catalogues } from '../../ui/text/time-kit.ts';
+} from '../../wording/time-kit.ts';
+import type { Catalogues } from '../../wording/time-kit.ts';
 import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
 import { interventionTimes, evenScale, foldedScale, timelineSpan } from '../../ui/panels/timeline/scale.ts';
 import type { Scale } from '../../ui/panels/timeline/scale.ts';

@@ -1,6 +1,6 @@
 /** Draws distant hosts at a city map's edge, in their true direction. At true scale the city would be a dot. */
 import type { LonLat } from '../atlas/mumbai.ts';
-import { isInMetro } from '../../ui/text/map-choice.ts';
+import { isInMetro } from '../../wording/map-choice.ts';
 
 type Places = Readonly<Record<string, LonLat>>;
 

@@ -2,7 +2,7 @@
 import { MUMBAI } from '../atlas/mumbai.ts';
 import type { LonLat, MapAtlas, SignSpot } from '../atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/index.ts';
-import { besideOf, drawnRoute, isAtHome, nodesOf } from '../../ui/text/map-choice.ts';
+import { besideOf, drawnRoute, isAtHome, nodesOf } from '../../wording/map-choice.ts';
 import { drawnNear } from './distant-hosts.ts';
 import type { DrawnHostPositions } from './distant-hosts.ts';
 

@@ -6,7 +6,7 @@ import type { MapAtlas } from '../atlas/mumbai.ts';
 import type { SignModel } from '../render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { lazyModule } from '../../store/app/lazy-module.ts';
-import { isAcrossIndia, isAroundMumbai, isDrawnTopology } from '../../ui/text/map-choice.ts';
+import { isAcrossIndia, isAroundMumbai, isDrawnTopology } from '../../wording/map-choice.ts';
 import { keepTrying } from '../../kit/retry.ts';
 
 export interface SignedAtlas extends MapAtlas {

@@ -8,9 +8,9 @@ import type {
 import { modeAt, serialLevelIn } from '../../engine/internal.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { fibreName, placeName } from '../../i18n/names.ts';
-import { clientName } from '../text/evidence.ts';
-import type { EvidenceContext } from '../text/evidence.ts';
-import { amountAsked } from '../text/phone-text.ts';
+import { clientName } from '../../wording/evidence.ts';
+import type { EvidenceContext } from '../../wording/evidence.ts';
+import { amountAsked } from '../../wording/phone-text.ts';
 
 interface Miss {
   readonly write: OperationRecord;

@@ -3,7 +3,7 @@
  * chains, and the chains are then sorted by time.
  */
 import type { OperationRecord } from '../../engine/index.ts';
-import { operationsWithReplies } from '../text/evidence.ts';
+import { operationsWithReplies } from '../../wording/evidence.ts';
 
 interface Chain {
   readonly operations: readonly OperationRecord[];

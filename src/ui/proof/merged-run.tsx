@@ -6,11 +6,11 @@ import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { useApp, useMessages } from '../../kit/context.ts';
 import { OutcomeMark } from '../../kit/icons/icons.tsx';
 import { usePanelChunk } from '../../kit/lazy.ts';
-import { operationMarkKind } from '../text/counts.ts';
-import { operationsWithReplies, evidenceContext, clientName } from '../text/evidence.ts';
-import type { EvidenceContext } from '../text/evidence.ts';
-import { contentEditOf } from '../text/content-edit.ts';
-import { amountAsked, balanceInReply } from '../text/phone-text.ts';
+import { operationMarkKind } from '../../wording/counts.ts';
+import { operationsWithReplies, evidenceContext, clientName } from '../../wording/evidence.ts';
+import type { EvidenceContext } from '../../wording/evidence.ts';
+import { contentEditOf } from '../../wording/content-edit.ts';
+import { amountAsked, balanceInReply } from '../../wording/phone-text.ts';
 import './good-run.css';
 
 const LISTED = 8;

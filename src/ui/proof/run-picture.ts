@@ -5,9 +5,9 @@ import type {
   OperationRecord,
 } from '../../engine/index.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
-import { amountAsked, balanceInReply, changeVerb } from '../text/phone-text.ts';
-import { clientName } from '../text/evidence.ts';
-import type { EvidenceContext } from '../text/evidence.ts';
+import { amountAsked, balanceInReply, changeVerb } from '../../wording/phone-text.ts';
+import { clientName } from '../../wording/evidence.ts';
+import type { EvidenceContext } from '../../wording/evidence.ts';
 import { causeLinks } from './cause-text.ts';
 import { noteOf, proofRoles, buildProofDiagram } from './picture.ts';
 import type { ProofDiagramModel } from './picture.ts';

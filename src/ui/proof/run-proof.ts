@@ -8,8 +8,8 @@ import type {
 } from '../../engine/index.ts';
 import { explainAmong, explainViolation } from '../../engine/index.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
-import { rivalsAmong, violationText } from '../text/evidence.ts';
-import type { EvidenceContext } from '../text/evidence.ts';
+import { rivalsAmong, violationText } from '../../wording/evidence.ts';
+import type { EvidenceContext } from '../../wording/evidence.ts';
 import { causeText } from './cause-text.ts';
 import { operationLabeler } from './operation-labels.ts';
 import type { OperationLabeler } from './operation-labels.ts';

@@ -1,7 +1,7 @@
 import type { ChainInspection } from '../../engine/internal.ts';
 import { RowTable } from '../../kit/facts.tsx';
-import { shortHash } from '../text/block-sentence.ts';
-import { operationName } from '../text/parts.ts';
+import { shortHash } from '../../wording/block-sentence.ts';
+import { operationName } from '../../wording/parts.ts';
 import type { InspectorContext } from './inspector-context.ts';
 
 export function BlockTable({

@@ -1,5 +1,5 @@
 import type { ServiceInspection } from '../../store/state/state.ts';
-import type { TextContext } from '../text/parts.ts';
+import type { TextContext } from '../../wording/parts.ts';
 
 export interface InspectorContext {
   readonly tongue: TextContext;

@@ -4,7 +4,7 @@ import { markedIds } from '../../../store/run/marked.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
-import { windowName } from '../../../ui/text/outcomes.ts';
+import { windowName } from '../../../wording/outcomes.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { RowButton } from '../../../kit/buttons.tsx';
 import { OperationsLink } from '../../../ui/panels/meters/operations-link.tsx';

@@ -6,7 +6,7 @@ import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { focusOptions } from '../../../store/run/focus.ts';
 import { useApp } from '../../../kit/context.ts';
 import { RowTable } from '../../../kit/facts.tsx';
-import { operationsWithReplies } from '../../../ui/text/evidence.ts';
+import { operationsWithReplies } from '../../../wording/evidence.ts';
 import { AllServices } from '../focus-notes.tsx';
 import { OperationsLink } from '../../../ui/panels/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';

@@ -5,8 +5,8 @@ import { placeName } from '../../../i18n/names.ts';
 import { useApp } from '../../../kit/context.ts';
 import { usePending } from '../../../kit/use-pending.ts';
 import { FactTable, RowTable } from '../../../kit/facts.tsx';
-import type { FlowWords } from '../../../ui/text/flow-text.ts';
-import { useFlowWords } from '../../../ui/text/use-flows.ts';
+import type { FlowWords } from '../../../wording/flow-text.ts';
+import { useFlowWords } from '../../../wording/use-flows.ts';
 
 export function PaymentsSection() {
   const speech = useFlowWords();

@@ -15,8 +15,8 @@ import { RowTable } from '../../../kit/facts.tsx';
 import { usePanelChunk } from '../../../kit/lazy.ts';
 import { OtherModeSwitch } from '../../../kit/other-mode-switch.tsx';
 import { SECOND } from '../../../engine/internal.ts';
-import { behindLabel } from '../../../ui/text/figures.ts';
-import { sideName } from '../../../ui/text/sides.ts';
+import { behindLabel } from '../../../wording/figures.ts';
+import { sideName } from '../../../wording/sides.ts';
 import { NumberButton, QuietButton } from '../../../kit/buttons.tsx';
 
 const ROWS = 30;

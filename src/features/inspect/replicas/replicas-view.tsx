@@ -1,8 +1,8 @@
 import { useEffect, useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { InspectedReplica } from '../../../store/state/state.ts';
-import type { TextContext } from '../../../ui/text/parts.ts';
-import { placesOf } from '../../../ui/text/places.ts';
+import type { TextContext } from '../../../wording/parts.ts';
+import { placesOf } from '../../../wording/places.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import { useActions, useApp, useMessages, useShell } from '../../../kit/context.ts';
 import { PROTOCOL_UI } from '../../../ui/protocols/index.ts';

@@ -5,9 +5,9 @@ import { count, moment } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useApp } from '../../../kit/context.ts';
 import { RowTable } from '../../../kit/facts.tsx';
-import { callName, checksText, effectOf, ticketOf, trailName } from '../../../ui/text/flow-text.ts';
-import type { FlowWords } from '../../../ui/text/flow-text.ts';
-import { useCoarseTime, useFlowWords, useTrail } from '../../../ui/text/use-flows.ts';
+import { callName, checksText, effectOf, ticketOf, trailName } from '../../../wording/flow-text.ts';
+import type { FlowWords } from '../../../wording/flow-text.ts';
+import { useCoarseTime, useFlowWords, useTrail } from '../../../wording/use-flows.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 
 /** Infers how a multi-step payment handles timeouts, from the service calls in its definition. */

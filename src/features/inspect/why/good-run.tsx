@@ -6,10 +6,10 @@ import { useApp, useMessages } from '../../../kit/context.ts';
 import { OutcomeMark } from '../../../kit/icons/icons.tsx';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { linearizationOf } from '../../../ui/proof/linearization.ts';
-import { operationMarkKind } from '../../../ui/text/counts.ts';
-import { operationsWithReplies, evidenceContext, clientName } from '../../../ui/text/evidence.ts';
-import type { EvidenceContext } from '../../../ui/text/evidence.ts';
-import { amountAsked, balanceInReply } from '../../../ui/text/phone-text.ts';
+import { operationMarkKind } from '../../../wording/counts.ts';
+import { operationsWithReplies, evidenceContext, clientName } from '../../../wording/evidence.ts';
+import type { EvidenceContext } from '../../../wording/evidence.ts';
+import { amountAsked, balanceInReply } from '../../../wording/phone-text.ts';
 import '../../../ui/proof/good-run.css';
 
 /** Number of operations listed as a sample of a linearizable run's order. */

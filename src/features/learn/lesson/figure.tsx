@@ -8,7 +8,7 @@ import { signText } from '../../../kit/value-text.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
 import { outcomeText, lessonTextOf } from '../../../ui/text/lesson-text.ts';
-import { useReplicas } from '../../../ui/text/use-replicas.ts';
+import { useReplicas } from '../../../wording/use-replicas.ts';
 import type { StepProps } from './step.ts';
 import './figure.css';
 

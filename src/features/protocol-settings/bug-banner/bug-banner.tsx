@@ -7,7 +7,7 @@ import { loadBugMessages } from '../../../i18n/bugs/load.ts';
 import { useApp } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import { useEverySystem, useSystems } from '../../../kit/systems.ts';
-import { enabledBugsSentence } from '../../../ui/text/bug-text.ts';
+import { enabledBugsSentence } from '../../../wording/bug-text.ts';
 import './bug-banner.css';
 
 const namesIn = (apps: readonly App[]): string =>

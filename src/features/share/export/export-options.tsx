@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { runFile } from '../../../store/jobs/run-file.ts';
 import { runFileText } from '../../../store/persistence/documents.ts';
 import { exactSeconds } from '../../../i18n/format.ts';
-import { loadEnabledBugsText } from '../../../ui/text/bug-text.ts';
+import { loadEnabledBugsText } from '../../../wording/bug-text.ts';
 import { loadMeters } from '../../../i18n/meters/load.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { saveFile } from '../../../kit/save-file.ts';

@@ -8,10 +8,10 @@ import { textWidth } from '../../../map/render/text-width.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { moment, rupees } from '../../../i18n/format.ts';
 import { personName } from '../../../i18n/names.ts';
-import { captionText, modeWithLevelsText } from '../../../ui/text/caption-text.ts';
+import { captionText, modeWithLevelsText } from '../../../wording/caption-text.ts';
 import { readPalette } from '../../../map/components/palette.ts';
-import { anomalyText, gradedVerdict, windowName } from '../../../ui/text/outcomes.ts';
-import { sideName } from '../../../ui/text/sides.ts';
+import { anomalyText, gradedVerdict, windowName } from '../../../wording/outcomes.ts';
+import { sideName } from '../../../wording/sides.ts';
 import { embeddedFontsStyle } from './font.ts';
 import { svgSnapshot } from './svg-snapshot.ts';
 

@@ -3,7 +3,7 @@ import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { preload } from '../../../kit/lazy.ts';
-import { loadFlows } from '../../../ui/text/use-flows.ts';
+import { loadFlows } from '../../../wording/use-flows.ts';
 
 /** Preloads the code for a case study's page. Failures are ignored, since a chunk is fetched again when it is needed. */
 export async function fetchSystem({

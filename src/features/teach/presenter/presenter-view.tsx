@@ -7,8 +7,8 @@ import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useApp, useScreen, useShell, useMessages } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import { loadTexts } from '../../../kit/load-system.ts';
-import { loadCatalogues, useCreateTimelineText } from '../../../ui/text/time-kit.ts';
-import type { Catalogues } from '../../../ui/text/time-kit.ts';
+import { loadCatalogues, useCreateTimelineText } from '../../../wording/time-kit.ts';
+import type { Catalogues } from '../../../wording/time-kit.ts';
 import {
   goBack,
   goOn,

@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/shallow';
 import { useApp, useScreen, useShell } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { linkTerms } from '../../../kit/terms.tsx';
-import { captionText, plainCaption } from '../../text/caption-text.ts';
+import { captionText, plainCaption } from '../../../wording/caption-text.ts';
 import { useFlowCaption } from './use-flow-caption.ts';
 import './caption.css';
 

@@ -5,11 +5,11 @@ import type { LogEvent } from '../../../engine/index.ts';
 import type { State } from '../../../store/state/state.ts';
 import { loadInside } from '../../../i18n/inspector/load.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
-import { placesOf } from '../../text/places.ts';
-import { sentenceOf } from '../../text/sentence.ts';
+import { placesOf } from '../../../wording/places.ts';
+import { sentenceOf } from '../../../wording/sentence.ts';
 import { useActions, useApp, useShell, useMessages } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
-import { captionText } from '../../text/caption-text.ts';
+import { captionText } from '../../../wording/caption-text.ts';
 
 /** When the user steps through messages one by one, a step with nothing to describe is skipped after this delay. */
 const SKIP_DELAY_MS = 250;

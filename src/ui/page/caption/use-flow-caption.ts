@@ -1,5 +1,5 @@
 import { useApp } from '../../../kit/context.ts';
-import { useFlowWords, useTrail } from '../../text/use-flows.ts';
+import { useFlowWords, useTrail } from '../../../wording/use-flows.ts';
 
 /** Returns a caption about multi-step payments, such as the selected payment's stage. Null if none applies. */
 export function useFlowCaption(): string | null {

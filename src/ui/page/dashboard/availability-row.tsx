@@ -5,17 +5,17 @@ import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useMessages, useShell } from '../../../kit/context.ts';
 import { systemMessage } from '../../../kit/controls.ts';
-import { availabilitySteps, recentRequests } from '../../text/chart-series.ts';
+import { availabilitySteps, recentRequests } from '../../../wording/chart-series.ts';
 import {
   COUNTS_BELOW,
   availabilityGrade,
   availabilityText,
   sharePercentText,
   sumAvailability,
-} from '../../text/figures.ts';
-import type { Grade } from '../../text/figures.ts';
-import { outcomeGrade } from '../../text/outcomes.ts';
-import { sideName } from '../../text/sides.ts';
+} from '../../../wording/figures.ts';
+import type { Grade } from '../../../wording/figures.ts';
+import { outcomeGrade } from '../../../wording/outcomes.ts';
+import { sideName } from '../../../wording/sides.ts';
 import { Chart, OtherFigure } from './chart.tsx';
 import { GradeMark } from '../../panels/meters/grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';

@@ -5,7 +5,7 @@
 import { area, curveLinear, curveStepAfter, line, scaleLinear } from 'd3';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import { useShell } from '../../../kit/context.ts';
-import type { ChartPoint } from '../../text/chart-series.ts';
+import type { ChartPoint } from '../../../wording/chart-series.ts';
 import type { Counted, DashboardView, ViewProps } from './view.ts';
 
 /** A longer name of the other mode does not fit beside a chart. A dash stands for it. */

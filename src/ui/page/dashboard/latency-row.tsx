@@ -1,7 +1,7 @@
 import type { Micros } from '../../../engine/index.ts';
 import { shortTime } from '../../../i18n/format.ts';
-import { latencyPoints, recentSeconds } from '../../text/chart-series.ts';
-import { hasStretchedDelays } from '../../text/map-choice.ts';
+import { latencyPoints, recentSeconds } from '../../../wording/chart-series.ts';
+import { hasStretchedDelays } from '../../../wording/map-choice.ts';
 import { Chart, OtherFigure } from './chart.tsx';
 import { Figure, RowHeading } from './parts.tsx';
 import type { Counted, ViewProps } from './view.ts';

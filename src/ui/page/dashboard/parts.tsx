@@ -4,7 +4,7 @@ import type { RequestFilter } from '../../../engine/internal.ts';
 import { useActions } from '../../../kit/context.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
-import type { Grade } from '../../text/figures.ts';
+import type { Grade } from '../../../wording/figures.ts';
 import type { ViewProps } from './view.ts';
 
 export const RowHeading = memo(function RowHeading({

@@ -1,4 +1,4 @@
-import { isOverdrawn } from '../../text/figures.ts';
+import { isOverdrawn } from '../../../wording/figures.ts';
 import type { Metrics } from '../../../worker/shared/metrics.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { useScoreboard } from '../../../kit/scoreboard.ts';

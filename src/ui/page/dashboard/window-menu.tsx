@@ -3,7 +3,7 @@ import { Dropdown } from '../../../kit/dropdown.tsx';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { OtherModeSwitch } from '../../../kit/other-mode-switch.tsx';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
-import { windowName } from '../../text/outcomes.ts';
+import { windowName } from '../../../wording/outcomes.ts';
 import { LatencyRow } from './latency-row.tsx';
 import type { ViewProps } from './view.ts';
 

@@ -2,7 +2,7 @@
 import type { State } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { cutOffName, strandedText } from '../../text/caption-facts.ts';
+import { cutOffName, strandedText } from '../../../wording/caption-facts.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { useFlowCaption } from '../caption/use-flow-caption.ts';
 

@@ -9,7 +9,7 @@ import type { Messages } from '../../../i18n/en.ts';
 import { personInitial, placeName } from '../../../i18n/names.ts';
 import { useApp, useMessages, useScreen } from '../../../kit/context.ts';
 import { AS_IMAGE } from '../../../map/components/roles.ts';
-import { cityIn } from '../../text/sides.ts';
+import { cityIn } from '../../../wording/sides.ts';
 import { blockLanes } from './block-lanes.ts';
 import type { BlockLanes, Lane } from './block-lanes.ts';
 import type { DataTag } from './data-tags.ts';

@@ -6,7 +6,7 @@ import type { SignModel } from '../../../map/render/map-model.ts';
 import { count, rupees } from '../../../i18n/format.ts';
 import { LONG_QUEUE } from '../../../map/components/map-crowd.tsx';
 import type { Tone } from '../../../map/components/map-crowd.tsx';
-import type { FlowWords } from '../../text/flow-text.ts';
+import type { FlowWords } from '../../../wording/flow-text.ts';
 
 export interface DataTag {
   readonly id: string;

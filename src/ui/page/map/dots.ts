@@ -4,7 +4,7 @@ import type { DotModel } from '../../../map/render/map-model.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { MESSAGE_NAMES } from '../../../i18n/message-names.ts';
 import type { FlightFrame, Frame } from '../../../store/state/app.ts';
-import { amountAsked } from '../../text/phone-text.ts';
+import { amountAsked } from '../../../wording/phone-text.ts';
 
 /** At this playback speed and above, heartbeats and background traffic are too fast to follow, and are sampled. */
 export const SAMPLED_FROM = 0.2;

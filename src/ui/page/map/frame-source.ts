@@ -4,7 +4,7 @@ import { userOperations } from '../../../store/run/recounts.ts';
 import type { App, FlightFrame } from '../../../store/state/app.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import type { FrameSource } from '../../../map/components/use-painter.ts';
-import type { useFlowWords } from '../../text/use-flows.ts';
+import type { useFlowWords } from '../../../wording/use-flows.ts';
 import { SAMPLED_FROM, dotsOf } from './dots.ts';
 import { MessageSample } from './message-sample.ts';
 

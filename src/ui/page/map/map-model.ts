@@ -24,8 +24,8 @@ import {
 } from '../../../i18n/names.ts';
 import { displayValueText, signText } from '../../../kit/value-text.ts';
 import type { SignedAtlas } from '../../../map/components/use-atlas.ts';
-import { slotsOf } from '../../text/slots.ts';
-import { whereIs } from '../../text/client-location.ts';
+import { slotsOf } from '../../../wording/slots.ts';
+import { whereIs } from '../../../wording/client-location.ts';
 import { lagsOf, withBriefStatus, withOneAge, withReplication } from './replication-signs.ts';
 import { isWallet, sideLabels, withSideColours } from './side-labels.ts';
 

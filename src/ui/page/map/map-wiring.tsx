@@ -23,9 +23,9 @@ import { tapsOn } from './taps.ts';
 import { useAtlas } from '../../../map/components/use-atlas.ts';
 import { useFaultLayers } from './use-fault-layers.ts';
 import type { LoadedFaultLayers } from './use-fault-layers.ts';
-import { sideName } from '../../text/sides.ts';
-import { useFlowWords } from '../../text/use-flows.ts';
-import { useReplicas } from '../../text/use-replicas.ts';
+import { sideName } from '../../../wording/sides.ts';
+import { useFlowWords } from '../../../wording/use-flows.ts';
+import { useReplicas } from '../../../wording/use-replicas.ts';
 
 const loadHighlight = async () => (await import('../../../map/components/look-here.tsx')).highlightSign;
 

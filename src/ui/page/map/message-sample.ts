@@ -7,7 +7,7 @@ import { RECEIVER_OFFSET } from '../../../map/render/fault-marks.ts';
 import type { DotModel } from '../../../map/render/map-model.ts';
 import type { FlightFrame, Frame } from '../../../store/state/app.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
-import { isPair } from '../../text/host-pairs.ts';
+import { isPair } from '../../../wording/host-pairs.ts';
 import { SHAPES } from './dots.ts';
 
 /** Playing time of a sampled message's hop, in ms. It varies by message, so that the links do not move in step. */

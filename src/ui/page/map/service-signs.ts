@@ -7,8 +7,8 @@ import type { ChipModel, SignModel } from '../../../map/render/map-model.ts';
 import { termsOf } from '../../../i18n/datatypes/page/terms.ts';
 import { count, rupees } from '../../../i18n/format.ts';
 import { placeName, shortPlaceName } from '../../../i18n/names.ts';
-import { ownerOf } from '../../text/flow-text.ts';
-import type { FlowWords } from '../../text/flow-text.ts';
+import { ownerOf } from '../../../wording/flow-text.ts';
+import type { FlowWords } from '../../../wording/flow-text.ts';
 
 /** Placeholder text that gives a replica's compact map label a constant width. */
 const ROOM = '0'.repeat(7);

@@ -8,8 +8,8 @@ import { focusOf } from '../../../store/run/focus.ts';
 import type { Group, RunSummary, State } from '../../../store/state/state.ts';
 import { votesOf } from '../../../worker/shared/groups.ts';
 import type { RepairedSide } from '../../../worker/shared/slice-types.ts';
-import { amountAsked } from '../../text/phone-text.ts';
-import { sideName } from '../../text/sides.ts';
+import { amountAsked } from '../../../wording/phone-text.ts';
+import { sideName } from '../../../wording/sides.ts';
 
 /** True if the map shows a balance that clients read and pay from directly. */
 export function isWallet(scenario: Scenario): boolean {

@@ -6,7 +6,7 @@ import { fibreName } from '../../../i18n/names.ts';
 import type { MapStageProps } from '../../../map/components/map-stage.tsx';
 import type { FaultSelection, Screen } from '../../../kit/screen.ts';
 import type { LoadedFaultLayers } from './use-fault-layers.ts';
-import { hostAt } from '../../text/client-location.ts';
+import { hostAt } from '../../../wording/client-location.ts';
 
 type Taps = Required<
   Pick<

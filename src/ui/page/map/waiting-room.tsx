@@ -1,7 +1,7 @@
 /** A map overlay for the waiting room, which queues clients before they are admitted to the system. */
 import { count } from '../../../i18n/format.ts';
 import { useApp } from '../../../kit/context.ts';
-import { useFlowWords } from '../../text/use-flows.ts';
+import { useFlowWords } from '../../../wording/use-flows.ts';
 import './waiting-room.css';
 
 const COLUMNS = 20;

@@ -13,7 +13,7 @@ import {
 } from '../../../kit/controls.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import { OptionSelect } from '../../../kit/option-select.tsx';
-import { fillInSettings } from '../../text/setting-text.ts';
+import { fillInSettings } from '../../../wording/setting-text.ts';
 import { ModeNumbers, SettingsButton } from './mode.tsx';
 import './choice-row.css';
 

@@ -15,7 +15,7 @@ import { upperFirst } from '../../../i18n/datatypes/record.ts';
 import { useActions, useApp, useShell, useMessages } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import type { Load } from '../../../kit/lazy.ts';
-import { levelsInForce } from '../../text/caption-text.ts';
+import { levelsInForce } from '../../../wording/caption-text.ts';
 import type { PanelId } from '../../../store/state/panels.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import './mode.css';

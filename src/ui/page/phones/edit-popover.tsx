@@ -4,7 +4,7 @@ import type { DisplayValue } from '../../../engine/index.ts';
 import { isWaiting } from '../../../store/run/focus.ts';
 import { OWN_ACTS } from '../../../i18n/datatypes/own-acts.ts';
 import { useActions, useApp, useShell, useMessages } from '../../../kit/context.ts';
-import { ticketText } from '../../text/phone-text.ts';
+import { ticketText } from '../../../wording/phone-text.ts';
 import './edit-popover.css';
 
 export function PhoneEditPopover({

@@ -2,8 +2,8 @@
 import { transferFor, transfersOf } from '../../../kit/offered.ts';
 import { useActions, useApp, useScreen, useShell } from '../../../kit/context.ts';
 import { OutcomeMark } from '../../../kit/icons/icons.tsx';
-import { checksText, ownerOf, paymentText, ticketOf } from '../../text/flow-text.ts';
-import { useCoarseTime, useFlowWords } from '../../text/use-flows.ts';
+import { checksText, ownerOf, paymentText, ticketOf } from '../../../wording/flow-text.ts';
+import { useCoarseTime, useFlowWords } from '../../../wording/use-flows.ts';
 
 export function FlowResult({ client }: { readonly client: string }) {
   const speech = useFlowWords();

@@ -6,9 +6,9 @@ import { useApp, useShell, useMessages } from '../../../kit/context.ts';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { hasFlows } from '../trail/trail-place.tsx';
 import { displayValueText, signText } from '../../../kit/value-text.ts';
-import { ticketText } from '../../text/phone-text.ts';
-import type { Ticket } from '../../text/phone-text.ts';
-import { askedHost, whereIs } from '../../text/client-location.ts';
+import { ticketText } from '../../../wording/phone-text.ts';
+import type { Ticket } from '../../../wording/phone-text.ts';
+import { askedHost, whereIs } from '../../../wording/client-location.ts';
 
 export interface PhoneProps {
   readonly phone: PhoneState;

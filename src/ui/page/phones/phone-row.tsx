@@ -4,7 +4,7 @@ import { useActions, useApp, useScreen, useShell, useMessages } from '../../../k
 import { OutcomeMark } from '../../../kit/icons/icons.tsx';
 import { useLazy } from '../../../kit/lazy.ts';
 import { shownPhones } from '../../../kit/screen.ts';
-import { latestOf } from '../../text/use-flows.ts';
+import { latestOf } from '../../../wording/use-flows.ts';
 import { GradeMark } from '../../panels/meters/grade-mark.tsx';
 import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
 import { ValueAge, ClientBadge, Balance, usePhone, useDisplayedPhone } from './phone-parts.tsx';

@@ -3,7 +3,7 @@ import { ASHA_AMOUNT } from '../../../features/opening/state/opening.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../../kit/context.ts';
 import { OutcomeMark } from '../../../kit/icons/icons.tsx';
 import { shownPhones } from '../../../kit/screen.ts';
-import { followedIn } from '../../text/use-flows.ts';
+import { followedIn } from '../../../wording/use-flows.ts';
 import { TrackPlace } from '../track/track-place.tsx';
 import { TrailPlace, hasFlows } from '../trail/trail-place.tsx';
 import { ValueAge, ClientBadge, Balance, useCards, usePhone } from './phone-parts.tsx';

@@ -8,7 +8,7 @@ import type { Notice } from '../../../store/state/state.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useMoment } from '../../proof/use-moment.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
-import { noticeText } from '../../text/notice-text.ts';
+import { noticeText } from '../../../wording/notice-text.ts';
 import { positionToast } from './position-toast.ts';
 import { useLazyNotice } from './use-lazy-notice.ts';
 

@@ -52,7 +52,7 @@ const OPENED: ReadonlySet<Notice['key']> = new Set([
 /** Loads the text for notices about an opened file, plus the editor's messages, which name the file's fields. */
 const loadOpened = (async (language) => {
   const [{ openedText }, text, problems] = await Promise.all([
-    import('../../text/problem-text.ts'),
+    import('../../../wording/problem-text.ts'),
     loadEditor(language),
     loadProblems(language),
   ]);

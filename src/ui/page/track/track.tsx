@@ -10,7 +10,7 @@ import { personName } from '../../../i18n/names.ts';
 import type { TrackMessages } from '../../../i18n/track/en.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { OutcomeMark } from '../../../kit/icons/icons.tsx';
-import { whereIs } from '../../text/client-location.ts';
+import { whereIs } from '../../../wording/client-location.ts';
 import { useJourney } from './use-journey.ts';
 import type { Journey } from './use-journey.ts';
 import './track.css';

@@ -3,8 +3,8 @@ import type { Micros, Scenario } from '../../../engine/index.ts';
 import type { FlowTable, Trail } from '../../../engine/internal.ts';
 import { placeName } from '../../../i18n/names.ts';
 import type { MarkKind } from '../../../kit/icons/icons.tsx';
-import { callName, callState } from '../../text/flow-text.ts';
-import type { FlowWords } from '../../text/flow-text.ts';
+import { callName, callState } from '../../../wording/flow-text.ts';
+import type { FlowWords } from '../../../wording/flow-text.ts';
 
 interface Step {
   readonly id: string;

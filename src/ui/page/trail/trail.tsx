@@ -5,9 +5,9 @@ import { count } from '../../../i18n/format.ts';
 import { useActions, useApp } from '../../../kit/context.ts';
 import { OutcomeMark, ToolIcon } from '../../../kit/icons/icons.tsx';
 import { usePending } from '../../../kit/use-pending.ts';
-import { trailName } from '../../text/flow-text.ts';
-import type { FlowWords } from '../../text/flow-text.ts';
-import { useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
+import { trailName } from '../../../wording/flow-text.ts';
+import type { FlowWords } from '../../../wording/flow-text.ts';
+import { useCoarseTime, useFlowWords, useTrail } from '../../../wording/use-flows.ts';
 import { longestFlowIn, planOf, trailSteps } from './steps.ts';
 import './trail.css';
 

@@ -4,7 +4,7 @@ import type { OperationRecord, Verdict as EngineVerdict } from '../../../engine/
 import { outcomesOf } from '../../../store/run/recounts.ts';
 import { ToolIcon, TrackIcon } from '../../../kit/icons/icons.tsx';
 import type { Track } from '../../../kit/icons/icons.tsx';
-import { amountAsked, balanceInReply } from '../../text/phone-text.ts';
+import { amountAsked, balanceInReply } from '../../../wording/phone-text.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import {
   operationsWithReplies,
@@ -13,8 +13,8 @@ import {
   sequentialOrder,
   plainHeadline,
   violationText,
-} from '../../text/evidence.ts';
-import type { EvidenceContext } from '../../text/evidence.ts';
+} from '../../../wording/evidence.ts';
+import type { EvidenceContext } from '../../../wording/evidence.ts';
 
 const STEPS_SHOWN = 3;
 

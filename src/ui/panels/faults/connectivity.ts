@@ -1,7 +1,7 @@
 import type { RunSummary } from '../../../store/state/state.ts';
 import type { LinkState } from '../../../i18n/faults/shapes.ts';
 import type { HostNow } from './use-fault-panel-context.ts';
-import { isPair } from '../../text/host-pairs.ts';
+import { isPair } from '../../../wording/host-pairs.ts';
 
 type Network = Pick<RunSummary, 'faults' | 'groups'>;
 

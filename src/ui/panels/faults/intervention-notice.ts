@@ -1,7 +1,7 @@
 import type { Notice } from '../../../store/state/state.ts';
-import { interventionNoticeText as noticeOfDeed } from '../../text/intervention-text.ts';
-import { messageText } from '../../text/message-intervention-text.ts';
-import type { FaultTextContext } from '../../text/fault-text-context.ts';
+import { interventionNoticeText as noticeOfDeed } from '../../../wording/intervention-text.ts';
+import { messageText } from '../../../wording/message-intervention-text.ts';
+import type { FaultTextContext } from '../../../wording/fault-text-context.ts';
 
 /** The notice shown when an intervention targets a message that is never sent, e.g. after a change of mode. */
 export const noSuchMessageNotice = (intervention: NonNullable<Notice['intervention']>): Notice => ({

@@ -12,7 +12,7 @@ import { CableMarks, FaultTags, linkFaultTexts, strainOf, hostFaultTexts } from 
 import { MessageTool } from './message-tool.tsx';
 import { StormTool } from './storm-tool.tsx';
 import { linkActions, clientMoveActions, replicaActions } from './tap-actions.ts';
-import { faultTextContext } from '../../text/fault-text-context.ts';
+import { faultTextContext } from '../../../wording/fault-text-context.ts';
 import { hostsNow } from './use-fault-panel-context.ts';
 
 interface FaultLayers extends MapLayers {

@@ -16,9 +16,9 @@ import {
 import { tagSpot } from '../../../map/render/tags.ts';
 import { textWidth } from '../../../map/render/text-width.ts';
 import { hostIsolation } from './connectivity.ts';
-import type { FaultTextContext } from '../../text/fault-text-context.ts';
-import { isPair } from '../../text/host-pairs.ts';
-import type { DirectedHostPair } from '../../text/host-pairs.ts';
+import type { FaultTextContext } from '../../../wording/fault-text-context.ts';
+import { isPair } from '../../../wording/host-pairs.ts';
+import type { DirectedHostPair } from '../../../wording/host-pairs.ts';
 import './map-marks.css';
 
 interface MarksProps {

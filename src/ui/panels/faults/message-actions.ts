@@ -3,10 +3,10 @@ import { messageOf, messageIntervention } from '../../../store/run/in-flight.ts'
 import type { App, FlightFrame, Frame } from '../../../store/state/app.ts';
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { MapAction } from '../../../map/components/picked-button.tsx';
-import { messageText } from '../../text/message-intervention-text.ts';
-import { amountAsked } from '../../text/phone-text.ts';
-import { capital } from '../../text/fault-text-context.ts';
-import type { FaultTextContext } from '../../text/fault-text-context.ts';
+import { messageText } from '../../../wording/message-intervention-text.ts';
+import { amountAsked } from '../../../wording/phone-text.ts';
+import { capital } from '../../../wording/fault-text-context.ts';
+import type { FaultTextContext } from '../../../wording/fault-text-context.ts';
 
 /** How long the "hold" fault delays a message: enough for any competing message to arrive first. */
 const TIMED_HOLD: Micros = 1_000_000;

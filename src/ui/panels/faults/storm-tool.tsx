@@ -5,8 +5,8 @@ import { pathOf } from '../../../map/render/geometry.ts';
 import type { Point } from '../../../map/render/geometry.ts';
 import type { MapLayout } from '../../../map/render/layout.ts';
 import { fibresUnder, stormRadius } from '../../../map/render/fault-marks.ts';
-import { capital } from '../../text/fault-text-context.ts';
-import type { FaultTextContext } from '../../text/fault-text-context.ts';
+import { capital } from '../../../wording/fault-text-context.ts';
+import type { FaultTextContext } from '../../../wording/fault-text-context.ts';
 import { Button, QuietButton } from '../../../kit/buttons.tsx';
 import './storm-tool.css';
 

@@ -6,11 +6,11 @@ import { fibreName, personName } from '../../../i18n/names.ts';
 import type { FaultSelection } from '../../../kit/screen.ts';
 import type { MapAction } from '../../../map/components/picked-button.tsx';
 import { hostIsolation } from './connectivity.ts';
-import { standsAt } from '../../text/fault-text-context.ts';
-import type { FaultTextContext } from '../../text/fault-text-context.ts';
+import { standsAt } from '../../../wording/fault-text-context.ts';
+import type { FaultTextContext } from '../../../wording/fault-text-context.ts';
 import type { HostNow } from './use-fault-panel-context.ts';
-import { allFrom, allTo } from '../../text/host-pairs.ts';
-import type { DirectedHostPair } from '../../text/host-pairs.ts';
+import { allFrom, allTo } from '../../../wording/host-pairs.ts';
+import type { DirectedHostPair } from '../../../wording/host-pairs.ts';
 
 const MENU_ENTRIES = 8;
 const MILLI = 1000;

@@ -3,11 +3,11 @@ import type { HostFault } from '../../../engine/index.ts';
 import type { State, UntimedIntervention } from '../../../store/state/state.ts';
 import type { ReplicaFrame } from '../../../store/state/app.ts';
 import type { FaultMessages } from '../../../i18n/faults/en.ts';
-import { placesOf } from '../../text/places.ts';
-import { useReplicas } from '../../text/use-replicas.ts';
+import { placesOf } from '../../../wording/places.ts';
+import { useReplicas } from '../../../wording/use-replicas.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
-import { faultTextContext } from '../../text/fault-text-context.ts';
-import type { FaultTextContext } from '../../text/fault-text-context.ts';
+import { faultTextContext } from '../../../wording/fault-text-context.ts';
+import type { FaultTextContext } from '../../../wording/fault-text-context.ts';
 
 export interface HostNow extends HostFault {
   readonly host: string;

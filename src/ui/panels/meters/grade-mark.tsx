@@ -1,5 +1,5 @@
 /** A tick, warning or cross icon, so that a grade is not conveyed by colour alone. */
-import type { Grade } from '../../text/figures.ts';
+import type { Grade } from '../../../wording/figures.ts';
 
 const PATHS = {
   good: 'M2.5 8.5l4 4 7-9',

@@ -5,11 +5,11 @@ import { shortTime } from '../../../i18n/format.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { usePanelChunk } from '../../../kit/lazy.ts';
 import { GradeMark } from './grade-mark.tsx';
-import { availabilityText } from '../../text/figures.ts';
-import type { Grade } from '../../text/figures.ts';
-import { hasStretchedDelays } from '../../text/map-choice.ts';
-import { gradedVerdict, outcomeGrade } from '../../text/outcomes.ts';
-import { sideName } from '../../text/sides.ts';
+import { availabilityText } from '../../../wording/figures.ts';
+import type { Grade } from '../../../wording/figures.ts';
+import { hasStretchedDelays } from '../../../wording/map-choice.ts';
+import { gradedVerdict, outcomeGrade } from '../../../wording/outcomes.ts';
+import { sideName } from '../../../wording/sides.ts';
 import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import './headline-figures.css';
 

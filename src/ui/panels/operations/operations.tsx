@@ -4,13 +4,13 @@ import type { Messages } from '../../../i18n/en.ts';
 import { loadProof } from '../../../i18n/proof/load.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { OutcomeMark } from '../../../kit/icons/icons.tsx';
-import { operationMarkKind } from '../../text/counts.ts';
-import { askedHost } from '../../text/client-location.ts';
-import { contentEditOf } from '../../text/content-edit.ts';
-import { amountAsked, ticketText } from '../../text/phone-text.ts';
+import { operationMarkKind } from '../../../wording/counts.ts';
+import { askedHost } from '../../../wording/client-location.ts';
+import { contentEditOf } from '../../../wording/content-edit.ts';
+import { amountAsked, ticketText } from '../../../wording/phone-text.ts';
 import { useApp, useMessages } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
-import { evidenceContext, clientName } from '../../text/evidence.ts';
+import { evidenceContext, clientName } from '../../../wording/evidence.ts';
 import { LinkButton } from '../../../kit/buttons.tsx';
 
 export interface OperationProofRole {

@@ -4,8 +4,8 @@ import { loadPolicyMessages } from '../../../i18n/policy/load.ts';
 import { moment } from '../../../i18n/format.ts';
 import { useActions, useApp } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
-import { sentenceOf } from '../../text/sentence.ts';
-import { useTimelineText } from '../../text/time-kit.ts';
+import { sentenceOf } from '../../../wording/sentence.ts';
+import { useTimelineText } from '../../../wording/time-kit.ts';
 import './policy-chart.css';
 
 /** Number of latest policy changes listed. Seeking back reveals earlier ones. */

@@ -6,8 +6,8 @@ import type { PolicyChange, RuleInForce, SystemText } from '../../../engine/inte
 import { focusOf } from '../../../store/run/focus.ts';
 import { currentMode, isVoted } from '../../../store/run/main-service.ts';
 import type { State } from '../../../store/state/state.ts';
-import { ruleLevels } from '../../text/policy-sentence.ts';
-import { slotsOf } from '../../text/slots.ts';
+import { ruleLevels } from '../../../wording/policy-sentence.ts';
+import { slotsOf } from '../../../wording/slots.ts';
 
 type Shown = Pick<State, 'scenario' | 'slice' | 'mode'>;
 type Named = Pick<RuleInForce, 'id' | 'read' | 'write'>;

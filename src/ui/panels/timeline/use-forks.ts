@@ -7,8 +7,8 @@ import type { Intervention, Micros } from '../../../engine/index.ts';
 import { runDifference, divergenceTime } from '../../../store/run/branch-tree.ts';
 import type { State } from '../../../store/state/state.ts';
 import { useShell } from '../../../kit/context.ts';
-import { interventionPhrases } from '../../text/time-phrases.ts';
-import type { TimelineTextContext } from '../../text/time-phrases.ts';
+import { interventionPhrases } from '../../../wording/time-phrases.ts';
+import type { TimelineTextContext } from '../../../wording/time-phrases.ts';
 
 interface Fork {
   readonly at: Micros;

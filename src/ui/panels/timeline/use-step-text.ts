@@ -1,7 +1,7 @@
 import { useShallow } from 'zustand/shallow';
 import { useApp } from '../../../kit/context.ts';
-import { steppedText } from '../../text/time-phrases.ts';
-import type { TimelineTextContext } from '../../text/time-phrases.ts';
+import { steppedText } from '../../../wording/time-phrases.ts';
+import type { TimelineTextContext } from '../../../wording/time-phrases.ts';
 
 /** Describes the event that the user just stepped to, or says none was found. Null if the user did not step. */
 export function useStepText(context: TimelineTextContext): string | null {

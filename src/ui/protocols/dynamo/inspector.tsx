@@ -4,7 +4,7 @@ import type {
   InspectedVersion,
 } from '../../../engine/index.ts';
 import { fineMoment } from '../../../i18n/format.ts';
-import { operationName } from '../../text/parts.ts';
+import { operationName } from '../../../wording/parts.ts';
 import { FactTable, RowTable, TitledTable } from '../../../kit/facts.tsx';
 import type { InspectorContext } from '../inspector-context.ts';
 import { useMessages } from '../../../kit/context.ts';

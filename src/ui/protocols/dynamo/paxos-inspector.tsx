@@ -1,8 +1,8 @@
 /** Inspector sections for Paxos: what a replica has promised and accepted, and what it is proposing. */
 import type { DynamoInspection } from '../../../engine/index.ts';
 import { TitledTable } from '../../../kit/facts.tsx';
-import { operationName } from '../../text/parts.ts';
-import { ballotNumber, ballotText } from '../../text/paxos-sentence.ts';
+import { operationName } from '../../../wording/parts.ts';
+import { ballotNumber, ballotText } from '../../../wording/paxos-sentence.ts';
 import type { InspectorContext } from '../inspector-context.ts';
 
 const ROUND_NAMES = { prepare: 'Prepare', read: 'Read', propose: 'Propose', commit: 'Commit' };

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ReplicaInspection, RaftInspection, InspectedEntry } from '../../../engine/index.ts';
-import { operationName } from '../../text/parts.ts';
+import { operationName } from '../../../wording/parts.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { FactTable, RowTable, TitledTable } from '../../../kit/facts.tsx';
 import type { Fact } from '../../../kit/facts.tsx';

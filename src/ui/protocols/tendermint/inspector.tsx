@@ -1,6 +1,6 @@
 import type { TendermintInspection } from '../../../engine/internal.ts';
 import { FactTable, RowTable } from '../../../kit/facts.tsx';
-import { shortHash } from '../../text/block-sentence.ts';
+import { shortHash } from '../../../wording/block-sentence.ts';
 import { BlockTable } from '../block-table.tsx';
 import type { PartsProps } from '../protocol.ts';
 

@@ -4,7 +4,7 @@
  */
 import { crossingOf, slantPath } from '../../../../map/render/space-time.ts';
 import { textWidth } from '../../../../map/render/text-width.ts';
-import { operationName } from '../../../../ui/text/parts.ts';
+import { operationName } from '../../../../wording/parts.ts';
 import type { DiagramConflict, UndeliveredPath } from './conflicts.ts';
 import { CONFLICT_GUTTER } from './marks.ts';
 import type { DiagramLayout } from './marks.ts';

@@ -1,7 +1,7 @@
 /** Candidate labels for an operation's bar, longest first. The diagram uses the first that fits. */
 import type { OperationRecord } from '../../../../engine/index.ts';
 import { rupees } from '../../../../i18n/format.ts';
-import { amountAsked, balanceInReply, ticketText } from '../../../../ui/text/phone-text.ts';
+import { amountAsked, balanceInReply, ticketText } from '../../../../wording/phone-text.ts';
 import type { DiagramTextContext } from './text-context.ts';
 
 export function operationForms(

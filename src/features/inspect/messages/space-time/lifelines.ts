@@ -5,7 +5,7 @@
 import type { Intervention, Micros, Scenario } from '../../../../engine/index.ts';
 import { groupsOf, mainService } from '../../../../worker/shared/groups.ts';
 import { focusOf } from '../../../../store/run/focus.ts';
-import { slotsOf } from '../../../../ui/text/slots.ts';
+import { slotsOf } from '../../../../wording/slots.ts';
 
 interface Lifeline {
   /** Whose lifeline this is: a replica's index, or -(c + 1) for the client with index c. */

@@ -14,9 +14,9 @@ import {
 import type { DiagramRows, Slant, TimeScale } from '../../../../map/render/space-time.ts';
 import { textWidth } from '../../../../map/render/text-width.ts';
 import { fineMoment } from '../../../../i18n/format.ts';
-import { sentenceOf } from '../../../../ui/text/sentence.ts';
-import { operationName } from '../../../../ui/text/parts.ts';
-import { ticketText } from '../../../../ui/text/phone-text.ts';
+import { sentenceOf } from '../../../../wording/sentence.ts';
+import { operationName } from '../../../../wording/parts.ts';
+import { ticketText } from '../../../../wording/phone-text.ts';
 import type { LifelineLayout } from './lifelines.ts';
 import { lineText, shortFate } from './message-text.ts';
 import { byId, endName, shortEndName } from './text-context.ts';

@@ -17,9 +17,9 @@ import type {
 } from './diagram-store.ts';
 import { list } from '../../../../i18n/format.ts';
 import { fibreName } from '../../../../i18n/names.ts';
-import { shortHash } from '../../../../ui/text/block-sentence.ts';
-import { ballotNumber, ballotText } from '../../../../ui/text/paxos-sentence.ts';
-import { ticketText } from '../../../../ui/text/phone-text.ts';
+import { shortHash } from '../../../../wording/block-sentence.ts';
+import { ballotNumber, ballotText } from '../../../../wording/paxos-sentence.ts';
+import { ticketText } from '../../../../wording/phone-text.ts';
 import { byId, endName, operationNameById, operationNamesByIds } from './text-context.ts';
 import type { OperationsById, DiagramTextContext } from './text-context.ts';
 

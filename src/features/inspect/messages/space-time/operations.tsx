@@ -1,6 +1,6 @@
 import { textWidth } from '../../../../map/render/text-width.ts';
 import { MarkShape } from '../../../../kit/icons/icons.tsx';
-import { ticketText } from '../../../../ui/text/phone-text.ts';
+import { ticketText } from '../../../../wording/phone-text.ts';
 import { operationForms } from './forms.ts';
 import type { DiagramLayout } from './marks.ts';
 import type { DiagramTextContext } from './text-context.ts';

@@ -3,8 +3,8 @@ import { list } from '../../../../i18n/format.ts';
 import type { SpaceTimeMessages } from './text/en.ts';
 import { personName, placeName, shortPlaceName } from '../../../../i18n/names.ts';
 import type { Diagram, DiagramStore } from './diagram-store.ts';
-import { operationName } from '../../../../ui/text/parts.ts';
-import type { TextContext as Feed } from '../../../../ui/text/parts.ts';
+import { operationName } from '../../../../wording/parts.ts';
+import type { TextContext as Feed } from '../../../../wording/parts.ts';
 
 export interface DiagramTextContext extends Feed {
   readonly says: SpaceTimeMessages;

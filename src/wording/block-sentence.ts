@@ -1,0 +1,20 @@
+import type { Happening } from '../engine/index.ts';
+import type { BlockNote } from '../engine/internal.ts';
+import type { SentenceParts, TextContext } from './parts.ts';
+
+export const isBlockNote = (event: Happening): event is BlockNote =>
+  event.kind.startsWith('block-');
+
+export function blockSentence(
+  { inside }: TextContext,
+  parts: SentenceParts,
+  note: BlockNote,
+): string {
+  const facts = { height: 0, round: 0, requests: 0, discarded: 0, votes: 0, ...note };
+  const what = 'id' in note ? parts.what(note.id) : '';
+  return inside.blocks.log[note.kind]({ ...facts, what, place: parts.place, ...parts.chorus });
+}
+
+/** Formats a block's id as four hex digits, or as "nil" for a vote for no block. */
+export const shortHash = (id: number | null): string =>
+  id === null ? 'nil' : `#${(id % 0x10000).toString(16).padStart(4, '0')}`;

@@ -1,0 +1,19 @@
+import type { CallNote } from '../engine/index.ts';
+import { nameOrId, placeName } from '../i18n/names.ts';
+import type { SentenceParts, TextContext } from './parts.ts';
+
+export function callSentence(
+  { inside, words }: TextContext,
+  parts: SentenceParts,
+  note: CallNote,
+): string {
+  const { calls } = inside.feed.says;
+  const both = { place: parts.place, other: placeName(words, note.callee) };
+  if (note.kind === 'breaker') return calls.breaker[note.state](both);
+  const about = { ...both, what: parts.what(note.id) };
+  if (note.kind === 'call-returned') return calls[note.answer](about);
+  const act = Object.hasOwn(calls.acts, note.act)
+    ? nameOrId(calls.acts, note.act)
+    : calls.acts.other;
+  return calls[note.again ? 'again' : 'asks']({ ...about, act });
+}

@@ -1,0 +1,91 @@
+/** What the captions of a run need to know about its faults and sides. */
+import { strandedSites } from '../engine/index.ts';
+import type { Scenario } from '../engine/index.ts';
+import { agreesOnBlocks } from '../engine/internal.ts';
+import type { Messages } from '../i18n/en.ts';
+import { list } from '../i18n/format.ts';
+import { cutName, placeName } from '../i18n/names.ts';
+import { focusOf } from '../store/run/focus.ts';
+import { currentMode, isVoted } from '../store/run/main-service.ts';
+import type { Group, State } from '../store/state/state.ts';
+import { hasVoterMajority } from '../worker/shared/groups.ts';
+import { sideName } from './sides.ts';
+
+export type CaptionedRun = Pick<
+  State,
+  'slice' | 'mode' | 'scenario' | 'run' | 'playhead' | 'lock'
+> &
+  Partial<Pick<State, 'showWholeRun'>>;
+
+/** The line stands on its own, because only runs of plain wallets show the headline. */
+export type Headlined = readonly [headline: string, line: string];
+
+/** True if the scenario is one service of plain wallets, as in the playground. */
+export function hasPlainWallets(scenario: Scenario): boolean {
+  const { keys, mode } = focusOf(scenario).settings;
+  return Object.keys(scenario.services).length === 1 && !keys && !agreesOnBlocks(mode);
+}
+
+/** Returns the side of the partition whose live hosts form a majority, if any. */
+export function decidingSide(state: CaptionedRun): Group | undefined {
+  const out = outOfAction(state);
+  return state.slice.groups.find(({ deciders, hosts }) =>
+    hasVoterMajority(deciders, without(hosts, out)),
+  );
+}
+
+/** A sentence naming the client-only sites that are cut off, or null if there are none. */
+export function strandedText(
+  words: Messages,
+  { scenario, slice }: Pick<CaptionedRun, 'scenario' | 'slice'>,
+): string | null {
+  const sites = strandedSites(scenario, Object.keys(slice.cuts));
+  if (sites.length === 0) return null;
+  const names = sites.map((site) => placeName(words, site));
+  return words.free.stranded({ names: list(names, words.and), many: names.length > 1 });
+}
+
+export function outOfAction({ scenario, run, playhead, slice }: CaptionedRun): ReadonlySet<string> {
+  const out = new Set<string>();
+  for (const [host, { paused }] of Object.entries(slice.faults.hosts)) if (paused) out.add(host);
+  const interventions = [...scenario.timeline, ...run.interventions].toSorted(
+    (a, b) => a.at - b.at,
+  );
+  for (const intervention of interventions) {
+    if (intervention.at > playhead) break;
+    if (intervention.kind === 'crash') out.add(intervention.host);
+    if (intervention.kind === 'restart') out.delete(intervention.host);
+  }
+  return out;
+}
+
+export const without = (hosts: readonly string[], out: ReadonlySet<string>): readonly string[] =>
+  hosts.filter((host) => !out.has(host));
+
+/**
+ * Names the part of the network that is cut off. Uses the name of a matching predefined partition if there is one.
+ * Otherwise names every side except the majority (or largest) side.
+ */
+export function cutOffName(words: Messages, state: CaptionedRun): string {
+  const { slice, scenario } = state;
+  const named = scenario.cuts.find(
+    (cut) =>
+      cut.groups.length === slice.groups.length &&
+      cut.groups.every((side) => slice.groups.some((group) => sameHosts(group, side.hosts))),
+  );
+  if (named) return cutName(words, named.id);
+  const bySize = slice.groups.toSorted((a, b) => a.copies - b.copies);
+  const decides = isVoted(currentMode(state)) ? decidingSide(state) : undefined;
+  const off = bySize.filter((group) => group !== (decides ?? bySize.at(-1)));
+  return off.length > 0
+    ? sideName(
+        words,
+        scenario,
+        off.map(({ name }) => name),
+      )
+    : words.live.someCut;
+}
+
+function sameHosts(group: Group, hosts: readonly string[]): boolean {
+  return group.hosts.length === hosts.length && hosts.every((host) => group.hosts.includes(host));
+}

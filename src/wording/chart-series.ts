@@ -1,0 +1,130 @@
+import { SECOND } from '../engine/internal.ts';
+import type { OutcomeSecond, Outcomes } from '../engine/internal.ts';
+import type { Availability, Micros } from '../engine/index.ts';
+import type { Metrics } from '../store/state/state.ts';
+import { availabilityGrade, sumAvailability } from './figures.ts';
+
+/** How many whole seconds count as "now". */
+const RECENT = 2;
+
+export interface ChartPoint {
+  readonly at: Micros;
+  readonly value: number;
+}
+
+/** Drops the inner points of level stretches, which are most of a long run's. */
+const corners = (points: readonly ChartPoint[]): ChartPoint[] =>
+  points.filter(({ value }, i) => value !== points[i - 1]?.value || value !== points[i + 1]?.value);
+
+const heldUntil = (time: Micros, points: readonly ChartPoint[]): ChartPoint[] =>
+  points.length === 0 ? [] : corners([...points, { at: time, value: points.at(-1)!.value }]);
+
+/**
+ * Under steady traffic, leaves out the newest seconds until their requests have settled. Answers come before timeouts,
+ * so a line's end would jump. What follows a fault or repair is drawn at once, as the figure counts it.
+ */
+function chartedSeconds({ series, time, outcomes: { window } }: Metrics): readonly OutcomeSecond[] {
+  const from = Math.max(window.until ?? window.since, time - (RECENT + 1) * SECOND);
+  const unsettled = series.findIndex(
+    ({ at, isOpen }, i) =>
+      i > 0 && series[i - 1]!.at >= Math.max(from, at - SECOND) && (isOpen || at + SECOND > time),
+  );
+  return unsettled < 0 ? series : series.slice(0, unsettled);
+}
+
+/** The last few seconds, but none from before the latest fault or repair. */
+export function recentSeconds(metrics: Metrics): OutcomeSecond[] {
+  const { since, until } = metrics.outcomes.window;
+  const from = Math.max(until ?? since, metrics.time - (RECENT + 1) * SECOND);
+  return chartedSeconds(metrics)
+    .slice(-RECENT)
+    .filter(({ at }) => at >= from);
+}
+
+const requestsOf = (second: OutcomeSecond, side: number | undefined): Availability =>
+  side === undefined ? second : (second.sides[side] ?? { answered: 0, closed: 0 });
+
+export const recentRequests = (metrics: Metrics, side: number | undefined): Availability =>
+  sumAvailability(recentSeconds(metrics).map((second) => requestsOf(second, side)));
+
+/**
+ * The share answered in each second, as steps, on one side of the window's partition or everywhere. During a fault it is
+ * the running share, like the figure, but starts again when the grade changes, so that a later outage shows at once.
+ */
+export function availabilitySteps(metrics: Metrics, side: number | undefined): ChartPoint[] {
+  const { kind, since, until } = metrics.outcomes.window;
+  const asked = chartedSeconds(metrics).filter((second) => requestsOf(second, side).closed > 0);
+  let running: Availability | null = null;
+  const shareAt = (second: OutcomeSecond): Availability => {
+    const own = requestsOf(second, side);
+    if (kind !== 'fault' || second.at + SECOND <= since || second.at >= (until ?? Infinity))
+      return own;
+    // In the part of a second before the fault, one interrupted request would look like an outage.
+    if (second.at < since)
+      return sumAvailability(
+        asked
+          .filter(({ at }) => at <= second.at && at >= second.at - RECENT * SECOND)
+          .map((each) => requestsOf(each, side)),
+      );
+    running =
+      running && availabilityGrade(running) === availabilityGrade(own)
+        ? sumAvailability([running, own])
+        : own;
+    return running;
+  };
+  const points = asked.map((second, i) => {
+    const { answered, closed } = shareAt(second);
+    // The level from before a fault or repair must not reach past it for want of a request.
+    const change = [until, since].find(
+      (at) => at !== null && i > 0 && asked[i - 1]!.at < at && at < second.at,
+    );
+    return { at: change ?? second.at, value: answered / closed };
+  });
+  return heldUntil(metrics.time, points);
+}
+
+/** The running total of a window's anomalies. It starts with the window, since earlier ones are not counted. */
+export const anomalyPoints = (
+  { anomalies, anomalySeries, foundAfterRepair, window: { kind, since, until } }: Outcomes,
+  time: Micros,
+): ChartPoint[] =>
+  heldUntil(
+    time,
+    [
+      { at: Math.min(since, time), value: 0 },
+      ...anomalySeries
+        .map((value, second) => ({ at: Math.min((second + 1) * SECOND, time), value }))
+        .filter(({ at }) => at > since),
+      ...(kind === 'fault' && until !== null
+        ? [{ at: until, value: anomalies - foundAfterRepair }]
+        : []),
+    ].toSorted((a, b) => a.at - b.at),
+  );
+
+export function divergenceSteps({ samples, time }: Metrics, service: string): ChartPoint[] {
+  const points = samples.list.map(({ at, behind, behindByService }) => ({
+    at,
+    value: behindByService?.[service] ?? behind,
+  }));
+  return heldUntil(time, [{ at: 0, value: 0 }, ...points]);
+}
+
+/** The median latency of each second, but during a fault the window's running median. The line stops where the answers do. */
+export function latencyPoints(metrics: Metrics, { window, latencySeries }: Outcomes): ChartPoint[] {
+  const seconds = chartedSeconds(metrics).flatMap(({ at, p50 }) =>
+    p50 === null ? [] : { at, value: p50 },
+  );
+  const end = window.until ?? metrics.time;
+  const points =
+    window.kind === 'fault'
+      ? [
+          ...seconds.filter(({ at }) => at < window.since),
+          ...latencySeries.map(({ second, p50 }) => ({
+            at: Math.min(end, Math.max(window.since, second * SECOND)),
+            value: p50,
+          })),
+          ...seconds.filter(({ at }) => at >= end),
+        ]
+      : seconds;
+  return heldUntil(Math.min(metrics.time, (points.at(-1)?.at ?? 0) + 2 * SECOND), points);
+}

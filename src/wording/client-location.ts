@@ -1,0 +1,52 @@
+import type { ClientSettings, OperationRecord } from '../engine/index.ts';
+import type { State } from '../store/state/state.ts';
+import type { Messages } from '../i18n/en.ts';
+import { homeName, placeName } from '../i18n/names.ts';
+import { livesAsDrawn } from './map-choice.ts';
+
+/** Names a client's home: a neighbourhood for the guided intro's clients, otherwise the site's name. */
+export const homeOf = (words: Messages, client: ClientSettings): string =>
+  livesAsDrawn(client) ? homeName(words, client.id, client.site) : placeName(words, client.site);
+
+/** Returns the host that an operation was sent to, regardless of where its client is now. */
+export const askedHost = (
+  { services }: State['scenario'],
+  { service, replica }: Pick<OperationRecord, 'service' | 'replica'>,
+): string => services[service]?.hosts[replica] ?? '';
+
+interface Whereabouts {
+  /** The host that the client was moved to, or null if it is at its original location. */
+  readonly movedTo: string | null;
+  readonly place: string;
+}
+
+export function whereIs(
+  words: Messages,
+  { scenario, slice }: Pick<State, 'scenario' | 'slice'>,
+  client: string,
+): Whereabouts {
+  const movedTo = slice.faults.moved[client] ?? null;
+  const who = scenario.clients.find(({ id }) => id === client);
+  const site = scenario.hosts.find(({ id }) => id === movedTo)?.site;
+  if (site !== undefined) return { movedTo, place: placeName(words, site) };
+  return { movedTo, place: who ? homeOf(words, who) : '' };
+}
+
+/** The host that a client would use if dragged to `place`. Null if its service has no replica there. */
+export function hostAt(
+  { scenario }: Pick<State, 'scenario'>,
+  client: string,
+  place: string,
+): string | null {
+  const who = scenario.clients.find(({ id }) => id === client);
+  if (!who) return null;
+  const serving = scenario.services[who.service]?.hosts ?? [];
+  if (serving.includes(place)) return place;
+  if (place === who.site) return who.host;
+  const inCity = serving.filter((id) => {
+    const host = scenario.hosts.find((one) => one.id === id);
+    const site = scenario.sites.find((one) => one.id === host?.site);
+    return site !== undefined && (site.id === place || site.region === place);
+  });
+  return inCity.includes(who.host) ? who.host : (inCity[0] ?? null);
+}

@@ -1,0 +1,20 @@
+/** Describes an operation that edits a list or a text, such as adding or removing an item. */
+import type { OperationRecord } from '../engine/index.ts';
+import type { ProofMessages } from '../i18n/proof/en.ts';
+
+export interface ContentEdit {
+  readonly f: keyof ProofMessages['acts'];
+  readonly what: string;
+}
+
+/** Returns the list or text edit that an operation makes, or null for any other operation. */
+export function contentEditOf({ op }: Pick<OperationRecord, 'op'>): ContentEdit | null {
+  if (op.f !== 'update' || op.change.kind !== 'act') return null;
+  const { name, fields } = op.change;
+  const { item, text, count } = fields;
+  if (name === 'add' && item !== undefined) return { f: 'add', what: String(item) };
+  if (name === 'remove' && item !== undefined) return { f: 'off', what: String(item) };
+  if ((name === 'write' || name === 'insert') && text !== undefined)
+    return { f: 'write', what: String(text) };
+  return name === 'remove' && count !== undefined ? { f: 'erase', what: String(count) } : null;
+}

@@ -1,0 +1,96 @@
+import type { OperationRecord } from '../engine/index.ts';
+import { requestsSinceCut } from '../store/run/meter-counts.ts';
+import type { State } from '../store/state/state.ts';
+import type { Messages } from '../i18n/en.ts';
+import { placeName } from '../i18n/names.ts';
+import type { MarkKind } from '../kit/icons/icons.tsx';
+import { rivalsAmong } from './evidence.ts';
+import { cityIn, hasTornCities, sideName } from './sides.ts';
+import { askedHost, homeOf } from './client-location.ts';
+
+export interface AnsweredRow {
+  readonly id: string;
+  readonly name: string;
+  readonly answered: number;
+  readonly closed: number;
+  /** The operations behind this count, computed lazily on first access. */
+  readonly operations: readonly OperationRecord[];
+}
+
+type RowFor = (asked: Pick<OperationRecord, 'place' | 'service' | 'replica'>) => string | undefined;
+type MeterState = Pick<State, 'scenario' | 'slice'>;
+
+/** Returns the finished operations that were invoked since links were cut, or all finished ones if none is cut. */
+export function sinceCut({ slice }: MeterState): readonly OperationRecord[] {
+  const since = slice.cutSince ?? 0;
+  const from = since > 0 ? slice.operations.findLastIndex((one) => one.invokedAt < since) + 1 : 0;
+  return slice.operations.slice(from).filter(({ outcome }) => outcome !== null);
+}
+
+/**
+ * Builds the table of answered requests, with one row per city. During a partition it has one row per side instead,
+ * except in a multi-city scenario where hosts share a city.
+ */
+export function answeredRows(words: Messages, state: MeterState): readonly AnsweredRow[] {
+  const { scenario, slice } = state;
+  const { groups } = slice;
+  const asked = requestsSinceCut(slice);
+  const rowOf = (id: string, name: string, rowFor: RowFor): AnsweredRow => {
+    const own = asked.filter((some) => rowFor(some) === id);
+    let operations: readonly OperationRecord[] | undefined;
+    return {
+      id,
+      name,
+      answered: own.reduce((sum, { answered }) => sum + answered, 0),
+      closed: own.reduce((sum, { closed }) => sum + closed, 0),
+      get operations() {
+        return (operations ??= sinceCut(state).filter((one) => rowFor(one) === id));
+      },
+    };
+  };
+  if (groups.length > 1 && !hasTornCities(scenario)) {
+    const sideOf = new Map(groups.flatMap(({ name, hosts }) => hosts.map((host) => [host, name])));
+    const side: RowFor = (one) => sideOf.get(askedHost(scenario, one));
+    return groups.map(({ name }) => rowOf(name, sideName(words, scenario, [name]), side));
+  }
+  // One row per city: count each request under the city that its client was in when it was sent.
+  const cityOf = cityIn(scenario);
+  const byPlace = scenario.sites.map(({ id }) => cityOf(id));
+  const from: RowFor = ({ place }) => byPlace[place];
+  const places = scenario.clients.map(({ id, site }) => {
+    const { [id]: movedTo } = slice.faults.moved;
+    return cityOf(scenario.hosts.find((host) => host.id === movedTo)?.site ?? site);
+  });
+  const cities = [...new Set([...places, ...asked.flatMap((some) => from(some) ?? [])])];
+  return cities.map((city) => {
+    const people = scenario.clients.filter(({ site }) => cityOf(site) === city);
+    const [only] = people.length === 1 ? people : [];
+    const alone = asked.every(
+      (some) => from(some) !== city || scenario.clients[some.client ?? -1] === only,
+    );
+    return rowOf(city, only && alone ? homeOf(words, only) : placeName(words, city), from);
+  });
+}
+
+/** Ids of the operations that the checker flagged, plus all other payments in the same double spend. */
+export function violatingOperationIds({ slice }: Pick<MeterState, 'slice'>): readonly number[] {
+  const { operations, violations } = slice;
+  const rivals = rivalsAmong(operations, violations).map(({ id }) => id);
+  const others = violations.filter(({ kind }) => kind !== 'fork').map(({ blame }) => blame);
+  return others.length === 0 ? rivals : [...new Set([...rivals, ...others])];
+}
+
+export function operationMarkKind(one: OperationRecord): MarkKind {
+  switch (one.outcome) {
+    case null:
+      return 'sent';
+    case 'ok':
+      return one.op.f === 'read' ? 'checked' : 'paid';
+    case 'declined':
+      return 'declined';
+    case 'failed':
+      return 'failed';
+    case 'unknown':
+      return 'pending';
+  }
+}

@@ -1,0 +1,188 @@
+import type { FoundViolation, OperationRecord, Scenario, Verdict } from '../engine/index.ts';
+import { isServed } from '../engine/internal.ts';
+import type { ReplyCounts } from '../store/run/recounts.ts';
+import type { Messages } from '../i18n/en.ts';
+import { personName } from '../i18n/names.ts';
+import { amountAsked } from './phone-text.ts';
+
+export interface EvidenceContext {
+  readonly words: Messages;
+  readonly scenario: Scenario;
+  readonly operations: ReadonlyMap<number, OperationRecord>;
+}
+
+/** For each double spend in `violations`, returns every acknowledged payment made from the same version. */
+export function rivalsAmong(
+  operations: Iterable<OperationRecord>,
+  violations: readonly FoundViolation[],
+): readonly OperationRecord[] {
+  const blames = new Set(
+    violations.filter(({ kind }) => kind === 'fork').map(({ blame }) => blame),
+  );
+  if (blames.size === 0) return [];
+  const payments = [...operations].filter(
+    ({ outcome, op, seen }) => outcome === 'ok' && op.f !== 'read' && seen,
+  );
+  /**
+   * The payments flagged as double spends, grouped by the version that they read. A group may mix wallets, because
+   * every wallet's initial version has the same id.
+   */
+  const blamed = new Map<number | undefined, OperationRecord[]>();
+  for (const one of payments.filter(({ id }) => blames.has(id))) {
+    const same = blamed.get(one.seen?.id);
+    if (same) same.push(one);
+    else blamed.set(one.seen?.id, [one]);
+  }
+  return payments.filter(({ service, op, seen }) =>
+    blamed.get(seen?.id)?.some((one) => one.service === service && one.op.key === op.key),
+  );
+}
+
+export interface ViolationText {
+  readonly headline: string;
+  readonly detail: string;
+}
+
+export function evidenceContext(
+  words: Messages,
+  scenario: Scenario,
+  operations: readonly OperationRecord[],
+): EvidenceContext {
+  return { words, scenario, operations: new Map(operations.map((one) => [one.id, one])) };
+}
+
+export function clientName(
+  { words, scenario }: EvidenceContext,
+  operation: OperationRecord,
+): string {
+  return personName(words, scenario.clients[operation.client]?.id ?? '');
+}
+
+/** The account balance that `version` holds, or null if no reply reported it. */
+export function dataOf({ operations }: EvidenceContext, version: number): number | null {
+  const writer = operations.get(version);
+  if (writer?.outcome === 'ok' && writer.data !== undefined) return writer.data;
+  for (const { seen } of operations.values()) if (seen?.id === version) return seen.data;
+  return null;
+}
+
+export function violationText(evidence: EvidenceContext, violation: FoundViolation): ViolationText {
+  const { words } = evidence;
+  const blame = evidence.operations.get(violation.blame);
+  if (!blame) return { headline: words.verdict.contradicts, detail: '' };
+  if (violation.kind === 'fork') return forkText(evidence, violation, blame);
+  return { headline: headlineOf(evidence, violation, blame), detail: words.verdict.noOrder };
+}
+
+/** Returns the newer write that the violating operation should have seen. */
+function newerOf(
+  { operations }: EvidenceContext,
+  { versions }: FoundViolation,
+): OperationRecord | undefined {
+  const version = versions[1];
+  return version === undefined ? undefined : operations.get(version);
+}
+
+function headlineOf(
+  evidence: EvidenceContext,
+  violation: FoundViolation,
+  blame: OperationRecord,
+): string {
+  const { verdict } = evidence.words;
+  const b = clientName(evidence, blame);
+  const shown = blame.seen?.data ?? 0;
+  if (violation.kind === 'thin-air') return verdict.thinAir({ b, shown });
+  const newer = newerOf(evidence, violation);
+  const plain = verdict.order({ b });
+  if (!newer || violation.kind === 'order') return plain;
+  if (newer.client === blame.client && newer.outcome === 'ok') return verdict.own({ a: b });
+  if (violation.kind === 'backwards') {
+    const earlier = earlierReader(evidence, violation, blame);
+    const saw = earlier?.seen?.data;
+    if (!earlier || saw == null) return plain;
+    return earlier.client === blame.client
+      ? verdict.backwards({ b, saw, later: shown })
+      : verdict.backwardsTwo({ a: clientName(evidence, earlier), saw, b, later: shown });
+  }
+  const made = dataOf(evidence, newer.id);
+  if (newer.outcome !== 'ok' || made === null) return plain;
+  const after = Math.max(0, blame.finishedAt - newer.finishedAt);
+  return verdict.stale({ b, shown, after, a: clientName(evidence, newer), made });
+}
+
+/** Finds an operation that had already read the newer version before the stale read (`blame`) began. */
+function earlierReader(
+  { operations }: EvidenceContext,
+  { versions, edges }: FoundViolation,
+  blame: OperationRecord,
+): OperationRecord | undefined {
+  return edges
+    .filter(({ from, why }) => why === 'reads-from' && from === versions[1])
+    .flatMap(({ to }) => operations.get(to) ?? [])
+    .find((one) => one.seen?.id === versions[1] && one.finishedIndex < blame.invokedIndex);
+}
+
+function forkText(
+  evidence: EvidenceContext,
+  violation: FoundViolation,
+  blame: OperationRecord,
+): ViolationText {
+  const { verdict } = evidence.words;
+  const payments = rivalsAmong(evidence.operations.values(), [violation]);
+  const [first, second] = payments;
+  const n = payments.length;
+  const had = blame.seen?.data ?? 0;
+  if (!first || !second) {
+    return { headline: verdict.order({ b: clientName(evidence, blame) }), detail: verdict.noOrder };
+  }
+  const paid = payments.reduce((sum, one) => sum + amountAsked(one), 0);
+  const [a, b] = [clientName(evidence, first), clientName(evidence, second)];
+  if (paid > had) {
+    return {
+      headline: verdict.paidFrom({ paid, had }),
+      detail: verdict.paidFromWhy({ had, n }),
+    };
+  }
+  const two = a === b ? verdict.doubleSame({ a, had }) : verdict.double({ a, b, had });
+  return { headline: n > 2 ? verdict.several({ n, had }) : two, detail: verdict.noOrder };
+}
+
+export function operationsWithReplies(
+  operations: readonly OperationRecord[],
+): readonly OperationRecord[] {
+  return operations.filter(isServed);
+}
+
+/** Puts one key's operations in a serial order by version. Null if the versions do not form one chain. */
+export function sequentialOrder(
+  operations: readonly OperationRecord[],
+): readonly OperationRecord[] | null {
+  const answers = operationsWithReplies(operations);
+  const key = answers[0]?.op.key;
+  if (answers.some((one) => one.op.key !== key || one.seen === undefined)) return null;
+  const paid = (one: OperationRecord): boolean => one.op.f !== 'read' && one.outcome === 'ok';
+  const first = answers.find(
+    (one) => !answers.some((other) => paid(other) && other.id === one.seen?.id),
+  );
+  const order: OperationRecord[] = [];
+  let version = first?.seen?.id;
+  while (version !== undefined) {
+    const here = answers.filter((one) => one.seen?.id === version);
+    const next = here.filter(paid);
+    if (next.length > 1) return null;
+    order.push(...here.filter((one) => !paid(one)), ...next);
+    version = next[0]?.id;
+  }
+  return order.length === answers.length ? order : null;
+}
+
+export function plainHeadline(
+  { verdict: text }: Messages,
+  verdict: Verdict,
+  { answered, closed }: ReplyCounts,
+): string {
+  if (verdict === 'unknown') return text.notKnown;
+  if (answered > 0) return text.fits;
+  // Distinguish "all requests failed or timed out" from "no requests yet".
+  return closed > 0 ? text.nobodyAnswered : text.nothingYet;
+}

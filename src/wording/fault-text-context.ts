@@ -1,0 +1,47 @@
+import type { Scenario } from '../engine/index.ts';
+import type { FaultMessages } from '../i18n/faults/en.ts';
+import type { Messages } from '../i18n/en.ts';
+import { fibreName } from '../i18n/names.ts';
+import { homeOf } from './client-location.ts';
+import { placesOf } from './places.ts';
+
+export interface FaultTextContext {
+  readonly words: Messages;
+  readonly says: FaultMessages;
+  readonly scenario: Scenario;
+  readonly nameOf: (host: string) => string;
+  /** Returns a link's name with its article, e.g. "the harbour cable". */
+  readonly cableOf: (fibre: string) => string;
+}
+
+export function faultTextContext(
+  words: Messages,
+  says: FaultMessages,
+  scenario: Scenario,
+): FaultTextContext {
+  const places = placesOf(words, scenario);
+  return {
+    words,
+    says,
+    scenario,
+    nameOf: (host) => places.nameOf(host),
+    cableOf: (fibre) => words.theFibre({ fibre: fibreName(words, fibre) }),
+  };
+}
+
+/**
+ * Names the place where the map draws `client` while it uses `host`: normally the host's location. A client that uses
+ * its default host from another site is drawn at its own home.
+ */
+export function standsAt(
+  { words, scenario, nameOf }: FaultTextContext,
+  client: string,
+  host: string,
+): { readonly place: string; readonly home: boolean } {
+  const who = scenario.clients.find(({ id }) => id === client);
+  const site = scenario.hosts.find(({ id }) => id === host)?.site;
+  const home = who?.host === host && who.site !== site;
+  return { home, place: home ? homeOf(words, who) : nameOf(host) };
+}
+
+export const capital = (text: string): string => text.charAt(0).toLocaleUpperCase() + text.slice(1);

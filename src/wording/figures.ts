@@ -1,0 +1,55 @@
+import type { Availability, Scenario } from '../engine/index.ts';
+import { focusOf, focusOptions } from '../store/run/focus.ts';
+import type { Metrics, ShownSide } from '../store/state/state.ts';
+import { count } from '../i18n/format.ts';
+import type { DashboardMessages } from '../i18n/dashboard/en.ts';
+
+/** A metric's rating, shown as a colour (`data-grade`), an icon and a word. `none` means no data yet. */
+export type Grade = 'good' | 'partial' | 'bad' | 'none';
+
+/** Below this many requests, show counts: a percentage would imply too much precision. */
+export const COUNTS_BELOW = 20;
+/** The lowest availability rated good: the smallest value that rounds to 95%. */
+const GOOD_FROM = 0.945;
+/** Availability below this is rated `bad`. It is set low so that a service that answers only reads rates `partial`. */
+const BAD_BELOW = 0.25;
+
+/** Formats a share as a whole percentage, or with one decimal if rounding would wrongly give 0 or 100. */
+export function sharePercentText(share: number): string {
+  const whole = Math.round(share * 100);
+  if (whole === 100 && share < 1) return `${Math.floor(share * 1000) / 10}\u00a0%`;
+  if (whole === 0 && share > 0) return `${Math.ceil(share * 1000) / 10}\u00a0%`;
+  return `${whole}\u00a0%`;
+}
+
+export function availabilityText({ answered, closed }: Availability): string {
+  if (closed === 0) return '–';
+  return closed < COUNTS_BELOW
+    ? `${count(answered)}/${count(closed)}`
+    : sharePercentText(answered / closed);
+}
+
+export function availabilityGrade({ answered, closed }: Availability): Grade {
+  if (closed === 0) return 'none';
+  const share = answered / closed;
+  return share >= GOOD_FROM ? 'good' : share < BAD_BELOW ? 'bad' : 'partial';
+}
+
+export const sumAvailability = (counts: readonly Availability[]): Availability => ({
+  answered: counts.reduce((sum, { answered }) => sum + answered, 0),
+  closed: counts.reduce((sum, { closed }) => sum + closed, 0),
+});
+
+/** Returns a partition side's colour on the dark dashboard, in the same hue as on the map. */
+export const sideColour = ({ pattern }: Pick<ShownSide, 'pattern'>): string =>
+  `var(--led-side-${pattern})`;
+
+/** Returns the title of the chart of lagging replicas, using a broader wording if the service has several data types. */
+export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
+  const { service } = focusOf(scenario);
+  const kinds = focusOptions(scenario).filter((one) => one.service === service);
+  return kinds.length > 1 ? consistency.behindAnywhere : consistency.behind;
+}
+
+export const isOverdrawn = (scenario: Scenario, { wentBelowZero }: Metrics): boolean =>
+  wentBelowZero && focusOf(scenario).kept === 'rupees';

@@ -1,0 +1,114 @@
+import type { Intervention } from '../engine/index.ts';
+import { settingOf } from '../store/run/fault-settings.ts';
+import type { Notice, UntimedIntervention } from '../store/state/state.ts';
+import { list } from '../i18n/format.ts';
+import { personName } from '../i18n/names.ts';
+import { messageInterventionText } from './message-intervention-text.ts';
+import { capital, standsAt } from './fault-text-context.ts';
+import type { FaultTextContext } from './fault-text-context.ts';
+import { describeHostPairs } from './host-pairs.ts';
+
+type InterventionStatus = 'done' | 'nothing' | 'undone';
+
+export function interventionNoticeText(
+  context: FaultTextContext,
+  { key, intervention }: Notice,
+): string | null {
+  if (!intervention) return null;
+  switch (key) {
+    case 'handDone':
+      return capitalised(interventionStatusText(context, 'done', intervention));
+    case 'handNothing':
+      return capitalised(interventionStatusText(context, 'nothing', intervention));
+    case 'undone': {
+      const what = interventionStatusText(context, 'undone', intervention);
+      return what === null ? null : context.words.notices.undone({ what });
+    }
+    default:
+      return null;
+  }
+}
+
+const capitalised = (text: string | null): string | null => (text === null ? null : capital(text));
+
+export function interventionStatusText(
+  context: FaultTextContext,
+  status: InterventionStatus,
+  intervention: UntimedIntervention | Intervention,
+): string | null {
+  const { nameOf, cableOf, scenario } = context;
+  const messages = context.says[status];
+  switch (intervention.kind) {
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+    case 'takeover':
+    case 'transfer':
+      return messages[intervention.kind]({ place: nameOf(intervention.host) });
+    case 'skew':
+      return messages.skew({ place: nameOf(intervention.host), offset: intervention.offset });
+    case 'set':
+      return setText(context, status, intervention);
+    case 'block':
+    case 'unblock':
+    case 'hold':
+    case 'release': {
+      const hosts = scenario.hosts.map(({ id }) => id);
+      return messages[intervention.kind]({
+        ways: describeHostPairs(intervention.pairs, hosts, nameOf),
+      });
+    }
+    case 'storm': {
+      if (typeof messages.storm === 'string') return messages.storm;
+      return messages.storm({
+        cables: intervention.fibres.map(cableOf),
+        lasts: intervention.duration,
+      });
+    }
+    case 'move': {
+      const who = personName(context.words, intervention.client);
+      const { place, home } = standsAt(context, intervention.client, intervention.host);
+      return home && status === 'done'
+        ? context.says.done.home({ who, place })
+        : messages.move({ who, place });
+    }
+    case 'answer':
+      return messages.answer({ who: personName(context.words, intervention.client) });
+    case 'members':
+      if (typeof messages.members === 'string') return messages.members;
+      return messages.members({ places: list(intervention.hosts.map(nameOf), context.words.and) });
+    case 'switch':
+      if (typeof messages.switch === 'string') return messages.switch;
+      return messages.switch({ rule: context.words.rules[intervention.mode].term });
+    case 'cut':
+    case 'heal':
+      return status === 'nothing'
+        ? context.says.nothing[intervention.kind]({ cables: intervention.fibres.map(cableOf) })
+        : null;
+    case 'message':
+      return messageInterventionText(context, status, intervention);
+    case 'invoke':
+      return null;
+  }
+}
+
+function setText(
+  { says: messages, nameOf, cableOf }: FaultTextContext,
+  status: InterventionStatus,
+  { path, value }: { readonly path: string; readonly value: number },
+): string | null {
+  const target = settingOf(path);
+  if (!target) return null;
+  const { what, id } = target;
+  switch (what) {
+    case 'disk':
+      return messages[status].disk({ place: nameOf(id), by: value });
+    case 'rate':
+      return messages[status].rate({ rate: value });
+    case 'loss':
+      return messages[status].loss({ cable: cableOf(id), share: value });
+    case 'extra':
+      return messages[status].extra({ cable: cableOf(id), by: value });
+  }
+}

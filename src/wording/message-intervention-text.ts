@@ -1,0 +1,44 @@
+import type { Intervention, MessageName } from '../engine/index.ts';
+import type { UntimedIntervention } from '../store/state/state.ts';
+import { personName } from '../i18n/names.ts';
+import type { FaultTextContext } from './fault-text-context.ts';
+
+/** Names a network message for display, by its kind and the client or hosts involved. */
+export function messageText(context: FaultTextContext, message: MessageName): string {
+  const { says: messages, words, nameOf } = context;
+  const { class: messageClass, between, relayed, serves } = message;
+  const who = personName(words, serves?.client ?? '');
+  const isAnswer = messageClass === 'answer';
+  if (!between) return messages.message.own[isAnswer ? 'answer' : 'request']({ who });
+  const ends = { from: nameOf(between[0]), to: nameOf(between[1]) };
+  if (relayed) return messages.message.relayed[isAnswer ? 'answer' : 'request']({ ...ends, who });
+  const what = messages.message.between[messageClass](ends);
+  return serves ? messages.message.serving({ what, who }) : what;
+}
+
+type MessageIntervention = Extract<
+  UntimedIntervention | Intervention,
+  { readonly kind: 'message' }
+>;
+
+export function messageInterventionText(
+  context: FaultTextContext,
+  status: 'done' | 'nothing' | 'undone',
+  { deed: action, message, duration }: MessageIntervention,
+): string {
+  const what = messageText(context, message);
+  const { done, nothing, undone } = context.says;
+  if (status === 'nothing') return nothing.message({ what });
+  const messages = status === 'done' ? done : undone;
+  switch (action) {
+    case 'drop':
+    case 'double':
+      return messages[action]({ what });
+    case 'release':
+      return messages.releaseOne({ what });
+    case 'hold':
+      return status === 'done' && duration !== undefined
+        ? done.holdFor({ what, lasts: duration })
+        : messages.holdOne({ what });
+  }
+}

@@ -1,0 +1,97 @@
+import type { Mode } from '../engine/index.ts';
+import type { Notice } from '../store/state/state.ts';
+import type { Messages } from '../i18n/en.ts';
+import { list } from '../i18n/format.ts';
+import { fibreName, inGroupName, personName, placeName } from '../i18n/names.ts';
+
+export function noticeText(words: Messages, notice: Notice): string {
+  const { notices } = words;
+  const { key, parameters } = notice;
+  const text = (name: string): string => String(parameters[name] ?? '');
+  const number = (name: string): number => Number(parameters[name] ?? 0);
+  const rerouted = { via: placeName(words, text('via')), extra: number('extra') };
+  switch (key) {
+    // Generic text for notices about interventions, used if their specific text failed to load.
+    case 'handDone':
+      return notices.notFetched;
+    case 'handNothing':
+    case 'locked':
+      return notices.changesNothing;
+    // The caller supplied the notice's final text, so no lookup is needed.
+    case 'told':
+      return text('story');
+    case 'rerouted':
+      return notices.rerouted(rerouted);
+    case 'reroutedOneMore':
+      return notices.reroutedOneMore({ ...rerouted, joins: inGroupName(words, text('joins')) });
+    case 'newSeed':
+      return notices.newSeed({ seed: number('seed') });
+    // These notices have lazy-loaded text. Show a generic message if it could not be loaded.
+    case 'link':
+    case 'file':
+    case 'otherRevision':
+    case 'skipped':
+    case 'intervention':
+    case 'systemOmitted':
+      return notices.notFetched;
+    case 'undone':
+      return notices.undone({ what: undoneText(words, notice) });
+    case 'mended':
+      return notices.mended({ storm: number('storm') === 1 });
+    case 'nothingBroken':
+      return notices.nothingBroken({ storm: number('storm') === 1 });
+    case 'changesNothing':
+    case 'restored':
+    case 'stopped':
+    case 'otherStroke':
+    case 'in-the-past':
+    case 'unknown-entity':
+    case 'busy':
+    case 'runFailed':
+    case 'runFailedFresh':
+    case 'workerReplaced':
+    case 'hashDiffers':
+    case 'finished':
+    case 'idle':
+    case 'cannotTune':
+    case 'notFetched':
+      return notices[key];
+    default:
+      return notices.unknown({ key });
+  }
+}
+
+function undoneText(words: Messages, { parameters }: Notice): string {
+  const { undone } = words;
+  const text = (name: string): string => String(parameters[name] ?? '');
+  const fibres = text('fibres')
+    .split(' ')
+    .map((id) => fibreName(words, id));
+  const what = list(fibres, words.and);
+  const who = personName(words, text('client'));
+  switch (parameters['kind']) {
+    case 'cut':
+    case 'heal':
+      return undone[parameters['kind']]({ what });
+    case 'check':
+      return undone.check({ who });
+    case 'mend':
+    case 'together':
+      return undone[parameters['kind']];
+    case 'rule':
+      return undone.rule({ rule: words.rules[text('rule') as Mode].term });
+    case 'numbers':
+    case 'traffic':
+    case 'mistake':
+    case 'putRight':
+    case 'seed':
+    case 'start':
+    case 'run':
+    case 'shown':
+    case 'other':
+      return undone[parameters['kind']];
+    case undefined:
+    default:
+      return undone.amount({ who, amount: Number(parameters['amount'] ?? 0) });
+  }
+}

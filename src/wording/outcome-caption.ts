@@ -1,0 +1,153 @@
+/** The parts of a caption that explain the figures. They read the same window as the dashboard. */
+import { raftTiming, serialLevelIn } from '../engine/internal.ts';
+import type { Messages } from '../i18n/en.ts';
+import { personName } from '../i18n/names.ts';
+import { focusOf } from '../store/run/focus.ts';
+import { currentMode, isVoted } from '../store/run/main-service.ts';
+import { levelsOf, mainService } from '../worker/shared/groups.ts';
+import { outcomesIn } from '../worker/shared/metrics.ts';
+import { hasPlainWallets } from './caption-facts.ts';
+import type { Headlined, CaptionedRun } from './caption-facts.ts';
+import { anomalyText } from './outcomes.ts';
+import { amountAsked } from './phone-text.ts';
+
+const shownOutcomes = ({ slice, showWholeRun = false }: CaptionedRun) =>
+  outcomesIn(slice, showWholeRun);
+
+/** What went wrong with the user's own requests in the window, if anything did. */
+export function ownAnomalyText(words: Messages, state: CaptionedRun): string | null {
+  const { example, window } = shownOutcomes(state);
+  if (!example?.record?.byHand || !hasPlainWallets(state.scenario)) return null;
+  const { overspent } = state.slice;
+  const isInWindow =
+    overspent && overspent.since >= window.since && overspent.since <= example.dueAt;
+  if (isInWindow) return `${words.verdict.paidFrom(overspent)} ${words.caption.allConfirmed}`;
+  const { outcome, record, missed, violation, client } = example;
+  const isPayment =
+    outcome === 'otherAnomaly' && record.op.f === 'update' && record.outcome === 'ok';
+  if (!isPayment || violation?.kind === 'fork' || missed?.outcome !== 'ok')
+    return anomalyText(words, state.scenario, example);
+  const name = personName(words, state.scenario.clients[client]!.id);
+  return words.caption.paidFromStale({
+    name,
+    amount: amountAsked(record),
+    had: record.seen?.data ?? 0,
+  });
+}
+
+/** How the mode can give anomalies in a healthy network. Null if it cannot. */
+function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null {
+  const mode = currentMode(state);
+  if (isVoted(mode)) return null;
+  const serial = serialLevelIn(mainService(state.scenario), mode);
+  if (serial === 'LOCAL_SERIAL') return 'localSerial';
+  const { write, read, standIns } = levelsOf(state.scenario, mode);
+  const overlap = !standIns && write.where === 'anywhere' && write.need + read.need > write.of;
+  if (!overlap) return 'lag';
+  return serial ? null : 'race';
+}
+
+/** The cause of the window's anomalies that no fault explains, since the network or the mode last changed. */
+export function causeWithoutFault(state: CaptionedRun): ReturnType<typeof weaknessOf> {
+  const { violations, periods, epoch } = state.slice;
+  const { anomalies, window } = shownOutcomes(state);
+  const weakness = anomalies > 0 ? weaknessOf(state) : null;
+  if (weakness === null) return null;
+  const since = Math.max(window.since, periods.at(-1)!.since, epoch.switched ? epoch.since : 0);
+  const has = (wanted?: string): boolean =>
+    violations.findLast(
+      ({ time, cause, kind }) => time >= since && cause.kind === 'lag' && kind === (wanted ?? kind),
+    ) !== undefined;
+  if (!has()) return null;
+  return weakness === 'race' && !has('fork') ? 'lag' : weakness;
+}
+
+/** What the window's requests met, in a sentence without numbers: a screen reader announces every change. */
+export function effectText({ caption }: Messages, state: CaptionedRun): string {
+  const { anomalies, availability, example } = shownOutcomes(state);
+  if (availability.answered < availability.closed)
+    return anomalies > 0 ? caption.unansweredAndWrong : caption.unanswered;
+  if (anomalies === 0) return '';
+  // The example is an anomaly that a fault caused, if there is one.
+  const isLag = example?.violation?.cause.kind === 'lag' && causeWithoutFault(state) === 'lag';
+  return isLag ? caption.lagGoesOn : caption.wrong;
+}
+
+function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
+  const { headline, caption, free } = words;
+  const { convergedAt, agree, outcomes } = state.slice;
+  const { window, lostWrite, anomalies, availability, down, example } = shownOutcomes(state);
+  const wasApart = outcomes.window.faults.some((kind) =>
+    /partition|crash|pause|block|hold/.test(kind),
+  );
+  if (wasApart && convergedAt === null && !agree) return [headline.repaired, caption.catchingUp];
+  const own = ownAnomalyText(words, state);
+  if (window.kind === 'run')
+    return [headline.repaired, own ?? (effectText(words, state) || free.joined)];
+  const quote = own ?? (example ? anomalyText(words, state.scenario, example) : '');
+  if (lostWrite > 0) {
+    // Any other fault can lose a write in its own way, such as a crash before the disk has synced.
+    const isByConflict =
+      !isVoted(currentMode(state)) &&
+      window.faults.every((kind) => /partition|cut|block|hold/.test(kind));
+    const isQuoted = own !== null || example?.outcome === 'lostWrite' || !isByConflict;
+    return [headline.lost({ n: lostWrite }), isQuoted ? quote : caption.lastWriteWins];
+  }
+  if (anomalies > 0) return [headline.someWrong({ n: anomalies }), quote];
+  const n = availability.closed - availability.answered;
+  if (n + down === 0) return [headline.repaired, restingLine(words, state)];
+  const costs = [
+    n > 0 && caption.price({ n }),
+    down > 0 && caption.toDownReplica({ n: down, isMore: n > 0 }),
+  ];
+  return [headline.noneWrong, costs.filter(Boolean).join(' ')];
+}
+
+function restingLine({ free }: Messages, { lock, slice, scenario }: CaptionedRun): string {
+  // A read-only run must not invite the viewer to act.
+  if (lock !== 'none') return free.joined;
+  const isBusy = slice.phones.length === 0 || scenario.clients.some(({ workload }) => workload);
+  const prompt = isBusy ? free.cutOne : free.act;
+  return hasPlainWallets(scenario) ? prompt : `${free.joined} ${prompt}`;
+}
+
+/** The caption while every replica works and hears every other. */
+export function healthyCaption(words: Messages, state: CaptionedRun): Headlined {
+  const { headline, caption, free } = words;
+  const { slice, scenario } = state;
+  const { key, settings } = focusOf(scenario);
+  const { heartbeat, electionTimeoutMin: min } = raftTiming(settings.raft);
+  if (isVoted(currentMode(state)) && heartbeat >= min)
+    return [headline.rareHeartbeats, caption.rareHeartbeats({ heartbeat, min })];
+
+  const { example, staleRead, lostWrite } = shownOutcomes(state);
+  const own = ownAnomalyText(words, state);
+  const { kind, until } = slice.outcomes.window;
+  const isRepaired = kind === 'fault' && until !== null && hasPlainWallets(scenario);
+  // A write can be lost before any answer shows a violation.
+  const cause =
+    causeWithoutFault(state) ?? (own !== null && kind === 'run' ? weaknessOf(state) : null);
+  // The user's latest experiment is more recent news than the repair.
+  if (isRepaired && !(own !== null && cause !== null && example!.dueAt >= until))
+    return repairedCaption(words, state);
+  if (cause === 'race' && own !== null && lostWrite > 0 && example!.op.f !== 'read')
+    return [headline.race, caption.lostUpdate({ what: own })];
+  if (cause === 'race') return [headline.race, own ?? free.race];
+  if (cause === 'lag' && own === null && staleRead > 0) return [headline.lag, free.lag];
+  if (cause !== null) return [headline.anomalies, own ?? free[cause]];
+  // An anomaly from before a mode switch says nothing about the current mode.
+  const isCurrent = example && (!slice.epoch.switched || example.dueAt >= slice.epoch.since);
+  if (isCurrent && hasPlainWallets(scenario))
+    return [headline.anomalies, own ?? anomalyText(words, scenario, example)];
+
+  const wallets = Object.keys(settings.initial).length;
+  const line = restingLine(words, state);
+  const [n, clients] = [slice.keepers.length, scenario.crowd?.size ?? 0];
+  // Naming the other customers explains why the balance falls although neither phone has paid.
+  if (wallets === 1)
+    return [clients > 1 ? headline.sharedWallet({ clients, n }) : headline.oneWallet({ n }), line];
+  return [
+    scenario.crowd?.key === key ? headline.busiest({ n: wallets }) : headline.oneOf({ n: wallets }),
+    line,
+  ];
+}

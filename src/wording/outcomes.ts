@@ -1,0 +1,86 @@
+/** Words and grades for the outcomes of a window, shared by every screen that shows a total. */
+import type { Availability, Scenario } from '../engine/index.ts';
+import type { JudgedRequest, OutcomeVerdict, Outcomes } from '../engine/internal.ts';
+import type { Messages } from '../i18n/en.ts';
+import { personName } from '../i18n/names.ts';
+import { focusOf } from '../store/run/focus.ts';
+import type { Metrics } from '../worker/shared/metrics.ts';
+import { evidenceContext, violationText } from './evidence.ts';
+import { availabilityGrade, isOverdrawn } from './figures.ts';
+import type { Grade } from './figures.ts';
+import { amountAsked } from './phone-text.ts';
+
+export { anomalyParts, windowName } from '../formats/report/outcomes.ts';
+
+/** Grades the window's availability, or one side's `share` of it. Requests that wait too long rule out `good`. */
+export function outcomeGrade(
+  { availability, overdue }: Outcomes,
+  share: Availability = availability,
+): Grade {
+  const grade = availabilityGrade(share);
+  return overdue > 0 && grade !== 'bad' ? 'partial' : grade;
+}
+
+const GRADES: Readonly<Record<OutcomeVerdict, Grade>> = {
+  linearizable: 'good',
+  notLinearizable: 'bad',
+  lostWrite: 'bad',
+  noAnomaly: 'none',
+  unchecked: 'none',
+  noAnswers: 'none',
+};
+
+export interface GradedText {
+  readonly grade: Grade;
+  readonly text: string;
+}
+
+/** The checker's verdict or, for data that merges, its divergence. Never `good` beside an anomaly or a broken invariant. */
+export function gradedVerdict(
+  { outcomes: { verdict: text } }: Messages,
+  scenario: Scenario,
+  metrics: Metrics,
+  { verdict }: Outcomes,
+): GradedText {
+  const { merges, isRegister } = focusOf(scenario);
+  if (metrics.oversold) return { grade: 'bad', text: text.oversold };
+  if (isOverdrawn(scenario, metrics)) return { grade: 'bad', text: text.overdrawn };
+  if (verdict === 'lostWrite' && !isRegister) return { grade: 'bad', text: text.lost };
+  if (GRADES[verdict] === 'bad') return { grade: 'bad', text: text[verdict] };
+  if (metrics.breaksInvariant && verdict !== 'noAnomaly')
+    return { grade: 'bad', text: text.broken };
+  if (merges) {
+    return metrics.agree
+      ? { grade: 'good', text: text.converged }
+      : { grade: 'partial', text: text.diverged({ n: metrics.replicasBehind }) };
+  }
+  return isRegister
+    ? { grade: GRADES[verdict], text: text[verdict] }
+    : { grade: 'none', text: text.unchecked };
+}
+
+/** One sentence on what an anomalous request was told, and what it should have seen. */
+export function anomalyText(
+  words: Messages,
+  scenario: Scenario,
+  { outcome, client, record, missed, violation, witnesses = [] }: JudgedRequest,
+): string {
+  const { verdict } = words;
+  const nameOf = (index: number): string => personName(words, scenario.clients[index]?.id ?? '');
+  const b = nameOf(client);
+  if (!record) return '';
+  if (outcome === 'lostWrite')
+    return verdict.lost({ a: b, amount: amountAsked(record), repaired: false });
+  if (outcome === 'staleRead' && missed) {
+    const [shown, made] = [record.seen?.data ?? 0, missed.data ?? amountAsked(missed)];
+    const after = record.finishedAt - missed.finishedAt;
+    return verdict.stale({ b, shown, after, a: nameOf(missed.client), made });
+  }
+  if (!violation) return verdict.order({ b });
+  const evidence = evidenceContext(words, scenario, [
+    ...witnesses,
+    ...(missed ? [missed] : []),
+    record,
+  ]);
+  return violationText(evidence, violation).headline;
+}

@@ -1,0 +1,49 @@
+import type { Happening } from '../engine/index.ts';
+import type { Ballot, PaxosNote } from '../engine/internal.ts';
+import type { SentenceParts, TextContext } from './parts.ts';
+
+/** Formats a Paxos ballot as a sortable decimal: "2902.04" is number 2902 from the fourth replica. */
+export const ballotNumber = ([number, proposer]: Ballot): string =>
+  `${number}.${String(proposer + 1).padStart(2, '0')}`;
+
+/**
+ * Formats a ballot with its proposer's name: "2902.04 (Andheri)". Under the injected bug `ballot-used-twice`, ballots
+ * have no proposer.
+ */
+export const ballotText = (ballot: Ballot, nameOf: (replica: number) => string): string =>
+  ballot[1] < 0 ? ballotNumber(ballot) : `${ballotNumber(ballot)} (${nameOf(ballot[1])})`;
+
+export const isPaxosNote = (event: Happening): event is PaxosNote =>
+  event.kind.startsWith('paxos-');
+
+export function paxosSentence(
+  { inside }: TextContext,
+  parts: SentenceParts,
+  note: PaxosNote,
+): string {
+  const { log } = inside.paxos;
+  const ballot = ballotNumber(note.ballot);
+  const attempt = { place: parts.place, what: parts.what(note.operation), ballot };
+  switch (note.kind) {
+    case 'paxos-prepared':
+      return (note.again ? log.preparedAgain : log.prepared)(attempt);
+    case 'paxos-promised':
+      return log.promised({ ...attempt, majority: parts.replicas(note.by) });
+    case 'paxos-finishing':
+      return log.finishing({ ...attempt, version: parts.version(note.version) });
+    case 'paxos-recognised':
+      return log.recognised(attempt);
+    case 'paxos-proposed': {
+      const read = parts.version(note.read);
+      return (note.empty ? log.proposedEmpty : log.proposed)({ ...attempt, read });
+    }
+    case 'paxos-chosen': {
+      const version = parts.version(note.version);
+      return log.chosen({ ...attempt, majority: parts.replicas(note.by), version });
+    }
+    case 'paxos-lost': {
+      const higher = ballotText(note.higher, (replica) => parts.replica(replica));
+      return log[note.isPartial ? 'partlyAccepted' : 'lost']({ ...attempt, higher });
+    }
+  }
+}

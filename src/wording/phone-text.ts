@@ -1,0 +1,131 @@
+/** The text in a client's panel that gives the result of its last operation. It says only what the client can know. */
+import type { Change, OperationRecord, Replacement, DisplayValue } from '../engine/index.ts';
+import type { Messages } from '../i18n/en.ts';
+import { placeName, shortPlaceName } from '../i18n/names.ts';
+import { signText } from '../kit/value-text.ts';
+import type { MarkKind } from '../kit/icons/icons.tsx';
+
+export interface Ticket {
+  readonly mark: MarkKind;
+  readonly head: string;
+  readonly tail: string;
+  /** Text that names the replica that refused the request, in a full and a short form. Null if no replica refused it. */
+  readonly more: { readonly full: string; readonly short: string } | null;
+}
+
+/** Returns the amount of a change in rupees; 0 for a custom operation without an amount. */
+export const amountIn = (change: Change | Replacement): number =>
+  change.kind === 'act' ? Number(change.fields['amount'] ?? 0) : change.amount;
+
+/** Whether the UI calls a change "pay" or "add". Custom operations with a positive amount are payments. */
+export const changeVerb = (change: Change): 'pay' | 'add' =>
+  change.kind === 'pay' || (change.kind === 'act' && amountIn(change) > 0) ? 'pay' : 'add';
+
+export const requestVerb = (change: Change | Replacement): 'pay' | 'add' | 'set' =>
+  change.kind === 'set' ? 'set' : changeVerb(change);
+
+/** Returns the amount in rupees that an operation requests; 0 for a read. */
+export function amountAsked({ op }: Pick<OperationRecord, 'op'>): number {
+  if (op.f === 'update') return amountIn(op.change);
+  return op.f === 'read' ? 0 : (op.data ?? 0);
+}
+
+/** Returns the balance reported in an operation's reply, or null if the reply has none. */
+export function balanceInReply(operation: OperationRecord): number | null {
+  // A key named `<service>:<key>` that holds a list is a log of forwarded payments. Such a log has no balance.
+  const { op, reply, seen } = operation;
+  if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
+  if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;
+  return operation.seen?.data ?? null;
+}
+
+const REFUSALS: readonly OperationRecord['why'][] = [
+  'no-leader',
+  'stepped-down',
+  'no-quorum',
+  'too-old',
+  'policy',
+  'overload',
+];
+
+/** True if a replica explicitly refused the request, as opposed to a timeout or a crashed host. */
+const refused = ({ why }: OperationRecord): boolean => REFUSALS.includes(why);
+
+function failureText({ outcome: text }: Messages, { op, why }: OperationRecord): string {
+  if (why === 'partition-limit' || why === 'share-limit' || why === 'size-limit') return text[why];
+  return op.f === 'read' ? text.failedCheck : text.failedPay;
+}
+
+/** Names the item that an operation added to a list or removed from it; null for any other operation. */
+function itemText({ outcome: text }: Messages, { op }: OperationRecord): string | null {
+  if (op.f !== 'update' || op.change.kind !== 'act') return null;
+  const { item } = op.change.fields;
+  if (typeof item !== 'string') return null;
+  return text[op.change.name === 'remove' ? 'removed' : 'added']({ item });
+}
+
+const refusal = (words: Messages, host: string): Ticket['more'] => ({
+  full: words.outcome.refusedBy({ place: placeName(words, host) }),
+  short: words.outcome.refusedBy({ place: shortPlaceName(words, host) }),
+});
+
+/**
+ * Describes an operation's result for its client. `shown` is the last value that the client saw, and is needed only for
+ * non-numeric data.
+ */
+export function ticketText(
+  words: Messages,
+  operation: OperationRecord,
+  host: string,
+  shown: DisplayValue | null = null,
+): Ticket {
+  const { outcome: text } = words;
+  const pays = operation.op.f !== 'read';
+  const balance = balanceInReply(operation);
+  const ticket = (
+    mark: MarkKind,
+    head: string,
+    tail: string,
+    more: Ticket['more'] = null,
+  ): Ticket => ({
+    mark,
+    head,
+    tail,
+    more,
+  });
+  switch (operation.outcome) {
+    case null:
+      return ticket(
+        'sent',
+        pays ? text.paying({ amount: amountAsked(operation) }) : text.checking,
+        text.sent,
+      );
+    case 'ok':
+      if (pays) {
+        // If the value is text (`lines`), `balance` holds its length, which must not be shown as money left.
+        const isCounted = balance !== null && shown?.as !== 'lines';
+        const left = isCounted ? text.left({ left: balance }) : '';
+        return ticket('paid', text.paid, itemText(words, operation) ?? left);
+      }
+      return ticket(
+        'checked',
+        text.checked,
+        balance === null ? text.absent : signText(words, shown, balance),
+      );
+    case 'declined':
+      return ticket(
+        'declined',
+        text.declined,
+        balance === null ? '' : text.onlyLeft({ left: balance, asked: amountAsked(operation) }),
+      );
+    case 'failed':
+      return ticket(
+        'failed',
+        text.failed,
+        failureText(words, operation),
+        refused(operation) ? refusal(words, host) : null,
+      );
+    case 'unknown':
+      return ticket('pending', text.pending, pays ? text.pendingPay : text.pendingCheck);
+  }
+}

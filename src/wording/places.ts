@@ -1,0 +1,31 @@
+/**
+ * Looks up replicas' hosts and display names. A replica is named after its site, or after its host if the site has
+ * several hosts.
+ */
+import type { Scenario } from '../engine/index.ts';
+import type { Messages } from '../i18n/en.ts';
+import { placeName } from '../i18n/names.ts';
+
+export interface Places {
+  /** Returns the host id of the replica with this scenario-wide index (slot), or null if there is none. */
+  readonly hostAt: (slot: number) => string | null;
+  /** Returns the host of a service's replica `id`. `slot` is the global index of any replica in that service. */
+  readonly hostOf: (slot: number, id: number) => string | null;
+  readonly nameOf: (host: string | null) => string;
+}
+
+export function placesOf(words: Messages, scenario: Scenario): Places {
+  const services = Object.values(scenario.services).map(({ hosts }) => hosts);
+  const slots = services.flatMap((hosts) => hosts.map((host) => ({ host, hosts })));
+  const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
+  const alone = (site: string): boolean =>
+    scenario.hosts.filter((host) => host.site === site).length === 1;
+  return {
+    hostAt: (slot) => slots[slot]?.host ?? null,
+    hostOf: (slot, id) => (slots[slot]?.hosts ?? services[0])?.[id] ?? null,
+    nameOf: (host) => {
+      const site = siteOf.get(host ?? '') ?? '';
+      return placeName(words, alone(site) ? site : (host ?? ''));
+    },
+  };
+}

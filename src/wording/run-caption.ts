@@ -1,0 +1,219 @@
+/** The caption outside the guided intro: what is wrong with the system now or, if nothing is, what came of it. */
+import { agreesOnBlocks, isSerial, raftTiming } from '../engine/internal.ts';
+import { upperFirst } from '../i18n/datatypes/record.ts';
+import type { Messages } from '../i18n/en.ts';
+import { list } from '../i18n/format.ts';
+import { placeName } from '../i18n/names.ts';
+import { currentMode, isVoted } from '../store/run/main-service.ts';
+import { isPlayground } from '../store/state/destinations.ts';
+import { enabledBugs, mainService, votesOf } from '../worker/shared/groups.ts';
+import {
+  cutOffName,
+  decidingSide,
+  hasPlainWallets,
+  outOfAction,
+  strandedText,
+  without,
+} from './caption-facts.ts';
+import type { Headlined, CaptionedRun } from './caption-facts.ts';
+import {
+  causeWithoutFault,
+  effectText,
+  healthyCaption,
+  ownAnomalyText,
+} from './outcome-caption.ts';
+import { sideName } from './sides.ts';
+
+export function runCaption(words: Messages, state: CaptionedRun): Headlined {
+  const urgent =
+    splitBrainCaption(words, state) ?? electionCaption(words, state) ?? loadCaption(words, state);
+  if (urgent) return urgent;
+  const fault =
+    partitionCaption(words, state) ??
+    crashCaption(words, state) ??
+    linkCaption(words, state) ??
+    hostCaption(words, state);
+  if (!fault) return healthyCaption(words, state);
+  return [fault[0], ownAnomalyText(words, state) ?? fault[1]];
+}
+
+const namesOf = (words: Messages, hosts: readonly string[]): string =>
+  list(
+    hosts.map((host) => placeName(words, host)),
+    words.and,
+  );
+
+function splitBrainCaption(words: Messages, { slice }: CaptionedRun): Headlined | null {
+  const primaries = Object.entries(slice.replication ?? {}).flatMap(([host, now]) =>
+    now.role === 'primary' && now.primaries > 1 ? [host] : [],
+  );
+  if (primaries.length === 0) return null;
+  return [words.headline.splitBrain, words.free.splitBrain({ names: namesOf(words, primaries) })];
+}
+
+/** Only the playground slows an election down enough to read about it. */
+function electionCaption(words: Messages, state: CaptionedRun): Headlined | null {
+  const { election } = state.slice;
+  if (!election || !isPlayground(state.run)) return null;
+  const { headline, caption } = words;
+  if (election.phase !== 'waiting') {
+    const facts = { ...election, name: placeName(words, election.host) };
+    const head = headline[election.phase];
+    return [typeof head === 'string' ? head : head(facts), caption[election.phase](facts)];
+  }
+  const { electionTimeoutMin: min, electionTimeoutMax: max } = raftTiming(
+    mainService(state.scenario).raft,
+  );
+  const line = caption.waiting({ min, max });
+  if (election.host !== null && outOfAction(state).has(election.host))
+    return [headline.leaderDown, line];
+  return [state.slice.leader === null ? headline.noLeader : headline.leaderCutOff, line];
+}
+
+function loadCaption(
+  { headline, caption }: Messages,
+  { slice, scenario }: CaptionedRun,
+): Headlined | null {
+  if (!hasPlainWallets(scenario)) return null;
+  if (slice.congestion?.refused.some(({ isRecent }) => isRecent))
+    return [headline.overloaded, caption.overloaded];
+  if (!slice.isContended) return null;
+  return [
+    headline.contended,
+    isSerial(mainService(scenario).read) ? caption.contendedReads : caption.contendedWrites,
+  ];
+}
+
+/** What each working replica must refuse for want of a quorum. */
+const refusalsOf = (state: CaptionedRun) =>
+  without(mainService(state.scenario).hosts, outOfAction(state)).map(
+    (host) => state.slice.refusing?.[host],
+  );
+
+function partitionCaption(words: Messages, state: CaptionedRun): Headlined | null {
+  const { free, headline } = words;
+  const { slice, scenario } = state;
+  const out = outOfAction(state);
+  const parts = slice.groups.filter(({ hosts }) => without(hosts, out).length > 0).length;
+  if (parts < 2) return null;
+  const cut = cutOffName(words, state);
+  if (enabledBugs(scenario).length > 0) return [headline.partition, free.mistaken({ cut })];
+  if (!isVoted(currentMode(state))) return quorumCaption(words, state, cut, parts);
+  if (mainService(scenario).raft?.reads === 'local')
+    return [headline.partition, free.localReads({ cut })];
+  const decides = decidingSide(state);
+  if (!decides) return [headline.nobody, free.cpNobody];
+  const others = slice.groups.filter((group) => group !== decides).map(({ name }) => name);
+  const minority = upperFirst(sideName(words, scenario, others, 'sentence'));
+  if (others.length === 1 && minority === cut) return [headline.majority, free.cpCutOff({ cut })];
+  return [headline.majority, free.cpOneSide({ cut, without: minority })];
+}
+
+/** A partition without a leader. A read needs only a read quorum, while a payment also needs a write quorum. */
+function quorumCaption(
+  words: Messages,
+  state: CaptionedRun,
+  cut: string,
+  parts: number,
+): Headlined {
+  const { free, headline, caption } = words;
+  const { groups, sideValues = 1 } = state.slice;
+  const { dynamo, mode } = mainService(state.scenario);
+  const refusals = refusalsOf(state);
+  if (groups.every(({ statement }) => statement === 'answers-alone') && !refusals.some(Boolean)) {
+    const { crowd } = state.scenario;
+    // Without the setting `traffic`, as in older links, the anomalies are in wallets that no board shows.
+    if (sideValues < 2 && isPlayground(state.run) && crowd?.size && crowd.key === undefined)
+      return [headline.partition, caption.otherWallets];
+    return [
+      sideValues > 1 ? headline.balances({ n: sideValues }) : headline.partition,
+      parts > 2 ? free.apParts({ parts }) : free.apAll({ cut }),
+    ];
+  }
+  if (dynamo?.darkAfter !== undefined) return [headline.partition, free.tooStale];
+  if (refusals.every((refused) => refused === 'all'))
+    return [headline.nobody, agreesOnBlocks(mode) ? free.everySideWaits : free.tunableNobody];
+  if (refusals.every(Boolean)) return [headline.onlyReads, free.tunableChecks];
+  if (refusals.includes('writes')) return [headline.someOnlyRead, caption.someOnlyRead];
+  const isRace = causeWithoutFault(state) === 'race';
+  return [headline.quorum, isRace ? free.tunableRace({ cut }) : free.tunable({ cut })];
+}
+
+function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
+  const { headline, free } = words;
+  const out = outOfAction(state);
+  const { hosts } = mainService(state.scenario);
+  const down = hosts.filter((host) => out.has(host));
+  if (down.length === 0) return null;
+  const votes = isVoted(currentMode(state));
+  const { have: works, of } = votesOf(
+    state.slice.groups.at(-1)?.deciders ?? [hosts],
+    without(hosts, out),
+  );
+  const line = free.outOfAction({
+    names: namesOf(words, down),
+    many: down.length > 1,
+    works,
+    of,
+    voting: votes && of < hosts.length,
+    tooFew: votes && works * 2 <= of,
+  });
+  const refusals = refusalsOf(state);
+  if (refusals.every((refused) => refused === 'all')) return [headline.tooFew, line];
+  if (refusals.every(Boolean)) return [headline.onlyReads, line];
+  const { blocked, held } = state.slice.faults;
+  // With an injected bug, refusals cannot be predicted and none are reported.
+  const goesOn =
+    !refusals.some(Boolean) &&
+    blocked.length + held.length === 0 &&
+    enabledBugs(state.scenario).length === 0;
+  return [
+    headline[goesOn ? 'restGoOn' : 'down']({ n: down.length }),
+    withEffect(words, state, line),
+  ];
+}
+
+const withEffect = (words: Messages, state: CaptionedRun, line: string): string =>
+  hasPlainWallets(state.scenario) ? `${line} ${effectText(words, state)}`.trim() : line;
+
+/** The most hosts that a line has room to name. */
+const MOST_NAMES = 3;
+
+/** Faults of the network that leave the replicas on one side. */
+function linkCaption(words: Messages, state: CaptionedRun): Headlined | null {
+  const { free, headline, caption } = words;
+  const { cuts, faults } = state.slice;
+  const stranded = strandedText(words, state);
+  if (stranded !== null) return [headline.stranded, stranded];
+  const pairs = [...faults.blocked, ...faults.held];
+  if (pairs.length > 0) {
+    const isOneWay = !pairs.some(([a, b]) => pairs.some(([from, to]) => from === b && to === a));
+    const [senders, receivers] = [0, 1].map((end) => [...new Set(pairs.map((pair) => pair[end]!))]);
+    const named = (hosts: readonly string[]): string =>
+      hosts.length > MOST_NAMES ? caption.replicas({ n: hosts.length }) : namesOf(words, hosts);
+    const line =
+      senders!.length * receivers!.length === pairs.length
+        ? caption.unheard({ from: named(senders!), to: named(receivers!) })
+        : free.notAllHear;
+    const mode = currentMode(state);
+    // The failure detector is why boards also diverge in the direction that still works.
+    if (isOneWay && isPlayground(state.run) && !isVoted(mode) && !agreesOnBlocks(mode))
+      return [headline.oneWay, `${line} ${caption.suspected}`];
+    return [isOneWay ? headline.oneWay : headline.unheard, withEffect(words, state, line)];
+  }
+  const cables = Object.keys(cuts).length;
+  if (cables > 0) return [headline.rerouted, withEffect(words, state, free.rerouted({ cables }))];
+  const isRough = Object.values(faults.fibres).some(
+    ({ loss, extra, stormUntil }) => loss > 0 || extra > 0 || stormUntil !== null,
+  );
+  return isRough ? [headline.rough, withEffect(words, state, free.rough)] : null;
+}
+
+/** Faults of a host that goes on working. The window stays open until they are repaired. */
+function hostCaption(words: Messages, state: CaptionedRun): Headlined | null {
+  const { until, faults } = state.slice.outcomes.window;
+  const [skew, disk] = [faults.includes('skew'), faults.includes('disk')];
+  if (until !== null || !(skew || disk) || !hasPlainWallets(state.scenario)) return null;
+  const fault = skew && disk ? 'skewOrDisk' : skew ? 'skew' : 'disk';
+  return [words.headline[fault], withEffect(words, state, words.free.joined)];
+}

@@ -1,0 +1,171 @@
+/** Turns log events into sentences. An event kind without a sentence is a compile error. */
+import type { LogEvent, Mode, OperationId } from '../engine/index.ts';
+import { amountAsked, ticketText, changeVerb } from './phone-text.ts';
+import { evidenceContext, violationText } from './evidence.ts';
+import { blockSentence, isBlockNote } from './block-sentence.ts';
+import { callSentence } from './call-sentence.ts';
+import { dynamoSentence } from './dynamo-sentence.ts';
+import { SentenceParts, nameOfClient } from './parts.ts';
+import type { HappeningOfKind, TextContext } from './parts.ts';
+import { isPaxosNote, paxosSentence } from './paxos-sentence.ts';
+import { policySentence } from './policy-sentence.ts';
+import { raftSentence } from './raft-sentence.ts';
+import { touchedSentence } from './touched.ts';
+
+/** Describes a log event, including where it happened. The time and repeat count are shown separately. */
+export function sentenceOf(context: TextContext, line: LogEvent): string {
+  const { says: text } = context.inside.feed;
+  const parts = new SentenceParts(context, line);
+  const { place } = parts;
+  const { happening } = line;
+  if (isPaxosNote(happening)) return paxosSentence(context, parts, happening);
+  if (isBlockNote(happening)) return blockSentence(context, parts, happening);
+  switch (happening.kind) {
+    case 'became-pre-candidate':
+    case 'became-candidate':
+    case 'became-leader':
+    case 'stepped-down':
+    case 'lost-leader':
+    case 'granted-vote':
+    case 'refused-vote':
+    case 'appended':
+    case 'changed-members':
+    case 'transfer':
+    case 'took-over':
+    case 'rejoined':
+    case 'committed':
+    case 'refused-entries':
+    case 'truncated':
+    case 'compacted':
+    case 'sent-snapshot':
+    case 'installed-snapshot':
+    case 'read-index':
+    case 'leased-read':
+    case 'follower-read':
+    case 'local-read':
+    case 'forwarded':
+    case 'gathering':
+    case 'refused':
+    case 'duplicate-answered':
+      return raftSentence(context, parts, happening);
+    case 'called':
+    case 'call-returned':
+    case 'breaker':
+      return callSentence(context, parts, happening);
+    case 'coordinated':
+    case 'unavailable':
+    case 'acknowledged':
+    case 'timed-out':
+    case 'hint-stored':
+    case 'hint-handed-off':
+    case 'no-hint':
+    case 'read-repaired':
+    case 'superseded':
+    case 'anti-entropy-round':
+    case 'anti-entropy-found-difference':
+    case 'suspected':
+    case 'alive-again':
+      return dynamoSentence(context, line, parts, happening);
+    case 'policy-changed':
+      return policySentence(context, parts, happening);
+    case 'cut':
+    case 'healed':
+      return text[happening.kind]({ cables: parts.cables });
+    case 'switched':
+      return text.switched({ rule: context.words.rules[happening.mode as Mode].term });
+    case 'died':
+      return deathSentence(context, parts, happening);
+    case 'touched':
+      return touchedSentence(context, parts, happening);
+    case 'restarted':
+      return text.restarted({ place });
+    case 'crashed':
+      return text.crashed({ place, lost: happening.lost });
+    case 'invoked':
+      return invokedSentence(context, line, parts, happening.id);
+    case 'answered':
+      return answeredSentence(context, line, parts, happening.id);
+    case 'contradiction':
+      return violationText(
+        evidenceContext(context.words, context.scenario, line.operations),
+        happening.violation,
+      ).headline;
+    case 'write-lost': {
+      const { version, cause } = happening.write;
+      const record = parts.record(version);
+      return text['write-lost']({
+        name: record ? nameOfClient(context, record) : '',
+        amount: record ? amountAsked(record) : (happening.write.data ?? 0),
+        cause: context.inside.feed.lostCause[cause],
+      });
+    }
+    case 'reunited':
+      return text.reunited;
+  }
+}
+
+function deathSentence(
+  { inside, places }: TextContext,
+  parts: SentenceParts,
+  death: HappeningOfKind<'died'>,
+): string {
+  const { died, messages, background } = inside.feed.says;
+  const { messageClass, serves, to } = death;
+  const message =
+    serves === 0 ? background[messageClass] : messages[messageClass]({ what: parts.what(serves) });
+  const other = places.nameOf(places.hostAt(to));
+  switch (death.why) {
+    case 'cut':
+      return died.cut({ message, cables: parts.cables });
+    case 'loss':
+    case 'resent':
+    case 'block':
+    case 'switch':
+      return died[death.why]({ message });
+    case 'down':
+    case 'overload':
+      return died[death.why]({ message, other });
+  }
+}
+
+function invokedSentence(
+  context: TextContext,
+  line: LogEvent,
+  parts: SentenceParts,
+  id: OperationId,
+): string {
+  const { invoked } = context.inside.feed.says;
+  const record = parts.record(id);
+  const { place } = parts;
+  if (!record) return context.inside.feed.whose.unnamed;
+  const name = nameOfClient(context, record);
+  const amount = amountAsked(record);
+  const crowd = !record.byHand && line.count > 1;
+  if (record.op.f === 'read') {
+    return crowd ? invoked.crowdChecks({ place }) : invoked.check({ place, name });
+  }
+  if (crowd) return invoked.crowdPays({ place });
+  if (record.op.f !== 'update') return invoked.write({ place, name, amount });
+  return invoked[changeVerb(record.op.change)]({ place, name, amount });
+}
+
+function answeredSentence(
+  context: TextContext,
+  line: LogEvent,
+  parts: SentenceParts,
+  id: OperationId,
+): string {
+  const { answered } = context.inside.feed.says;
+  const record = parts.record(id);
+  const { place } = parts;
+  if (!record) return context.inside.feed.whose.unnamed;
+  const crowd = !record.byHand && line.count > 1;
+  const name = nameOfClient(context, record);
+  if (record.outcome === 'unknown') {
+    return crowd ? answered.crowdNothing({ place }) : answered.nothing({ name });
+  }
+  const host = context.scenario.clients[record.client]?.host ?? '';
+  const { head, tail } = ticketText(context.words, record, host);
+  if (crowd) return answered.crowd({ place, told: head });
+  return answered.told({ name, told: tail === '' ? head : `${head}, ${tail}` });
+}

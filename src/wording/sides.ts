@@ -1,0 +1,70 @@
+import { sidesOf } from '../engine/index.ts';
+import type { Scenario } from '../engine/index.ts';
+import type { Messages } from '../i18n/en.ts';
+import { list } from '../i18n/format.ts';
+import { groupName, inGroupName, placeName } from '../i18n/names.ts';
+import { isAcrossIndia } from './map-choice.ts';
+
+/**
+ * Returns a function that gives a site's city. It gives the site's own id instead if the site has no hosts, or if the
+ * scenario has only one city.
+ */
+export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
+  const machines = new Set(hosts.map(({ site }) => site));
+  const cities = new Map(sites.map(({ id, region }) => [id, region]));
+  const isOne = new Set(cities.values()).size < 2;
+  return (place) => (isOne || !machines.has(place) ? place : (cities.get(place) ?? place));
+}
+
+const hasCities = ({ sites }: Scenario): boolean =>
+  new Set(sites.flatMap(({ region }) => region ?? [])).size > 1;
+
+/** True if a partition could split a city: there are several cities, and some city has several hosts. */
+export const hasTornCities = (scenario: Scenario): boolean => {
+  const cityOf = cityIn(scenario);
+  const cities = scenario.hosts.map(({ site }) => cityOf(site));
+  return hasCities(scenario) && new Set(cities).size < cities.length;
+};
+
+const DIRECTIONS = ['north', 'south', 'east', 'west'];
+
+/** The sites of a side that the engine calls by a compass direction, which on a country's map would name a territory. */
+function sitesOfSide(scenario: Scenario, id: string): string[] | undefined {
+  if (!DIRECTIONS.includes(id)) return undefined;
+  const side = scenario.cuts
+    .flatMap(({ fibres }) => sidesOf(scenario, fibres))
+    .find(({ name }) => name === id);
+  const region = scenario.sites.filter((site) => site.region === id).map((site) => site.id);
+  const hosts = scenario.hosts.filter(
+    (host) => side?.hosts.includes(host.id) ?? region.includes(host.site),
+  );
+  return hosts.length > 0 ? [...new Set(hosts.map(({ site }) => site))] : undefined;
+}
+
+/** A partition side's title lists at most this many places. With more, it shows the first place and "+N". */
+const MOST_NAMES = 5;
+
+/** Names partition sides by their places. A split city shows its share of hosts, e.g. "Mumbai (1/3)". */
+export function sideName(
+  words: Messages,
+  scenario: Scenario,
+  ids: readonly string[],
+  within: 'title' | 'sentence' = 'title',
+): string {
+  const nameOf = within === 'title' ? groupName : inGroupName;
+  if (!hasCities(scenario) && !isAcrossIndia(scenario)) return nameOf(words, ...ids);
+  const cityOf = cityIn(scenario);
+  const names = ids.flatMap((id) => {
+    const sites = isAcrossIndia(scenario) ? sitesOfSide(scenario, id) : undefined;
+    const places = sites ?? id.split('+');
+    if (places.length === 1) return sites ? placeName(words, sites[0]!) : nameOf(words, id);
+    return [...new Set(places.map(cityOf))].map((city) => {
+      const machines = scenario.hosts.filter(({ site }) => cityOf(site) === city);
+      const here = machines.filter(({ site }) => places.includes(site) || places.includes(city));
+      const name = placeName(words, city);
+      return here.length === machines.length ? name : `${name} (${here.length}/${machines.length})`;
+    });
+  });
+  if (within === 'title' && names.length > MOST_NAMES) return `${names[0]} +${names.length - 1}`;
+  return list(names, words.and);
+}

@@ -1,0 +1,52 @@
+import { createContext, use, useMemo } from 'react';
+import type { FaultMessages } from '../i18n/faults/en.ts';
+import { loadFaultMessages } from '../i18n/faults/load.ts';
+import { loadInside } from '../i18n/inspector/load.ts';
+import { loadTime } from '../i18n/timeline/load.ts';
+import type { InsideMessages } from '../i18n/inspector/en/index.ts';
+import type { TimeMessages } from '../i18n/timeline/en.ts';
+import { faultTextContext } from './fault-text-context.ts';
+import { placesOf } from './places.ts';
+import { useApp, useMessages } from '../kit/context.ts';
+import type { Load } from '../kit/lazy.ts';
+import type { TimelineTextContext } from './time-phrases.ts';
+
+export interface Catalogues {
+  readonly says: TimeMessages;
+  readonly inside: InsideMessages;
+  readonly hands: FaultMessages;
+}
+
+export const loadCatalogues: Load<Catalogues> = async (language) => {
+  const [timeline, inside, faults] = await Promise.all([
+    loadTime(language),
+    loadInside(language),
+    loadFaultMessages(language),
+  ]);
+  return { says: timeline, inside, hands: faults };
+};
+
+export const TimeWords = createContext<TimelineTextContext | null>(null);
+
+export function useTimelineText(): TimelineTextContext {
+  const context = use(TimeWords);
+  if (!context) throw new Error('no sentences around this part of the timeline');
+  return context;
+}
+
+export function useCreateTimelineText({
+  says: timeline,
+  inside,
+  hands: faults,
+}: Catalogues): TimelineTextContext {
+  const words = useMessages();
+  const scenario = useApp((state) => state.scenario);
+  return useMemo(
+    () => ({
+      says: timeline,
+      feed: { words, inside, scenario, places: placesOf(words, scenario) },
+      hand: faultTextContext(words, faults, scenario),
+    }),
+    [timeline, inside, faults, words, scenario],
+  );
+}

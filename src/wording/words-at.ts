@@ -1,0 +1,31 @@
+/** Adapts the editor's labels to a key's data type, such as a counter rather than a wallet. */
+import type { Scenario } from '../engine/index.ts';
+import { valueKindOfKey } from '../store/run/focus.ts';
+import type { StoredValueKind } from '../store/run/focus.ts';
+import type { EditorMessages } from '../i18n/editor/en.ts';
+
+function valueKindAt({ services, clients, timeline }: Scenario, path: string): StoredValueKind {
+  const [list, item = '', , named] = path.split('.');
+  const act = list === 'timeline' ? timeline[Number(item)] : undefined;
+  const client =
+    list === 'clients'
+      ? clients[Number(item)]
+      : clients.find(({ id }) => act?.kind === 'invoke' && id === act.client);
+  const service = services[client?.service ?? item];
+  const asked = act?.kind === 'invoke' ? act.act.key : (client?.workload?.keys[0] ?? client?.key);
+  const key = client ? asked : (named ?? Object.keys(service?.initial ?? {})[0]);
+  return service && key !== undefined ? valueKindOfKey(service, key) : 'rupees';
+}
+
+export function wordsAt(messages: EditorMessages, draft: Scenario, path: string): EditorMessages {
+  const valueKind = valueKindAt(draft, path);
+  if (valueKind === 'rupees') return messages;
+  const { fields, asks, things, wallets } = messages.ofKept(valueKind);
+  return {
+    ...messages,
+    fields: { ...messages.fields, ...fields },
+    asks: { ...messages.asks, ...asks },
+    things: { ...messages.things, ...things },
+    wallets,
+  };
+}
