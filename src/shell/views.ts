@@ -13,7 +13,7 @@ import { asPage } from '../kit/page.tsx';
 import { isPage } from '../store/state/destinations.ts';
 import { SharePanel } from '../features/share/share.tsx';
 import { SpeedPanel } from '../features/playground/speed/speed.tsx';
-import { withPanelWords } from '../ui/panels/panel-words.tsx';
+import { withPanelWords } from '../views/panel-words.tsx';
 
 const protocolSettings = {
   fetch: async () => (await import('../features/protocol-settings/sheet.tsx')).ProtocolSettings,

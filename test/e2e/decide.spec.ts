@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { DEFAULT_DECISION } from '../../src/engine/internal.ts';
 import { en as text } from '../../src/i18n/decide/en.ts';
 import { hi } from '../../src/i18n/decide/hi.ts';
-import { en as grid } from '../../src/i18n/grid/en.ts';
+import { en as grid } from '../../src/views/grid/text/en.ts';
 import { encodeDecision } from '../../src/formats/link/decision.ts';
 import { axeViolations } from './steps/axe.ts';
 import { presetLanguage } from './steps/languages.ts';

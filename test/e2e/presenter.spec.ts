@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { stopsOf } from '../../src/store/lesson/talks.ts';
-import { loadLearn } from '../../src/i18n/learn/load.ts';
+import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';

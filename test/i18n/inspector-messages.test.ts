@@ -10,7 +10,7 @@ import { FEED_KINDS, feedKindOf } from '../../src/wording/kinds.ts';
 import type { TextContext } from '../../src/wording/parts.ts';
 import { placesOf } from '../../src/wording/places.ts';
 import { sentenceOf } from '../../src/wording/sentence.ts';
-import { PROTOCOL_UI } from '../../src/ui/protocols/index.ts';
+import { PROTOCOL_UI } from '../../src/views/protocols/index.ts';
 import { loadInside } from '../../src/i18n/inspector/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { runOf } from '../engine/runs.ts';

@@ -15,7 +15,7 @@ import {
 import type { Lesson } from '../../src/engine/index.ts';
 import { LINK_LANGUAGES, decodeLink } from '../../src/formats/link/link.ts';
 import { SHEET, TALKS, builtInLesson, minutesOf, stopsOf } from '../../src/store/lesson/talks.ts';
-import { loadLearn } from '../../src/i18n/learn/load.ts';
+import { loadLearn } from '../../src/views/lessons/text/load.ts';
 
 import solutions from './solutions.json' with { type: 'json' };
 

@@ -3,15 +3,15 @@ import { expect, test } from 'vitest';
 import { SECOND, simulated } from '../engine/runs.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
-import { bandsOf } from '../../src/ui/panels/charts/bands.ts';
-import { closedByColumn, columnAt, columnsOf } from '../../src/ui/panels/charts/buckets.ts';
-import { heightsOf, faultStripRows, plotOf, spread } from '../../src/ui/panels/charts/plot.ts';
+import { bandsOf } from '../../src/views/charts/bands.ts';
+import { closedByColumn, columnAt, columnsOf } from '../../src/views/charts/buckets.ts';
+import { heightsOf, faultStripRows, plotOf, spread } from '../../src/views/charts/plot.ts';
 import {
   divergenceSeries,
   latencySeries,
   messagesOf,
   stripsOf,
-} from '../../src/ui/panels/charts/series.ts';
+} from '../../src/views/charts/series.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { forAll } from '../for-all.ts';
 

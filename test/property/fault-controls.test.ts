@@ -5,7 +5,7 @@ import type { MessageName } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { groupHostPairs } from '../../src/features/faults/group-pairs.ts';
 import { interventionStatusText } from '../../src/wording/intervention-text.ts';
-import { hostIsolation, linkStateBetween } from '../../src/ui/panels/faults/connectivity.ts';
+import { hostIsolation, linkStateBetween } from '../../src/views/faults/connectivity.ts';
 import { faultTextContext } from '../../src/wording/fault-text-context.ts';
 import type { FaultTextContext } from '../../src/wording/fault-text-context.ts';
 import { allFrom, allTo, bothWays, describeHostPairs } from '../../src/wording/host-pairs.ts';

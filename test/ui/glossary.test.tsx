@@ -9,7 +9,7 @@ import { ENTRIES } from '../../src/features/learn/glossary/entries.ts';
 import { en as says } from '../../src/i18n/glossary/en.ts';
 import { GLOSSARY_TERMS, findTerms } from '../../src/i18n/glossary/terms.ts';
 import { loadGlossary } from '../../src/i18n/glossary/load.ts';
-import { loadLearn } from '../../src/i18n/learn/load.ts';
+import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import { examinerHere } from '../lesson/examiner.ts';
 import { renderApp } from './render-app.tsx';
 import { runOf } from './runs.ts';

@@ -7,7 +7,7 @@ import { fragmentOf } from '../../src/store/lesson/links.ts';
 import { builtInLesson, stopsOf } from '../../src/store/lesson/talks.ts';
 import { BUILT_IN_NAMES } from '../../src/store/run/systems.ts';
 import { INTERVIEW_DEMOS } from '../../src/features/learn/interview-page.tsx';
-import { loadLearn } from '../../src/i18n/learn/load.ts';
+import { loadLearn } from '../../src/views/lessons/text/load.ts';
 
 import { EXAMPLE, lessonOf } from '../lesson/example.ts';
 import solutions from '../lesson/solutions.json' with { type: 'json' };

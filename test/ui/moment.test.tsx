@@ -1,6 +1,6 @@
 import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { loadMoment } from '../../src/ui/proof/use-moment.ts';
+import { loadMoment } from '../../src/views/proof/use-moment.ts';
 import { preload } from '../../src/kit/lazy.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';

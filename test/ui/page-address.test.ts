@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { findPageAddress } from '../../src/ui/panels/share/page-address.ts';
+import { findPageAddress } from '../../src/views/share/page-address.ts';
 
 const answer = vi.fn<() => Promise<Response>>();
 beforeEach(() => {

@@ -3,7 +3,7 @@ import { vi } from 'vitest';
 import type { Lesson } from '../../src/engine/index.ts';
 import { playerOf } from '../../src/store/lesson/player.ts';
 import type { Language } from '../../src/engine/internal.ts';
-import { loadLearn } from '../../src/i18n/learn/load.ts';
+import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import { examinerHere } from '../lesson/examiner.ts';
 import { renderApp } from './render-app.tsx';
 

@@ -7,7 +7,7 @@ import type { OperationDifference } from '../../src/store/state/state.ts';
 import { paired, sorted } from '../../src/features/timeline/differing.ts';
 import { branchDisplayNames } from '../../src/wording/time-phrases.ts';
 import type { TimelineTextContext } from '../../src/wording/time-phrases.ts';
-import { COLUMNS, evenScale, foldedScale } from '../../src/ui/panels/timeline/scale.ts';
+import { COLUMNS, evenScale, foldedScale } from '../../src/views/timeline/scale.ts';
 import { en } from '../../src/i18n/en.ts';
 import { en as says } from '../../src/i18n/timeline/en.ts';
 import { stepCounts } from '../../src/worker/run/steps.ts';

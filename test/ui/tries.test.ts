@@ -10,7 +10,7 @@ import type { SystemRecord, Try } from '../../src/engine/internal.ts';
 import { compareModes } from '../../src/kit/compare-modes.ts';
 import { createScreen } from '../../src/kit/screen.ts';
 import { filled } from '../../src/kit/system.ts';
-import { hurry, show } from '../../src/ui/panels/systems/show.ts';
+import { hurry, show } from '../../src/views/systems/show.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 import { simulated } from './runs.ts';
 import { byTier } from '../tiers.ts';

@@ -9,7 +9,7 @@ import type {
 import { updateOpeningFacts, NO_FACTS } from '../../src/features/opening/state/opening-facts.ts';
 import { captionText } from '../../src/wording/caption-text.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { whyText } from '../../src/ui/panels/operations/operations.tsx';
+import { whyText } from '../../src/views/operations/operations.tsx';
 import { en } from '../../src/i18n/en.ts';
 import {
   EN,

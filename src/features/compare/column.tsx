@@ -7,7 +7,7 @@ import { personInitial, personName } from '../../i18n/names.ts';
 import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';
 import { LiveMap } from '../../ui/page/map/map-wiring.tsx';
 import { useTicket, useDisplayedPhone } from '../../ui/page/phones/phone-parts.tsx';
-import { useMoment } from '../../ui/proof/use-moment.ts';
+import { useMoment } from '../../views/proof/use-moment.ts';
 import { Replaying } from '../../kit/replaying.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../kit/context.ts';
 import { useRunName } from '../../kit/controls.ts';

@@ -15,7 +15,7 @@ import { outcomeGrade, gradedVerdict, windowName } from '../../wording/outcomes.
 import { hasStretchedDelays } from '../../wording/map-choice.ts';
 import { sideName } from '../../wording/sides.ts';
 import type { Grade } from '../../wording/figures.ts';
-import { GradeMark } from '../../ui/panels/meters/grade-mark.tsx';
+import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import type { ComparedSystem } from './comparison.ts';
 import { Scales } from './scales.tsx';
 import { useSeeWhy } from '../../ui/page/dashboard/use-see-why.ts';

@@ -6,7 +6,7 @@ import { DECISION_LIMITS, ceilingOf, serviceMicrosOf } from '../../engine/intern
 import type { DecisionInput, LoadPoint } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count } from '../../i18n/format.ts';
-import type { GridMessages } from '../../i18n/grid/en.ts';
+import type { GridMessages } from '../../views/grid/text/en.ts';
 import { exactTime } from '../../i18n/problems.ts';
 import { loadLines } from '../../formats/report/decision/parts.ts';
 import type { LoadPoints } from '../../formats/report/decision/parts.ts';

@@ -5,7 +5,7 @@ import { FAILURE_SPAN, SECOND, hourCostOf, totalOf } from '../../engine/internal
 import type { CellSummary, GridPlan, Percentiles } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count, duration } from '../../i18n/format.ts';
-import type { GridMessages } from '../../i18n/grid/en.ts';
+import type { GridMessages } from '../../views/grid/text/en.ts';
 import { trafficText } from '../../formats/report/decision/parts.ts';
 import { rupeeEstimate } from '../../formats/report/decision/rounding.ts';
 import {
@@ -26,7 +26,7 @@ import type { GridState } from './state/decision-runs.ts';
 import { useActions } from '../../kit/context.ts';
 import { rendered } from '../../kit/report.tsx';
 import { Button } from '../../kit/buttons.tsx';
-import { Grid } from '../../ui/panels/grid/grid.tsx';
+import { Grid } from '../../views/grid/grid.tsx';
 
 const COLUMNS_MAX = 9;
 

@@ -3,7 +3,7 @@ import { setIntervention } from '../../store/run/fault-settings.ts';
 import type { UntimedIntervention } from '../../store/state/state.ts';
 import { fibreName, personName } from '../../i18n/names.ts';
 import { capital } from '../../wording/fault-text-context.ts';
-import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
+import type { FaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
 import { groupHostPairs } from './group-pairs.ts';
 import { describeHostPairs } from '../../wording/host-pairs.ts';
 import type { DirectedHostPair } from '../../wording/host-pairs.ts';

@@ -2,11 +2,11 @@
 import { useRef, useState } from 'react';
 import type { ComponentProps, KeyboardEvent } from 'react';
 import { shortPlaceName } from '../../i18n/names.ts';
-import { linkStateBetween } from '../../ui/panels/faults/connectivity.ts';
+import { linkStateBetween } from '../../views/faults/connectivity.ts';
 import { LinkStateIcon } from './link-state-icon.tsx';
 import type { PairFaultKind } from './pair-section.tsx';
 import type { FaultTextContext } from '../../wording/fault-text-context.ts';
-import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
+import type { FaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
 import { allFrom, allTo, isPair } from '../../wording/host-pairs.ts';
 import type { DirectedHostPair } from '../../wording/host-pairs.ts';
 

@@ -9,7 +9,7 @@ import { FaultButton } from './replica-section.tsx';
 import { Presets } from './presets.tsx';
 import { capital } from '../../wording/fault-text-context.ts';
 import { LinkButton, ToggleButton } from '../../kit/buttons.tsx';
-import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
+import type { FaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
 
 const MILLI = 1000;
 /** Loss rates that the user can pick. A decent link loses at most 1%; at 50% a link is barely usable. */

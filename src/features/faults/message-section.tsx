@@ -5,9 +5,9 @@ import type { Frame } from '../../store/state/app.ts';
 import { useShell } from '../../kit/context.ts';
 import { LinkButton, ToggleButton } from '../../kit/buttons.tsx';
 import { RadioTiles } from './radio-tiles.tsx';
-import { flightText, messageActions } from '../../ui/panels/faults/message-actions.ts';
-import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
-import { usePausedFrame } from '../../ui/panels/faults/use-paused-frame.ts';
+import { flightText, messageActions } from '../../views/faults/message-actions.ts';
+import type { FaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
+import { usePausedFrame } from '../../views/faults/use-paused-frame.ts';
 
 /** Maximum messages listed; background traffic can have thousands in flight. */
 const MOST = 100;

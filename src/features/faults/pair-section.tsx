@@ -3,7 +3,7 @@ import { RadioTiles } from './radio-tiles.tsx';
 import { FaultButton } from './replica-section.tsx';
 import { ConnectivityGrid } from './connectivity-grid.tsx';
 import { LinkStateIcon } from './link-state-icon.tsx';
-import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
+import type { FaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
 import { bothWays, isPair } from '../../wording/host-pairs.ts';
 import type { DirectedHostPair } from '../../wording/host-pairs.ts';
 import { Select } from '../../kit/inputs.tsx';

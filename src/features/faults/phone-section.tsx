@@ -3,7 +3,7 @@ import { personName } from '../../i18n/names.ts';
 import { RadioTiles } from './radio-tiles.tsx';
 import { standsAt } from '../../wording/fault-text-context.ts';
 import { ToggleButton } from '../../kit/buttons.tsx';
-import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
+import type { FaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
 
 export function PhoneFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
   const { tongue: context, slice, act: intervene } = breaking;

@@ -8,7 +8,7 @@ import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
 import { RadioTiles } from './radio-tiles.tsx';
 import { Presets } from './presets.tsx';
-import type { FaultPanelContext, HostNow } from '../../ui/panels/faults/use-fault-panel-context.ts';
+import type { FaultPanelContext, HostNow } from '../../views/faults/use-fault-panel-context.ts';
 
 const MILLI = 1000;
 /** Preset clock offsets: none, typical drift without NTP, a bad NTP reply (ahead or behind), one minute. */

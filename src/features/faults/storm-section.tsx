@@ -6,7 +6,7 @@ import { useActions, useShell } from '../../kit/context.ts';
 import { RadioTiles } from './radio-tiles.tsx';
 import { capital } from '../../wording/fault-text-context.ts';
 import { Button } from '../../kit/buttons.tsx';
-import type { FaultPanelContext } from '../../ui/panels/faults/use-fault-panel-context.ts';
+import type { FaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
 
 const LASTS = [5 * SECOND, 15 * SECOND, 60 * SECOND] as const;
 

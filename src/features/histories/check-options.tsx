@@ -4,7 +4,7 @@ import { ISOLATION_MODELS } from '../../engine/internal.ts';
 import type { JudgedHistory } from '../../store/jobs/history-check.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 import { Select } from '../../kit/inputs.tsx';
-import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
+import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
 
 export function CheckOptions({
   history: { judged, choices },

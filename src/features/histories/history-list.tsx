@@ -4,8 +4,8 @@ import type { HistoryFinding, JudgedHistory } from '../../store/jobs/history-che
 import { recordProblemText } from '../../i18n/history-io/problem-text.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { LinkButton, RowButton } from '../../kit/buttons.tsx';
-import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
-import { FindingMark } from '../../ui/panels/consistency/marks.tsx';
+import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
+import { FindingMark } from '../../views/consistency/marks.tsx';
 import { useLostFocus } from './use-lost-focus.ts';
 
 const ORDER = ['violated', 'broken', 'unknown', 'ok'] as const satisfies readonly HistoryFinding[];

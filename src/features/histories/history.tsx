@@ -9,15 +9,15 @@ import {
   verdictText,
 } from '../../i18n/history-io/judged-text.ts';
 import { noteSentences, recordProblemText } from '../../i18n/history-io/problem-text.ts';
-import { RecordPicture } from '../../ui/proof/record-picture.tsx';
+import { RecordPicture } from '../../views/proof/record-picture.tsx';
 import { CheckOptions } from './check-options.tsx';
-import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
-import type { HistoryCheckContextValue } from '../../ui/panels/consistency/history-check-context.ts';
-import { CheckingModels, ModelReportView } from '../../ui/panels/consistency/model-report.tsx';
-import { FindingMark } from '../../ui/panels/consistency/marks.tsx';
+import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
+import type { HistoryCheckContextValue } from '../../views/consistency/history-check-context.ts';
+import { CheckingModels, ModelReportView } from '../../views/consistency/model-report.tsx';
+import { FindingMark } from '../../views/consistency/marks.tsx';
 import { ModelChoice } from './model-choice.tsx';
-import { OperationSentences, Reasons } from '../../ui/panels/consistency/proof.tsx';
-import { InvariantResults } from '../../ui/panels/consistency/invariants.tsx';
+import { OperationSentences, Reasons } from '../../views/consistency/proof.tsx';
+import { InvariantResults } from '../../views/consistency/invariants.tsx';
 import { useLostFocus } from './use-lost-focus.ts';
 
 export function HistoryDetail({ history }: { readonly history: JudgedHistory }) {

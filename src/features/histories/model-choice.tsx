@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import type { JudgedHistory } from '../../store/jobs/history-check.ts';
 import { Select } from '../../kit/inputs.tsx';
-import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
+import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
 
 export function ModelChoice({ history }: { readonly history: JudgedHistory }) {
   const { judge, says: text } = useHistoryCheck();

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { runFile } from '../../store/jobs/run-file.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
-import { useHistoryCheck } from '../../ui/panels/consistency/history-check-context.ts';
+import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
 
 export function ThisRun() {
   const { app } = useShell();

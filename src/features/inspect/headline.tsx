@@ -5,7 +5,7 @@ import { Replaying } from '../../kit/replaying.tsx';
 import { ModeRow } from '../../ui/page/mode/mode.tsx';
 import { windowName } from '../../wording/outcomes.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';
-import { HeadlineFigures } from '../../ui/panels/meters/headline-figures.tsx';
+import { HeadlineFigures } from '../../views/meters/headline-figures.tsx';
 
 export function Headline() {
   const words = useMessages();

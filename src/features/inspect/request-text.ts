@@ -5,7 +5,7 @@ import { exactMoment } from '../../i18n/format.ts';
 import { personName, shortPlaceName } from '../../i18n/names.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { askedHost } from '../../wording/client-location.ts';
-import { whyText } from '../../ui/panels/operations/operations.tsx';
+import { whyText } from '../../views/operations/operations.tsx';
 import { ticketText } from '../../wording/phone-text.ts';
 
 function describeWrite(words: Messages, scenario: Scenario, write: OperationRecord) {

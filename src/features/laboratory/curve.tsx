@@ -2,11 +2,11 @@
 import { useRef } from 'react';
 import type { Measured, ExperimentRow } from '../../engine/index.ts';
 import type { LaboratoryMessages } from './text/en.ts';
-import { SeriesLines } from '../../ui/panels/charts/lines.tsx';
-import { heightsOf, plotOf } from '../../ui/panels/charts/plot.ts';
-import { Seconds } from '../../ui/panels/charts/seconds.tsx';
+import { SeriesLines } from '../../views/charts/lines.tsx';
+import { heightsOf, plotOf } from '../../views/charts/plot.ts';
+import { Seconds } from '../../views/charts/seconds.tsx';
 import { useViewportSize } from '../../map/components/use-viewport-size.ts';
-import '../../ui/panels/charts/charts.css';
+import '../../views/charts/charts.css';
 
 const HEIGHT = 130;
 const SIZE = { width: 340, height: 180 };

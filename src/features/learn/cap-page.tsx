@@ -2,9 +2,9 @@ import { PageSection } from '../../kit/page.tsx';
 import { BUILT_IN_NAMES } from '../../store/run/systems.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
-import { CapLetters } from '../../ui/panels/learn/definitions.tsx';
-import { useLessonTextContext } from '../../ui/panels/learn/kit.ts';
-import { openSystem } from '../../ui/panels/systems/open-system.ts';
+import { CapLetters } from '../../views/lessons/definitions.tsx';
+import { useLessonTextContext } from '../../views/lessons/kit.ts';
+import { openSystem } from '../../views/systems/open-system.ts';
 import { LearnPage } from './learn-page.tsx';
 
 export function CapPage() {

@@ -1,15 +1,15 @@
 import { useEffect, useState } from 'react';
 import { builtInLesson } from '../../store/lesson/talks.ts';
 import { BUILT_IN_NAMES } from '../../store/run/systems.ts';
-import type { LearnMessages } from '../../i18n/learn/all-en.ts';
+import type { LearnMessages } from '../../views/lessons/text/all-en.ts';
 import { useShell } from '../../kit/context.ts';
 import { LearnPage } from './learn-page.tsx';
 import { linkTerms } from '../../kit/terms.tsx';
 import { QuietButton } from '../../kit/buttons.tsx';
-import { openSystem } from '../../ui/panels/systems/open-system.ts';
+import { openSystem } from '../../views/systems/open-system.ts';
 import { SystemLinks } from './system-links.tsx';
-import { useLessonTextContext, usePlayer } from '../../ui/panels/learn/kit.ts';
-import type { LessonTextProps } from '../../ui/panels/learn/kit.ts';
+import { useLessonTextContext, usePlayer } from '../../views/lessons/kit.ts';
+import type { LessonTextProps } from '../../views/lessons/kit.ts';
 
 type QuestionId = keyof LearnMessages['interview']['questions'];
 

@@ -3,7 +3,7 @@ import { Page } from '../../kit/page.tsx';
 import { LEARN_PAGES, PAGES } from '../../store/state/destinations.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { NavigationLink } from '../../ui/page/navigation/link.tsx';
-import '../../ui/panels/learn/learn.css';
+import '../../views/lessons/learn.css';
 import './learn-page.css';
 
 /** The frame of Learn's pages, with the links between them. */

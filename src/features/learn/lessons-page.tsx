@@ -9,12 +9,12 @@ import { useActions, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { CoreTerms } from './core-terms.tsx';
 import { LearnPage } from './learn-page.tsx';
-import { lessonTextOf, titleOf } from '../../ui/text/lesson-text.ts';
+import { lessonTextOf, titleOf } from '../../views/lessons/lesson-text.ts';
 import { Button, QuietButton } from '../../kit/buttons.tsx';
 import { FileButton } from '../../kit/inputs.tsx';
 import { CardButton, PageSection } from '../../kit/page.tsx';
-import { useLessonTextContext, usePlayer } from '../../ui/panels/learn/kit.ts';
-import type { LessonTextProps } from '../../ui/panels/learn/kit.ts';
+import { useLessonTextContext, usePlayer } from '../../views/lessons/kit.ts';
+import type { LessonTextProps } from '../../views/lessons/kit.ts';
 import { Tick } from './sheets/tick.tsx';
 
 export function LessonsPage() {

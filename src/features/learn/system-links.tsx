@@ -3,7 +3,7 @@ import { useLazy } from '../../kit/lazy.ts';
 import type { Load } from '../../kit/lazy.ts';
 import type { Texts } from '../../kit/load-system.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
-import { openSystem } from '../../ui/panels/systems/open-system.ts';
+import { openSystem } from '../../views/systems/open-system.ts';
 
 const loadTexts: Load<Texts> = async (language) =>
   (await import('../../kit/load-system.ts')).loadTexts(language);

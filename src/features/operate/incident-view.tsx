@@ -15,8 +15,8 @@ import { linkTo } from './state.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { systemMessage, useRunName } from '../../kit/controls.ts';
 import { PrintedReport, rendered } from '../../kit/report.tsx';
-import { OperationsLink } from '../../ui/panels/meters/operations-link.tsx';
-import { usePageAddress } from '../../ui/panels/share/page-address.ts';
+import { OperationsLink } from '../../views/meters/operations-link.tsx';
+import { usePageAddress } from '../../views/share/page-address.ts';
 import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 

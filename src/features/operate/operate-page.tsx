@@ -11,9 +11,9 @@ import { usePanelChunk } from '../../kit/lazy.ts';
 import { BatteryView } from './battery-view.tsx';
 import { BreakView } from './break-view.tsx';
 import { useWording } from './use-wording.ts';
-import { usePanelWords } from '../../ui/panels/panel-words.tsx';
+import { usePanelWords } from '../../views/panel-words.tsx';
 import '../../kit/panel/inside.css';
-import '../../ui/panels/grid/grid.css';
+import '../../views/grid/grid.css';
 import './operate.css';
 import './operate-page.css';
 

@@ -8,7 +8,7 @@ import { FactTable, TitledTable } from '../../kit/facts.tsx';
 import { loadInside } from '../../i18n/inspector/load.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { useApp, useMessages } from '../../kit/context.ts';
-import { PROTOCOL_UI } from '../../ui/protocols/index.ts';
+import { PROTOCOL_UI } from '../../views/protocols/index.ts';
 import { UpstreamDefaultsSection } from './upstream-defaults.tsx';
 import { linkTerms } from '../../kit/terms.tsx';
 import '../../kit/panel/inside.css';

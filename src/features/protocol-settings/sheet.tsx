@@ -13,7 +13,7 @@ import { SwitchMode } from './switch-mode.tsx';
 import { SystemSettings } from './system-settings.tsx';
 import { Timeouts } from './timeouts.tsx';
 import { TunableWords } from './words.ts';
-import { WithPinnedFigures } from '../../ui/panels/meters/pinned-figures.tsx';
+import { WithPinnedFigures } from '../../views/meters/pinned-figures.tsx';
 import './sheet.css';
 
 /** The keys are released panel ids. */

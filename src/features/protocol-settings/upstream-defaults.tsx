@@ -7,7 +7,7 @@ import { isAsShipped } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
 import { list } from '../../i18n/format.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
-import { PROTOCOL_UI } from '../../ui/protocols/index.ts';
+import { PROTOCOL_UI } from '../../views/protocols/index.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { Button } from '../../kit/buttons.tsx';
 

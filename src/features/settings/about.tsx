@@ -15,9 +15,9 @@ import { amountIn, requestVerb } from '../../wording/phone-text.ts';
 import { faultTextContext } from '../../wording/fault-text-context.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
-import { HashAt } from '../../ui/panels/hash-at.tsx';
+import { HashAt } from '../../views/hash-at.tsx';
 import { PANEL_LABELS } from '../../i18n/panels/labels.ts';
-import { usePanelWords } from '../../ui/panels/panel-words.tsx';
+import { usePanelWords } from '../../views/panel-words.tsx';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { Button, QuietButton } from '../../kit/buttons.tsx';
 

@@ -4,7 +4,7 @@ import { cutName } from '../../i18n/names.ts';
 import { KEY_COMMANDS, PANEL_KEYS } from '../../kit/commands.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
 import { panelLabel } from '../../i18n/panels/labels.ts';
-import { usePanelWords } from '../../ui/panels/panel-words.tsx';
+import { usePanelWords } from '../../views/panel-words.tsx';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { Checkbox } from '../../kit/inputs.tsx';
 

@@ -1,7 +1,7 @@
 import { PANEL_LABELS } from '../../i18n/panels/labels.ts';
 import { useShell } from '../../kit/context.ts';
 import { Panel } from '../../kit/panel/panel.tsx';
-import { usePanelWords } from '../../ui/panels/panel-words.tsx';
+import { usePanelWords } from '../../views/panel-words.tsx';
 
 export function ManualPanel() {
   const { language } = useShell();

@@ -4,7 +4,7 @@ import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import { LanguageChips } from '../../kit/language-chips.tsx';
 import { RowButton } from '../../kit/buttons.tsx';
 import { Checkbox, Radio } from '../../kit/inputs.tsx';
-import { usePanelWords } from '../../ui/panels/panel-words.tsx';
+import { usePanelWords } from '../../views/panel-words.tsx';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { DestinationMenu } from '../../ui/page/navigation/destinations.tsx';
 import { PANEL_LABELS } from '../../i18n/panels/labels.ts';

@@ -6,7 +6,7 @@ import { useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { saveFile } from '../../kit/save-file.ts';
-import { ShareLink } from '../../ui/panels/share/share-link.tsx';
+import { ShareLink } from '../../views/share/share-link.tsx';
 import { contentReaderOf } from './page-content.ts';
 
 export function PageShare({

@@ -1,7 +1,7 @@
 import { exactSeconds } from '../../i18n/format.ts';
 import type { ShareMessages } from '../../i18n/share/en.ts';
 import { useApp } from '../../kit/context.ts';
-import { HashAt } from '../../ui/panels/hash-at.tsx';
+import { HashAt } from '../../views/hash-at.tsx';
 
 export function ReproduceSection(props: {
   readonly says: ShareMessages;

@@ -10,8 +10,8 @@ import { Panel } from '../../kit/panel/panel.tsx';
 import { ReproduceSection } from './share-engineers.tsx';
 import { ShareForm } from './share-form.tsx';
 import type { ShareOptions } from './share-form.tsx';
-import { ShareEmbed, ShareLink } from '../../ui/panels/share/share-link.tsx';
-import '../../ui/panels/share/share.css';
+import { ShareEmbed, ShareLink } from '../../views/share/share-link.tsx';
+import '../../views/share/share.css';
 
 export function SharePanel() {
   const text = usePanelChunk(loadShare);

@@ -9,7 +9,7 @@ import { useApp, useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { loadTexts } from '../../kit/load-system.ts';
 import type { Texts } from '../../kit/load-system.ts';
-import { openSystem } from '../../ui/panels/systems/open-system.ts';
+import { openSystem } from '../../views/systems/open-system.ts';
 import { PICTURES } from './pictures.tsx';
 import './gallery.css';
 

@@ -1,5 +1,5 @@
-import { CapLetters, TermList } from '../../ui/panels/learn/definitions.tsx';
-import type { LessonTextProps } from '../../ui/panels/learn/kit.ts';
+import { CapLetters, TermList } from '../../views/lessons/definitions.tsx';
+import type { LessonTextProps } from '../../views/lessons/kit.ts';
 
 /** Abadi's PACELC classification of databases (2012). */
 const DATABASES = [

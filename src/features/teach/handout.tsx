@@ -13,12 +13,12 @@ import {
   readingText,
   lessonTextOf,
   titleOf,
-} from '../../ui/text/lesson-text.ts';
-import { findPageAddress } from '../../ui/panels/share/page-address.ts';
-import { QR_MAX_LENGTH, qrDataUrl } from '../../ui/panels/share/share-qr.tsx';
+} from '../../views/lessons/lesson-text.ts';
+import { findPageAddress } from '../../views/share/page-address.ts';
+import { QR_MAX_LENGTH, qrDataUrl } from '../../views/share/share-qr.tsx';
 import { HandoutBack } from './handout-back.tsx';
-import { usePlayer } from '../../ui/panels/learn/kit.ts';
-import type { LessonTextProps } from '../../ui/panels/learn/kit.ts';
+import { usePlayer } from '../../views/lessons/kit.ts';
+import type { LessonTextProps } from '../../views/lessons/kit.ts';
 import { PaperMap } from './paper-map.tsx';
 import './handout.css';
 

@@ -2,7 +2,7 @@
 import type { Scene } from '../../engine/index.ts';
 import { scenarioOf } from '../../store/lesson/form.ts';
 import { personName, placeName } from '../../i18n/names.ts';
-import type { LessonTextProps } from '../../ui/panels/learn/kit.ts';
+import type { LessonTextProps } from '../../views/lessons/kit.ts';
 
 const [WIDTH, HEIGHT] = [300, 220];
 /** Margins for the labels of the outermost sites. */

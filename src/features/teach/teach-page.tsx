@@ -6,14 +6,14 @@ import { TALKS, stopsOf } from '../../store/lesson/talks.ts';
 import { Button, QuietButton } from '../../kit/buttons.tsx';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { Radio } from '../../kit/inputs.tsx';
-import { useLessonTextContext, usePlayer, useProgress } from '../../ui/panels/learn/kit.ts';
+import { useLessonTextContext, usePlayer, useProgress } from '../../views/lessons/kit.ts';
 import { enterPresenterView } from './presenter/presenter.ts';
-import { usePageAddress } from '../../ui/panels/share/page-address.ts';
-import { ReachNote } from '../../ui/panels/share/reach-note.tsx';
-import { titleOf } from '../../ui/text/lesson-text.ts';
-import type { LessonTextContext } from '../../ui/text/lesson-text.ts';
+import { usePageAddress } from '../../views/share/page-address.ts';
+import { ReachNote } from '../../views/share/reach-note.tsx';
+import { titleOf } from '../../views/lessons/lesson-text.ts';
+import type { LessonTextContext } from '../../views/lessons/lesson-text.ts';
 import { Handout, Sheet } from './handout.tsx';
-import '../../ui/panels/learn/learn.css';
+import '../../views/lessons/learn.css';
 import './teach.css';
 
 /** What is presented: the open run or lesson, the guided opening, or a talk of so many minutes. */

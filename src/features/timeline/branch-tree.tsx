@@ -6,7 +6,7 @@ import { useActions, useApp } from '../../kit/context.ts';
 import { useTimelineText } from '../../wording/time-kit.ts';
 import { branchDisplayNames } from '../../wording/time-phrases.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
-import type { Scale } from '../../ui/panels/timeline/scale.ts';
+import type { Scale } from '../../views/timeline/scale.ts';
 
 /** Only this many of the newest branches are drawn, to keep the tree readable. */
 const MAX_BRANCHES = 7;

@@ -2,10 +2,10 @@ import type { StepKind } from '../../store/state/state.ts';
 import { count } from '../../i18n/format.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useActions } from '../../kit/context.ts';
-import { Bands, useBands } from '../../ui/panels/timeline/bands.tsx';
+import { Bands, useBands } from '../../views/timeline/bands.tsx';
 import { useTimelineText } from '../../wording/time-kit.ts';
-import { COLUMNS } from '../../ui/panels/timeline/scale.ts';
-import type { Scale } from '../../ui/panels/timeline/scale.ts';
+import { COLUMNS } from '../../views/timeline/scale.ts';
+import type { Scale } from '../../views/timeline/scale.ts';
 import { useMarks } from './use-marks.ts';
 
 const KINDS: readonly StepKind[] = ['contradiction', 'fault', 'decision', 'event'];

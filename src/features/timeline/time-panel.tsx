@@ -6,8 +6,8 @@ import { exactMoment, moment, wholeSeconds } from '../../i18n/format.ts';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
-import { PolicyChanges } from '../../ui/panels/policy/policy-changes.tsx';
-import { PolicyChart } from '../../ui/panels/policy/policy-chart.tsx';
+import { PolicyChanges } from '../../views/policy/policy-changes.tsx';
+import { PolicyChart } from '../../views/policy/policy-chart.tsx';
 import { BranchComparison } from './comparison.tsx';
 import { BranchTree } from './branch-tree.tsx';
 import { TimelineInterventions } from './intervention-list.tsx';
@@ -19,12 +19,12 @@ import {
 } from '../../wording/time-kit.ts';
 import type { Catalogues } from '../../wording/time-kit.ts';
 import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
-import { interventionTimes, evenScale, foldedScale, timelineSpan } from '../../ui/panels/timeline/scale.ts';
-import type { Scale } from '../../ui/panels/timeline/scale.ts';
-import { TimeSlider } from '../../ui/panels/timeline/slider.tsx';
+import { interventionTimes, evenScale, foldedScale, timelineSpan } from '../../views/timeline/scale.ts';
+import type { Scale } from '../../views/timeline/scale.ts';
+import { TimeSlider } from '../../views/timeline/slider.tsx';
 import { StepRows } from './step-rows.tsx';
-import { useStepText } from '../../ui/panels/timeline/use-step-text.ts';
-import '../../ui/panels/timeline/timeline.css';
+import { useStepText } from '../../views/timeline/use-step-text.ts';
+import '../../views/timeline/timeline.css';
 
 export function TimePanel() {
   const catalogues = usePanelChunk(loadCatalogues);

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { TimelineCounts, State, StepKind } from '../../store/state/state.ts';
 import { useActions, useApp } from '../../kit/context.ts';
-import type { Scale } from '../../ui/panels/timeline/scale.ts';
+import type { Scale } from '../../views/timeline/scale.ts';
 
 type Counts = TimelineCounts['counts'];
 

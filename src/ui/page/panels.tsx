@@ -4,7 +4,7 @@ import { isPage } from '../../store/state/destinations.ts';
 import { panelOf } from '../../store/state/panels.ts';
 import type { PanelId } from '../../store/state/state.ts';
 import type { Language } from '../../i18n/load.ts';
-import { loadMoment } from '../proof/use-moment.ts';
+import { loadMoment } from '../../views/proof/use-moment.ts';
 import { closerPlates, drawnPlates, opened } from '../../map/components/lazy-parts.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
 import { preload } from '../../kit/lazy.ts';

@@ -7,9 +7,9 @@ import { outcomesIn } from '../../../worker/shared/metrics.ts';
 import { windowName } from '../../../wording/outcomes.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { RowButton } from '../../../kit/buttons.tsx';
-import { OperationsLink } from '../../../ui/panels/meters/operations-link.tsx';
+import { OperationsLink } from '../../../views/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
-import { idsOf } from '../../../ui/panels/meters/ids.ts';
+import { idsOf } from '../../../views/meters/ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
 
 /** The availability definitions, from strongest to weakest. */

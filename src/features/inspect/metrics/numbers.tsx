@@ -8,10 +8,10 @@ import { useApp } from '../../../kit/context.ts';
 import { RowTable } from '../../../kit/facts.tsx';
 import { operationsWithReplies } from '../../../wording/evidence.ts';
 import { AllServices } from '../focus-notes.tsx';
-import { OperationsLink } from '../../../ui/panels/meters/operations-link.tsx';
+import { OperationsLink } from '../../../views/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
 import { markedIds } from '../../../store/run/marked.ts';
-import { idsOf } from '../../../ui/panels/meters/ids.ts';
+import { idsOf } from '../../../views/meters/ids.ts';
 
 export interface MetricsSectionProps {
   readonly meters: MeterMessages;

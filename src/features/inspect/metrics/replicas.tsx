@@ -5,12 +5,12 @@ import { placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { NumberButton } from '../../../kit/buttons.tsx';
 import { AllServices } from '../focus-notes.tsx';
-import { OperationsLink } from '../../../ui/panels/meters/operations-link.tsx';
+import { OperationsLink } from '../../../views/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
-import { convergenceAfterRepair } from '../../../ui/panels/meters/convergence.ts';
-import { idsOf } from '../../../ui/panels/meters/ids.ts';
+import { convergenceAfterRepair } from '../../../views/meters/convergence.ts';
+import { idsOf } from '../../../views/meters/ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
-import { hostsOf, shownReplicaCount } from '../../../ui/panels/meters/displayed.ts';
+import { hostsOf, shownReplicaCount } from '../../../views/meters/displayed.ts';
 
 export function DivergenceSection({ meters, slice }: MetricsSectionProps) {
   const words = useMessages();

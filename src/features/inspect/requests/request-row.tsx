@@ -5,7 +5,7 @@ import { exactMoment, shortTime } from '../../../i18n/format.ts';
 import { personName } from '../../../i18n/names.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useApp, useMessages } from '../../../kit/context.ts';
-import { askedText } from '../../../ui/panels/operations/operations.tsx';
+import { askedText } from '../../../views/operations/operations.tsx';
 import { answerText, briefText, requestFinding } from '../request-text.ts';
 import type { ViewProps } from '../tab.ts';
 

@@ -2,10 +2,10 @@ import { useEffect, useState } from 'react';
 import { watchConsistency } from './run-consistency.ts';
 import type { RunConsistencyReport as Judged } from './run-consistency.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
-import { HistoryCheckProvider } from '../../../ui/panels/consistency/history-check-panel.tsx';
-import { useHistoryCheck } from '../../../ui/panels/consistency/history-check-context.ts';
-import { CheckingModels, ModelReportView } from '../../../ui/panels/consistency/model-report.tsx';
-import { InvariantResults } from '../../../ui/panels/consistency/invariants.tsx';
+import { HistoryCheckProvider } from '../../../views/consistency/history-check-panel.tsx';
+import { useHistoryCheck } from '../../../views/consistency/history-check-context.ts';
+import { CheckingModels, ModelReportView } from '../../../views/consistency/model-report.tsx';
+import { InvariantResults } from '../../../views/consistency/invariants.tsx';
 import { Sessions } from './sessions.tsx';
 
 export function ModelsView() {

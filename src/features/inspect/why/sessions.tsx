@@ -9,10 +9,10 @@ import { useShell, useMessages } from '../../../kit/context.ts';
 import { usePanelChunk } from '../../../kit/lazy.ts';
 import { evidenceContext, clientName } from '../../../wording/evidence.ts';
 import type { EvidenceContext } from '../../../wording/evidence.ts';
-import { OperationsLink } from '../../../ui/panels/meters/operations-link.tsx';
+import { OperationsLink } from '../../../views/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
-import { useThrottledRun } from '../../../ui/panels/meters/use-throttled-run.ts';
-import { DISPLAYED_GUARANTEES } from '../../../ui/panels/meters/displayed.ts';
+import { useThrottledRun } from '../../../views/meters/use-throttled-run.ts';
+import { DISPLAYED_GUARANTEES } from '../../../views/meters/displayed.ts';
 import './sessions.css';
 
 type Guarantee = (typeof DISPLAYED_GUARANTEES)[number];

@@ -4,7 +4,7 @@ import { builtInLesson } from '../../../store/lesson/talks.ts';
 import { openSmallRun } from '../../../store/run/small-runs.ts';
 import type { SmallRun } from '../../../store/run/small-runs.ts';
 import type { ShellContext } from '../../../kit/context.ts';
-import { show } from '../../../ui/panels/systems/show.ts';
+import { show } from '../../../views/systems/show.ts';
 
 export type Example =
   | { readonly lesson: string; readonly step: number }

@@ -2,9 +2,9 @@ import { readingsIn } from '../../../engine/index.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
 import { useShell } from '../../../kit/context.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
-import { usePlayer } from '../../../ui/panels/learn/kit.ts';
+import { usePlayer } from '../../../views/lessons/kit.ts';
 import { Tick } from '../sheets/tick.tsx';
-import { betQuestionText, optionText, readingText, lessonTextOf } from '../../../ui/text/lesson-text.ts';
+import { betQuestionText, optionText, readingText, lessonTextOf } from '../../../views/lessons/lesson-text.ts';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 

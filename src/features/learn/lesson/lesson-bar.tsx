@@ -8,9 +8,9 @@ import { anyBroken } from '../../../store/run/fault-status.ts';
 import { useActions, useApp } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useSubject } from '../../../kit/use-subject.ts';
-import { useLessonTextContext, usePlayer, useProgress } from '../../../ui/panels/learn/kit.ts';
-import { gateText, titleOf } from '../../../ui/text/lesson-text.ts';
-import type { LessonTextContext } from '../../../ui/text/lesson-text.ts';
+import { useLessonTextContext, usePlayer, useProgress } from '../../../views/lessons/kit.ts';
+import { gateText, titleOf } from '../../../views/lessons/lesson-text.ts';
+import type { LessonTextContext } from '../../../views/lessons/lesson-text.ts';
 import { PlayTool, Tool } from '../../../ui/page/bar/bar.tsx';
 
 interface MainButton {

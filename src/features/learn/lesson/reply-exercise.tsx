@@ -8,7 +8,7 @@ import { isSound } from '../../../engine/index.ts';
 import { list } from '../../../i18n/format.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
 import { useApp } from '../../../kit/context.ts';
-import { usePlayer } from '../../../ui/panels/learn/kit.ts';
+import { usePlayer } from '../../../views/lessons/kit.ts';
 import { Tick } from '../sheets/tick.tsx';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';

@@ -3,10 +3,10 @@ import { useMemo } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
 import { useLazy } from '../../../kit/lazy.ts';
-import { useProgress } from '../../../ui/panels/learn/kit.ts';
-import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
-import { isLocalOnly, usePageAddress } from '../../../ui/panels/share/page-address.ts';
-import { qrDataUrl } from '../../../ui/panels/share/share-qr.tsx';
+import { useProgress } from '../../../views/lessons/kit.ts';
+import type { LessonTextProps } from '../../../views/lessons/kit.ts';
+import { isLocalOnly, usePageAddress } from '../../../views/share/page-address.ts';
+import { qrDataUrl } from '../../../views/share/share-qr.tsx';
 
 export function TaskCode({ tongue: context }: LessonTextProps) {
   const { lesson, step } = useProgress();

@@ -3,7 +3,7 @@ import type { Condition, Dimension } from '../../../engine/index.ts';
 import { settingCombinations, isMet, readingsIn } from '../../../engine/index.ts';
 import { isSpaceTried } from '../../../store/lesson/progress.ts';
 import { useActions, useApp } from '../../../kit/context.ts';
-import { usePlayer } from '../../../ui/panels/learn/kit.ts';
+import { usePlayer } from '../../../views/lessons/kit.ts';
 import { Tick } from '../sheets/tick.tsx';
 import {
   lessonActionText,
@@ -12,7 +12,7 @@ import {
   lessonTextOf,
   readingValueText,
   wantedText,
-} from '../../../ui/text/lesson-text.ts';
+} from '../../../views/lessons/lesson-text.ts';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { stepOf } from '../../../store/lesson/progress.ts';
 import { useShell } from '../../../kit/context.ts';
-import { usePlayer } from '../../../ui/panels/learn/kit.ts';
+import { usePlayer } from '../../../views/lessons/kit.ts';
 
 /** Elements that handle Enter themselves. */
 const CONTROLS = 'button, a, input, select, summary, [role=button], [tabindex="0"]';

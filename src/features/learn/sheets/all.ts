@@ -1,4 +1,4 @@
 export { CellsPanel } from './cells-panel.tsx';
-export { IntroPanel } from '../../../ui/panels/learn/definitions.tsx';
+export { IntroPanel } from '../../../views/lessons/definitions.tsx';
 export { PartsPanel } from './parts-panel.tsx';
 export { RecapPanel } from './recap-panel.tsx';

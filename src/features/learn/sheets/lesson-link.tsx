@@ -1,7 +1,7 @@
 import { loadShare } from '../../../i18n/share/load.ts';
 import { useLazy } from '../../../kit/lazy.ts';
-import { ShareLink } from '../../../ui/panels/share/share-link.tsx';
-import '../../../ui/panels/share/share.css';
+import { ShareLink } from '../../../views/share/share-link.tsx';
+import '../../../views/share/share.css';
 
 /** A lesson's share link. Renders nothing if the lesson is too large for a link (`fragment` is empty). */
 export function LessonLink(props: { readonly fragment: string; readonly title: string }) {

@@ -2,10 +2,10 @@ import type { DraftGoal, LessonDraft, ReadingValue } from '../../../engine/index
 import { LESSON_LIMITS } from '../../../engine/index.ts';
 import { LESSON_GOALS_MAX, choicesOf, subjectsOf } from '../state/maker.ts';
 import type { MadeLesson, LessonSourceRun } from '../state/maker.ts';
-import { readingName, readingValueText } from '../../../ui/text/lesson-text.ts';
+import { readingName, readingValueText } from '../../../views/lessons/lesson-text.ts';
 import { Checkbox, Select } from '../../../kit/inputs.tsx';
 import type { Option } from '../../../kit/inputs.tsx';
-import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
+import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 
 export interface LessonMakerProps extends LessonTextProps {
   readonly material: LessonSourceRun;

@@ -6,9 +6,9 @@ import { focusOf } from '../../../store/run/focus.ts';
 import { RUN_END } from '../../../store/run/pacing.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { offeredAmount, isReadOnlyClient } from '../../../kit/offered.ts';
-import { lessonActionText } from '../../../ui/text/lesson-text.ts';
+import { lessonActionText } from '../../../views/lessons/lesson-text.ts';
 import { LinkButton, QuietButton } from '../../../kit/buttons.tsx';
-import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
+import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { demoOf } from '../state/draft-storage.ts';
 
 const CUTS = 3;

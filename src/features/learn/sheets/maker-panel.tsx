@@ -15,17 +15,17 @@ import { useActions, useApp, useShell } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
 import { saveFile } from '../../../kit/save-file.ts';
-import { lessonActionText, titleOf, wantedText } from '../../../ui/text/lesson-text.ts';
+import { lessonActionText, titleOf, wantedText } from '../../../views/lessons/lesson-text.ts';
 import { QuietButton } from '../../../kit/buttons.tsx';
 import { Checkbox } from '../../../kit/inputs.tsx';
-import { useLessonTextContext, usePlayer } from '../../../ui/panels/learn/kit.ts';
-import type { LessonTextProps } from '../../../ui/panels/learn/kit.ts';
+import { useLessonTextContext, usePlayer } from '../../../views/lessons/kit.ts';
+import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { LessonLink } from './lesson-link.tsx';
 import { MakerInterventions } from './maker-interventions.tsx';
 import { MakerTask, ReadingField, MakerTextField } from './maker-fields.tsx';
 import type { LessonMakerProps } from './maker-fields.tsx';
 import { demoOf } from '../state/draft-storage.ts';
-import '../../../ui/panels/learn/learn.css';
+import '../../../views/lessons/learn.css';
 
 export function MakerPanel() {
   const context = useLessonTextContext();

@@ -2,9 +2,9 @@ import { Fragment } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import { useActions, useApp } from '../../../kit/context.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
-import { stepText, titleOf } from '../../../ui/text/lesson-text.ts';
+import { stepText, titleOf } from '../../../views/lessons/lesson-text.ts';
 import { RowButton } from '../../../kit/buttons.tsx';
-import { useLessonTextContext, usePlayer, useProgress } from '../../../ui/panels/learn/kit.ts';
+import { useLessonTextContext, usePlayer, useProgress } from '../../../views/lessons/kit.ts';
 import { LessonLink } from './lesson-link.tsx';
 import { NoLesson } from './no-lesson.ts';
 

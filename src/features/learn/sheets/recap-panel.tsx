@@ -1,10 +1,10 @@
 import { BEGINNER_PATH, NUMBERED } from '../../../store/lesson/talks.ts';
 import { useActions } from '../../../kit/context.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
-import { titleOf } from '../../../ui/text/lesson-text.ts';
+import { titleOf } from '../../../views/lessons/lesson-text.ts';
 import { Button, QuietButton } from '../../../kit/buttons.tsx';
-import { TermList } from '../../../ui/panels/learn/definitions.tsx';
-import { useLessonTextContext, usePlayer } from '../../../ui/panels/learn/kit.ts';
+import { TermList } from '../../../views/lessons/definitions.tsx';
+import { useLessonTextContext, usePlayer } from '../../../views/lessons/kit.ts';
 
 const NEXT = NUMBERED[BEGINNER_PATH.length]!;
 

@@ -8,7 +8,7 @@ import { usePanelChunk } from '../../../kit/lazy.ts';
 import { IncidentView } from '../incident-view.tsx';
 import { MonitorView } from '../monitor-view.tsx';
 import { useWording } from '../use-wording.ts';
-import '../../../ui/panels/grid/grid.css';
+import '../../../views/grid/grid.css';
 import '../operate.css';
 
 const VIEWS = { monitor: MonitorView, incident: IncidentView };

@@ -9,14 +9,14 @@ import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { personName } from '../../../i18n/names.ts';
 import { levelsInForce, modeWithLevelsText } from '../../../wording/caption-text.ts';
-import { columnsOf } from '../../../ui/panels/charts/buckets.ts';
-import { divergenceSeries, latencySeries, messagesOf, stripsOf } from '../../../ui/panels/charts/series.ts';
+import { columnsOf } from '../../../views/charts/buckets.ts';
+import { divergenceSeries, latencySeries, messagesOf, stripsOf } from '../../../views/charts/series.ts';
 import { answeredRows, violatingOperationIds } from '../../../wording/counts.ts';
-import { convergenceAfterRepair } from '../../../ui/panels/meters/convergence.ts';
+import { convergenceAfterRepair } from '../../../views/meters/convergence.ts';
 import { amountAsked } from '../../../wording/phone-text.ts';
 import { operationsWithReplies } from '../../../wording/evidence.ts';
 import type { CsvCell, Table } from '../../../formats/report/csv.ts';
-import { DISPLAYED_GUARANTEES, shownReplicaCount } from '../../../ui/panels/meters/displayed.ts';
+import { DISPLAYED_GUARANTEES, shownReplicaCount } from '../../../views/meters/displayed.ts';
 
 export interface MetricsExportSource {
   readonly words: Messages;

@@ -4,16 +4,16 @@ import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';
 import { gridRun } from './grid-runs.ts';
 import { moment } from '../../../i18n/format.ts';
-import { loadGrid } from '../../../i18n/grid/load.ts';
-import type { GridMessages } from '../../../i18n/grid/en.ts';
+import { loadGrid } from '../../../views/grid/text/load.ts';
+import type { GridMessages } from '../../../views/grid/text/en.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { systemMessage } from '../../../kit/controls.ts';
 import { usePanelChunk } from '../../../kit/lazy.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
 import { formatReading } from '../../../kit/system.ts';
 import { useSampling } from '../../../kit/use-sampling.ts';
-import { Grid, GridProgress } from '../../../ui/panels/grid/grid.tsx';
-import type { Cell } from '../../../ui/panels/grid/grid.tsx';
+import { Grid, GridProgress } from '../../../views/grid/grid.tsx';
+import type { Cell } from '../../../views/grid/grid.tsx';
 
 export function GridPanel() {
   const says = usePanelChunk(loadGrid);

@@ -13,8 +13,8 @@ import { linkTerms } from '../../../kit/terms.tsx';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 import { enterPresenterView } from '../../teach/presenter/presenter.ts';
-import { show } from '../../../ui/panels/systems/show.ts';
-import { tryTitle, useEnding } from '../../../ui/panels/systems/use-said.ts';
+import { show } from '../../../views/systems/show.ts';
+import { tryTitle, useEnding } from '../../../views/systems/use-said.ts';
 import './systems.css';
 
 interface Props {

@@ -6,8 +6,8 @@ import { useActions, useApp, useScreen, useShell, useMessages } from '../../../k
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useLazy } from '../../../kit/lazy.ts';
 import { useSubject } from '../../../kit/use-subject.ts';
-import { hurry, show } from '../../../ui/panels/systems/show.ts';
-import { tryTitle, useSaid } from '../../../ui/panels/systems/use-said.ts';
+import { hurry, show } from '../../../views/systems/show.ts';
+import { tryTitle, useSaid } from '../../../views/systems/use-said.ts';
 import { StoryLinks } from './story-links.tsx';
 import './story.css';
 

@@ -2,7 +2,7 @@
 import { loadGallery } from '../../../i18n/gallery/load.ts';
 import { useScreen, useShell } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
-import { hurry } from '../../../ui/panels/systems/show.ts';
+import { hurry } from '../../../views/systems/show.ts';
 import { TryCaption } from './story.tsx';
 
 export function TryBar() {

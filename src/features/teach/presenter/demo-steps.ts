@@ -16,8 +16,8 @@ import { offeredAmount, isReadOnlyClient } from '../../../kit/offered.ts';
 import { shownPhones } from '../../../kit/screen.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import type { Screen } from '../../../kit/screen.ts';
-import { show as showTry } from '../../../ui/panels/systems/show.ts';
-import { tryTitle } from '../../../ui/panels/systems/use-said.ts';
+import { show as showTry } from '../../../views/systems/show.ts';
+import { tryTitle } from '../../../views/systems/use-said.ts';
 
 export type DemoStep =
   | { readonly kind: 'pay'; readonly client: string; readonly amount: number }

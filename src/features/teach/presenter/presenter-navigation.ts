@@ -12,7 +12,7 @@ import type { ShellContext } from '../../../kit/context.ts';
 import type { Screen } from '../../../kit/screen.ts';
 import { performDemoStep, remainingDemoSteps } from './demo-steps.ts';
 import type { DemoStep } from './demo-steps.ts';
-import { hurry } from '../../../ui/panels/systems/show.ts';
+import { hurry } from '../../../views/systems/show.ts';
 
 type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 

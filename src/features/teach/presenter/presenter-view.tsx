@@ -17,8 +17,8 @@ import {
   priceOf,
 } from './presenter-navigation.ts';
 import { demoStepText } from './demo-steps.ts';
-import { useSaid } from '../../../ui/panels/systems/use-said.ts';
-import { useStepText } from '../../../ui/panels/timeline/use-step-text.ts';
+import { useSaid } from '../../../views/systems/use-said.ts';
+import { useStepText } from '../../../views/timeline/use-step-text.ts';
 
 export function PresenterView() {
   const shell = useShell();

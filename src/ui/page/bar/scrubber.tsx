@@ -2,14 +2,14 @@ import { useMemo } from 'react';
 import type { TimeMessages } from '../../../i18n/timeline/en.ts';
 import { useActions, useApp } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
-import { Bands, useBands } from '../../panels/timeline/bands.tsx';
+import { Bands, useBands } from '../../../views/timeline/bands.tsx';
 import { loadCatalogues, useCreateTimelineText } from '../../../wording/time-kit.ts';
 import type { Catalogues } from '../../../wording/time-kit.ts';
-import { evenScale, timelineSpan } from '../../panels/timeline/scale.ts';
-import { TimeSlider } from '../../panels/timeline/slider.tsx';
-import { useForks } from '../../panels/timeline/use-forks.ts';
+import { evenScale, timelineSpan } from '../../../views/timeline/scale.ts';
+import { TimeSlider } from '../../../views/timeline/slider.tsx';
+import { useForks } from '../../../views/timeline/use-forks.ts';
 import { Clock } from './clock.tsx';
-import '../../panels/timeline/timeline.css';
+import '../../../views/timeline/timeline.css';
 
 /** Faults beyond this many have only their band. */
 const MOST_PINS = 4;

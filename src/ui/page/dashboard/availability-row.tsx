@@ -17,7 +17,7 @@ import type { Grade } from '../../../wording/figures.ts';
 import { outcomeGrade } from '../../../wording/outcomes.ts';
 import { sideName } from '../../../wording/sides.ts';
 import { Chart, OtherFigure } from './chart.tsx';
-import { GradeMark } from '../../panels/meters/grade-mark.tsx';
+import { GradeMark } from '../../../views/meters/grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';
 import type { Counted, ViewProps } from './view.ts';
 

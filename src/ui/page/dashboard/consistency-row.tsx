@@ -10,7 +10,7 @@ import { anomalyPoints, divergenceSteps } from '../../../wording/chart-series.ts
 import { behindLabel, isOverdrawn } from '../../../wording/figures.ts';
 import { anomalyParts, anomalyText, gradedVerdict } from '../../../wording/outcomes.ts';
 import { Chart } from './chart.tsx';
-import { GradeMark } from '../../panels/meters/grade-mark.tsx';
+import { GradeMark } from '../../../views/meters/grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';
 import { useSeeWhy } from './use-see-why.ts';
 import type { Counted, DashboardView, ViewProps } from './view.ts';

@@ -27,7 +27,7 @@ import { MapPeople } from '../../../map/components/map-people.tsx';
 import { MapCounter } from '../../../map/components/map-plates.tsx';
 import { SignBoard, StatusLamp, LeaderTag } from '../../../map/components/map-signs.tsx';
 import { readPalette } from '../../../map/components/palette.ts';
-import { StopBadge } from '../../panels/faults/map-marks.tsx';
+import { StopBadge } from '../../../views/faults/map-marks.tsx';
 
 type Mark = keyof LegendMessages['marks'];
 

@@ -7,10 +7,10 @@ import type { Messages } from '../../../i18n/en.ts';
 import { fibreName } from '../../../i18n/names.ts';
 import { MapStage } from '../../../map/components/map-stage.tsx';
 import type { BubblePart } from '../../../map/components/map-plates.tsx';
-import { useMoment } from '../../proof/use-moment.ts';
+import { useMoment } from '../../../views/proof/use-moment.ts';
 import { useApp, useScreen, useShell } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
-import { useDiffering } from '../../panels/timeline/use-differing.ts';
+import { useDiffering } from '../../../views/timeline/use-differing.ts';
 import { createFrameSource } from './frame-source.ts';
 import { autoResetZoom } from './auto-reset-zoom.ts';
 import { useBlocks } from './use-blocks.ts';
@@ -31,7 +31,7 @@ const loadHighlight = async () => (await import('../../../map/components/look-he
 
 const loadTraffic = () => import('./traffic.tsx');
 
-const loadPolicyChart = () => import('../../panels/policy/policy-chart.tsx');
+const loadPolicyChart = () => import('../../../views/policy/policy-chart.tsx');
 const loadWaitingRoom = () => import('./waiting-room.tsx');
 
 const loadServiceSigns = () => import('./service-signs.ts');

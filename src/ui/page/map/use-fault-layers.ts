@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { State } from '../../../store/state/state.ts';
 import type { ReplicaFrame } from '../../../store/state/app.ts';
-import { useFaultKit } from '../../panels/faults/use-fault-kit.ts';
-import type { FaultKit } from '../../panels/faults/use-fault-kit.ts';
+import { useFaultKit } from '../../../views/faults/use-fault-kit.ts';
+import type { FaultKit } from '../../../views/faults/use-fault-kit.ts';
 import { dotsOf } from './dots.ts';
 import { useApp, useScreen, useShell } from '../../../kit/context.ts';
 

@@ -6,7 +6,7 @@ import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { BothPay } from '../phones/both-pay.tsx';
 import { useTuner } from './use-tunable.ts';
-import { GradeMark } from '../../panels/meters/grade-mark.tsx';
+import { GradeMark } from '../../../views/meters/grade-mark.tsx';
 
 /** Says whether quorums overlap. Even if R + W > N, sloppy or region-local quorums may miss each other. */
 function overlapOf(

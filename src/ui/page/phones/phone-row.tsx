@@ -5,7 +5,7 @@ import { OutcomeMark } from '../../../kit/icons/icons.tsx';
 import { useLazy } from '../../../kit/lazy.ts';
 import { shownPhones } from '../../../kit/screen.ts';
 import { latestOf } from '../../../wording/use-flows.ts';
-import { GradeMark } from '../../panels/meters/grade-mark.tsx';
+import { GradeMark } from '../../../views/meters/grade-mark.tsx';
 import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
 import { ValueAge, ClientBadge, Balance, usePhone, useDisplayedPhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';

@@ -5,7 +5,7 @@ import { useShell } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import { useScoreboard } from '../../../kit/scoreboard.ts';
 import { formatReading, useReadings } from '../../../kit/system.ts';
-import { GradeMark } from '../../panels/meters/grade-mark.tsx';
+import { GradeMark } from '../../../views/meters/grade-mark.tsx';
 import './scoreboard.css';
 
 /**

@@ -6,7 +6,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Notice } from '../../../store/state/state.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
-import { useMoment } from '../../proof/use-moment.ts';
+import { useMoment } from '../../../views/proof/use-moment.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { noticeText } from '../../../wording/notice-text.ts';
 import { positionToast } from './position-toast.ts';

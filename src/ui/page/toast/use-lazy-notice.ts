@@ -5,7 +5,7 @@ import { loadCompareMessages } from '../../../features/compare/text/load.ts';
 import { loadProblems } from '../../../i18n/problems/load.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
 import { personName } from '../../../i18n/names.ts';
-import { useFaultKit } from '../../panels/faults/use-fault-kit.ts';
+import { useFaultKit } from '../../../views/faults/use-fault-kit.ts';
 import { useApp, useMessages } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import type { Load } from '../../../kit/lazy.ts';

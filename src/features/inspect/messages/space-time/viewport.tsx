@@ -7,7 +7,7 @@ import type {
   DiagramStore,
   DiagramStoreState,
 } from './diagram-store.ts';
-import { bandsOf } from '../../../../ui/panels/charts/bands.ts';
+import { bandsOf } from '../../../../views/charts/bands.ts';
 import { useApp, useShell } from '../../../../kit/context.ts';
 import { ConflictCaptions } from './conflict-parts.tsx';
 import { diagramConflicts } from './conflicts.ts';

@@ -1,7 +1,0 @@
-/** Bundles all lesson-related messages into one lazy chunk. */
-import { en as card } from '../card/en.ts';
-import { figures, en as lessons } from '../lessons/en.ts';
-import { en as around } from './en.ts';
-
-export const en = { ...around, ...card, lessons, figures };
-export type LearnMessages = typeof en;

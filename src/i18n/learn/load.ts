@@ -1,7 +1,0 @@
-import { catalogueLoader } from '../catalogue.ts';
-
-export const loadLearn = catalogueLoader({
-  en: () => import('./all-en.ts'),
-  'hi-Latn': () => import('./all-hi-latn.ts'),
-  hi: () => import('./all-hi.ts'),
-});

@@ -1,0 +1,45 @@
+/** Divides a run's time into columns of whole seconds. All charts use the same columns, so they line up. */
+import { SECOND } from '../../engine/internal.ts';
+import type { Micros, OperationRecord } from '../../engine/index.ts';
+
+const COLUMNS_MAX = 60;
+/** The minimum column count, so that a run that has just started is not drawn as one wide column. */
+const COLUMNS_MIN = 8;
+
+export interface Columns {
+  readonly now: Micros;
+  /** Column width in µs: a power-of-two number of seconds, so that metric samples fall on column edges. */
+  readonly step: Micros;
+  readonly begun: number;
+  /** Number of columns drawn, including empty future columns. */
+  readonly drawn: number;
+}
+
+export function columnsOf(now: Micros): Columns {
+  let step = SECOND;
+  while (now / step > COLUMNS_MAX) step *= 2;
+  const begun = Math.max(1, Math.ceil(now / step));
+  return { now, step, begun, drawn: Math.max(COLUMNS_MIN, begun) };
+}
+
+/** The column containing a time. A time on an edge belongs to the earlier column. */
+export function columnAt({ step }: Columns, at: Micros): number {
+  return Math.max(0, Math.ceil(at / step) - 1);
+}
+
+export function closedByColumn(
+  columns: Columns,
+  operations: readonly OperationRecord[],
+): readonly (readonly OperationRecord[])[] {
+  const closed: OperationRecord[][] = Array.from({ length: columns.begun }, () => []);
+  for (const one of operations) {
+    if (one.outcome !== null) closed[columnAt(columns, one.finishedAt)]?.push(one);
+  }
+  return closed;
+}
+
+/** The nearest-rank quantile of `values` at `share` (0 to 1), or null if there are no values. */
+export function quantileOf(values: readonly number[], share: number): number | null {
+  const ascending = values.toSorted((a, b) => a - b);
+  return ascending[Math.max(1, Math.ceil(share * ascending.length)) - 1] ?? null;
+}

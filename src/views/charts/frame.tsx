@@ -1,0 +1,236 @@
+import { useId, useRef, useState } from 'react';
+import type { ReactNode } from 'react';
+import type { OperationRecord } from '../../engine/index.ts';
+import type { MeterMessages } from '../../i18n/meters/en.ts';
+import { RowTable } from '../../kit/facts.tsx';
+import { useViewportSize } from '../../map/components/use-viewport-size.ts';
+import { LinkButton, NumberButton } from '../../kit/buttons.tsx';
+import { OperationsLink } from '../meters/operations-link.tsx';
+import { idsOf } from '../meters/ids.ts';
+import type { Band } from './bands.ts';
+import type { Columns } from './buckets.ts';
+import { stripRowY, faultStripRows, plotOf, widthOf } from './plot.ts';
+import type { Plot } from './plot.ts';
+import { Seconds } from './seconds.tsx';
+import './charts.css';
+
+export interface SharedChartState {
+  readonly meters: MeterMessages;
+  readonly columns: Columns;
+  readonly bands: readonly Band[];
+  readonly clashes: readonly number[];
+  /** Index of the selected column. Null means always select the newest. */
+  readonly read: number | null;
+  readonly onRead: (column: number | null) => void;
+  readonly operations: readonly (readonly OperationRecord[])[];
+}
+
+export interface ChartFrameProps {
+  readonly shared: SharedChartState;
+  readonly title: string;
+  /** `plot` is the plot's height in pixels. `label` is the width of its right-hand label, in characters. */
+  readonly plot: number;
+  readonly label: number;
+  readonly foot: string;
+  readonly heads: readonly string[];
+  /** A column's values as text, for both the table and the chart's accessible value. */
+  readonly cells: (column: number) => readonly string[];
+  readonly renderPlot: (plot: Plot) => ReactNode;
+}
+
+const NARROW = { width: 340, height: 200 };
+
+function spanText({ meters, columns }: SharedChartState, column: number): string {
+  const from = (column * columns.step) / 1_000_000;
+  return meters.charts.span({ from, to: from + columns.step / 1_000_000 });
+}
+
+function faultsIn({ meters, columns, bands }: SharedChartState, column: number): string {
+  const [from, to] = [column * columns.step, (column + 1) * columns.step];
+  const kinds = bands.filter((band) => band.from < to && band.to > from).map(({ kind }) => kind);
+  const names = [...new Set(kinds)].map((kind) => meters.charts.bands[kind]);
+  return names.length === 0 ? meters.charts.whole : meters.list({ items: names });
+}
+
+export function ChartFrame(props: ChartFrameProps) {
+  const { shared, title } = props;
+  const { charts } = shared.meters;
+  const [asTable, setAsTable] = useState(false);
+  const name = useId();
+  return (
+    <figure className="chart" aria-labelledby={name}>
+      <figcaption>
+        <b id={name}>{title}</b>
+        <LinkButton
+          // Each of the four charts has this button, so its accessible name appends the chart's title.
+          aria-label={`${asTable ? charts.chart : charts.table}: ${title}`}
+          onClick={() => setAsTable(!asTable)}
+        >
+          {asTable ? charts.chart : charts.table}
+        </LinkButton>
+      </figcaption>
+      {asTable ? <TableView {...props} /> : <PlotView {...props} />}
+    </figure>
+  );
+}
+
+function TableView({ shared, title, heads, cells }: ChartFrameProps) {
+  const { charts } = shared.meters;
+  return (
+    <RowTable
+      caption={title}
+      heads={[charts.when, ...heads, charts.faults]}
+      rows={Array.from({ length: shared.columns.begun }, (_, column) => ({
+        id: column,
+        cells: [spanText(shared, column), ...cells(column), faultsIn(shared, column)],
+      }))}
+    />
+  );
+}
+
+function PlotView(props: ChartFrameProps) {
+  const { shared, title, heads, cells } = props;
+  const { meters, columns } = shared;
+  const place = useRef<HTMLDivElement>(null);
+  const { width } = useViewportSize(place, NARROW);
+  const kinds = new Set(shared.bands.map(({ kind }) => kind)).size;
+  const size = { width, plot: props.plot, label: props.label };
+  const violations = violationLayoutOf(shared, plotOf(columns, size, 0));
+  const plot = plotOf(columns, size, kinds + violations.lanes);
+  const column = Math.min(shared.read ?? columns.begun - 1, columns.begun - 1);
+  const values = cells(column).map((value, i) =>
+    meters.charts.named({ name: heads[i] ?? '', value }),
+  );
+  const faults = faultsIn(shared, column);
+  const readout = [
+    spanText(shared, column),
+    ...values,
+    ...(faults === meters.charts.whole ? [] : [faults]),
+  ];
+  const closed = shared.operations[column] ?? [];
+  const last = columns.begun - 1;
+  return (
+    <>
+      <div className="chart-place" ref={place} style={{ height: plot.height }}>
+        <svg width={plot.width} height={plot.height} aria-hidden="true">
+          <Bands shared={shared} plot={plot} />
+          <ViolationMarks shared={shared} clashes={violations} lane={kinds} />
+          <rect
+            className="chart-read"
+            data-held={shared.read !== null}
+            x={plot.middle(column) - plot.column / 2}
+            y={plot.top}
+            width={plot.column}
+            height={plot.bottom - plot.top}
+          />
+          {props.renderPlot(plot)}
+          <Seconds plot={plot} />
+        </svg>
+        <input
+          type="range"
+          min={0}
+          max={last}
+          step={1}
+          value={column}
+          disabled={last === 0}
+          aria-label={title}
+          aria-valuetext={readout.join(', ')}
+          style={{
+            left: plot.middle(0) - 1,
+            width: Math.max(2, plot.middle(last) - plot.middle(0) + 2),
+            top: plot.top,
+            height: plot.bottom - plot.top,
+          }}
+          onChange={(event) => {
+            const chosen = Number(event.target.value);
+            shared.onRead(chosen === last ? null : chosen);
+          }}
+        />
+      </div>
+      <p className="chart-foot">{props.foot}</p>
+      <p className="chart-says">
+        <b>{readout[0]}</b> {readout.slice(1).join(' · ')}{' '}
+        <OperationsLink n={closed.length} ids={() => idsOf(closed)}>
+          {meters.show({ n: closed.length })}
+        </OperationsLink>{' '}
+        {shared.read !== null && (
+          <NumberButton onClick={() => shared.onRead(null)}>{meters.charts.newest}</NumberButton>
+        )}
+      </p>
+    </>
+  );
+}
+
+/** Draws faults as full-height grey bands, with a labelled row for each kind of fault to tell them apart. */
+function Bands({ shared, plot }: { readonly shared: SharedChartState; readonly plot: Plot }) {
+  const { bands } = shared.meters.charts;
+  return faultStripRows(plot, shared.bands, (kind) => bands[kind]).map((row) => (
+    <g key={row.name}>
+      {row.bars.map((bar) => (
+        <g key={bar.x} className="chart-band">
+          <rect x={bar.x} y={row.y} width={bar.width} height={14} />
+          <rect
+            className="chart-veil"
+            x={bar.x}
+            y={plot.top}
+            width={bar.width}
+            height={plot.bottom - plot.top}
+          />
+          <path
+            d={`M${bar.x},${row.y}V${plot.bottom}${bar.open ? '' : `M${bar.x + bar.width},${row.y}V${plot.bottom}`}`}
+          />
+        </g>
+      ))}
+      <text x={row.label.x} y={row.y + 11} textAnchor={row.label.anchor}>
+        {row.name}
+      </text>
+    </g>
+  ));
+}
+
+interface ViolationLayout {
+  /** X positions of the violations, merged to at most one per 6 px. */
+  readonly at: readonly number[];
+  readonly label: { readonly x: number; readonly anchor: 'start' | 'end' };
+  /** Rows for the violation markers: 0 if there are none, 2 if their label needs its own row, else 1. */
+  readonly lanes: 0 | 1 | 2;
+}
+
+function violationLayoutOf(
+  { clashes: violations, meters }: SharedChartState,
+  plot: Plot,
+): ViolationLayout {
+  const at = [...new Set(violations.map((time) => Math.round(plot.x(time) / 6) * 6))];
+  const [first, last] = [at[0] ?? 0, at.at(-1) ?? 0];
+  const room = widthOf(meters.charts.contradiction) + 12;
+  if (last + room < plot.width) {
+    return { at, label: { x: last + 9, anchor: 'start' }, lanes: at.length === 0 ? 0 : 1 };
+  }
+  return first - room > plot.left
+    ? { at, label: { x: first - 9, anchor: 'end' }, lanes: 1 }
+    : { at, label: { x: plot.left, anchor: 'start' }, lanes: 2 };
+}
+
+function ViolationMarks({
+  shared,
+  clashes: violations,
+  lane: row,
+}: {
+  readonly shared: SharedChartState;
+  readonly clashes: ViolationLayout;
+  readonly lane: number;
+}) {
+  const { at, label, lanes: rowCount } = violations;
+  if (rowCount === 0) return null;
+  const y = stripRowY(row + rowCount - 1) + 7;
+  return (
+    <g className="chart-clashes">
+      {at.map((x) => (
+        <path key={x} d={`M${x - 3},${y - 4}l6,8m0,-8l-6,8`} />
+      ))}
+      <text x={label.x} y={stripRowY(row) + 11} textAnchor={label.anchor}>
+        {shared.meters.charts.contradiction}
+      </text>
+    </g>
+  );
+}

@@ -1,0 +1,40 @@
+import type { OperationRecord } from '../../engine/index.ts';
+import type { ExplainedModelResult } from '../../store/jobs/consistency-models.ts';
+import { letter } from '../../i18n/history-io/explanation-text.ts';
+import { OperationTable } from '../operations/operations.tsx';
+import { useHistoryCheck } from './history-check-context.ts';
+import { ExplanationProof, Reasons } from './proof.tsx';
+
+/** Shows the operations that prove a violation. `run` holds the simulated operations; it is null for an imported file. */
+export function ViolationEvidence({
+  rung: result,
+  run,
+}: {
+  readonly rung: ExplainedModelResult;
+  readonly run: readonly OperationRecord[] | null;
+}) {
+  const { says: text } = useHistoryCheck();
+  const { explanation } = result;
+  const shown = run ? operationsOf(result, run) : [];
+  if (shown.length === 0 && !explanation) return null;
+  const names = new Map(shown.map(({ id }, at) => [id, letter(at)]));
+  return (
+    <details>
+      <summary>{text.ladder.evidence}</summary>
+      {run && <OperationTable operations={shown} names={names} />}
+      {run && explanation && <Reasons explanation={explanation} />}
+      {!run && explanation && <ExplanationProof explanation={explanation} />}
+    </details>
+  );
+}
+
+/** The operations that show a consistency model was violated, in the order that the proof mentions them. */
+function operationsOf(
+  { explanation, operations }: ExplainedModelResult,
+  run: readonly OperationRecord[],
+): readonly OperationRecord[] {
+  if (!explanation) return operations.flatMap((place) => run[place] ?? []);
+  return explanation.operations.flatMap(
+    ({ at }) => run.find(({ invokedIndex }) => invokedIndex === at?.call) ?? [],
+  );
+}

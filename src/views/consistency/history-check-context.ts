@@ -1,0 +1,19 @@
+import { createContext, use } from 'react';
+import type { HistoryCheck } from '../../store/jobs/history-check.ts';
+import type { JudgeMessages } from '../../i18n/consistency/en.ts';
+import type { RecordMessages } from '../../i18n/history-io/en.ts';
+
+export interface HistoryCheckContextValue {
+  readonly judge: HistoryCheck;
+  readonly says: JudgeMessages;
+  /** UI text for file errors and for explanations of violations. */
+  readonly records: RecordMessages;
+}
+
+export const HistoryCheckContext = createContext<HistoryCheckContextValue | null>(null);
+
+export function useHistoryCheck(): HistoryCheckContextValue {
+  const context = use(HistoryCheckContext);
+  if (!context) throw new Error('no judge here');
+  return context;
+}

@@ -1,0 +1,105 @@
+/** Diagram of which consistency model implies which. Decorative: the adjacent list has the same results. */
+import { CONSISTENCY_MODELS, WEAKER } from '../../engine/index.ts';
+import type { ConsistencyModel } from '../../engine/index.ts';
+import type { ExplainedModelReport } from '../../store/jobs/consistency-models.ts';
+import { useHistoryCheck } from './history-check-context.ts';
+import { StandingShape } from './marks.tsx';
+import { modelStatusOf } from './model-status.ts';
+
+const WIDTH = 540;
+const HEIGHT = 408;
+/** Y position of the diagram's dividing line. The models drawn below it can stay available during a partition. */
+const CUT = 152;
+
+/** Each model's position. A model is drawn above the models that it implies. */
+const PLACES: Readonly<Record<ConsistencyModel, readonly [x: number, y: number]>> = {
+  linearizable: [230, 20],
+  sequential: [180, 88],
+  'bounded-staleness': [400, 88],
+  causal: [130, 190],
+  'causal-convergence': [300, 190],
+  pram: [60, 266],
+  'weak-causal': [220, 266],
+  'read-atomic': [380, 266],
+  'monotonic-reads': [50, 362],
+  'monotonic-writes': [148, 362],
+  'read-your-writes': [246, 362],
+  'writes-follow-reads': [344, 362],
+  'read-committed': [442, 362],
+  'strong-eventual': [490, 190],
+  eventual: [490, 266],
+};
+/** Maximum line length of a model's name, in characters. */
+const LINE = 12;
+
+export function Lattice({ rungs: results }: { readonly rungs: ExplainedModelReport['rungs'] }) {
+  const { says: text } = useHistoryCheck();
+  return (
+    <svg
+      className="lattice"
+      viewBox={`0 0 ${WIDTH} ${HEIGHT}`}
+      aria-hidden="true"
+      focusable="false"
+    >
+      <defs>
+        <pattern
+          id="lattice-cut"
+          width="8"
+          height="8"
+          patternTransform="rotate(45)"
+          patternUnits="userSpaceOnUse"
+        >
+          <path d="M0 0v8" stroke="currentColor" strokeWidth="2" />
+        </pattern>
+      </defs>
+      {CONSISTENCY_MODELS.flatMap((model) =>
+        WEAKER[model].map((weaker) => (
+          <Track key={`${model} ${weaker}`} from={PLACES[model]} to={PLACES[weaker]} />
+        )),
+      )}
+      <g className="lattice-cut">
+        <rect x="0" y={CUT - 9} width={WIDTH} height="18" fill="url(#lattice-cut)" />
+        <text x={WIDTH - 8} y={CUT + 5} textAnchor="end">
+          {text.ladder.cut}
+        </text>
+      </g>
+      {CONSISTENCY_MODELS.map((model) => {
+        const [x, y] = PLACES[model];
+        return (
+          <g key={model} transform={`translate(${x} ${y})`}>
+            <g
+              className={`standing-mark standing-mark-${modelStatusOf(results[model])}`}
+              transform="translate(-12 -12)"
+            >
+              <StandingShape standing={modelStatusOf(results[model])} />
+            </g>
+            {linesOf(text.ladder.shortTerms[model]).map((line, at) => (
+              <text key={line} y={29 + at * 15} textAnchor="middle">
+                {line}
+              </text>
+            ))}
+          </g>
+        );
+      })}
+    </svg>
+  );
+}
+
+type Place = readonly [x: number, y: number];
+
+function Track({ from: [x1, y1], to: [x2, y2] }: { readonly from: Place; readonly to: Place }) {
+  const half = (y1 + y2) / 2;
+  return (
+    <path className="lattice-track" d={`M${x1} ${y1}C${x1} ${half} ${x2} ${half} ${x2} ${y2}`} />
+  );
+}
+
+function linesOf(name: string): readonly string[] {
+  const lines: string[] = [];
+  for (const word of name.split(' ')) {
+    const longer = `${lines.at(-1) ?? ''} ${word}`;
+    if (lines.length > 0 && longer.length <= LINE + 1) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}

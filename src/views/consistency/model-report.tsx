@@ -1,0 +1,85 @@
+/**
+ * Lists the result for each consistency model, strongest first. Models are grouped by how much availability they allow
+ * during a partition.
+ */
+import type { Micros, OperationRecord } from '../../engine/index.ts';
+import { CONSISTENCY_MODELS, UNDER_CUT } from '../../engine/index.ts';
+import type { ExplainedModelReport } from '../../store/jobs/consistency-models.ts';
+import type { JudgeMessages } from '../../i18n/consistency/en.ts';
+import { useHistoryCheck } from './history-check-context.ts';
+import { ViolationEvidence } from './evidence.tsx';
+import { Lattice } from './lattice.tsx';
+import { modelStatusOf, modelStatusText } from './model-status.ts';
+import { ModelListItem } from './model-item.tsx';
+import { linkTerms } from '../../kit/terms.tsx';
+import './model-report.css';
+import './marked-once.css';
+
+const GROUPS = ['unavailable', 'sticky', 'total'] as const;
+
+export function ModelReportView({
+  ladder: report,
+  run,
+  at,
+}: {
+  readonly ladder: ExplainedModelReport;
+  /** The run's operations, or null for an imported history. */
+  readonly run: readonly OperationRecord[] | null;
+  readonly at?: Micros;
+}) {
+  const { says: text } = useHistoryCheck();
+  const { rungs: results, counts } = report;
+  const words = text.ladder;
+  return (
+    <div className="ladder">
+      <p className="panel-lead">{linkTerms(headline(text, results))}</p>
+      <p className="second">
+        {words.counts(counts)} {at !== undefined && words.upTo({ at })}
+      </p>
+      <p className="second">{linkTerms(words.lead)}</p>
+      <Lattice rungs={results} />
+      {GROUPS.map((group) => (
+        <section key={group} className="ladder-group" data-group={group}>
+          <h3>
+            {words.underCutTerms[group]} <small>({words.underCut[group]})</small>
+          </h3>
+          <ul>
+            {CONSISTENCY_MODELS.filter((model) => UNDER_CUT[model] === group).map((model) => (
+              <ModelListItem
+                key={model}
+                id={model}
+                standing={modelStatusOf(results[model])}
+                name={words.models[model].name}
+                term={words.terms[model]}
+                means={words.models[model].means}
+                stands={modelStatusText(text, results[model])}
+              >
+                <ViolationEvidence rung={results[model]} run={run} />
+              </ModelListItem>
+            ))}
+          </ul>
+        </section>
+      ))}
+    </div>
+  );
+}
+
+export function CheckingModels() {
+  const { says: text } = useHistoryCheck();
+  return (
+    <label className="judge-working">
+      {text.ladder.climbing}
+      <progress />
+    </label>
+  );
+}
+
+function headline({ ladder: text }: JudgeMessages, results: ExplainedModelReport['rungs']): string {
+  const standings = CONSISTENCY_MODELS.map((model) => modelStatusOf(results[model]));
+  const of = standings.length;
+  const n = standings.filter((standing) => standing === 'broken').length;
+  if (n > 0) return text.broken({ n, of });
+  const held = standings.filter((standing) => standing === 'held').length;
+  if (held === 0) return text.untested;
+  return held === of ? text.allHold : text.noneBroken;
+}

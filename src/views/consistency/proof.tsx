@@ -1,0 +1,29 @@
+import type { Explanation } from '../../store/jobs/history-check.ts';
+import { operationSentences, reasonSentences } from '../../i18n/history-io/explanation-text.ts';
+import { useHistoryCheck } from './history-check-context.ts';
+
+export function ExplanationProof({ explanation }: { readonly explanation: Explanation }) {
+  return (
+    <>
+      <OperationSentences operations={explanation.operations} />
+      <Reasons explanation={explanation} />
+    </>
+  );
+}
+
+export function OperationSentences({ operations }: Pick<Explanation, 'operations'>) {
+  const { records } = useHistoryCheck();
+  return (
+    <ul className="plain-list judge-told">
+      {operationSentences(records, operations).map((sentence) => (
+        <li key={sentence}>{sentence}</li>
+      ))}
+    </ul>
+  );
+}
+
+/** Renders a proof's reasoning without its operations, which an adjacent table or diagram shows. */
+export function Reasons({ explanation }: { readonly explanation: Explanation }) {
+  const { records } = useHistoryCheck();
+  return reasonSentences(records, explanation).map((sentence) => <p key={sentence}>{sentence}</p>);
+}

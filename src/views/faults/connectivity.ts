@@ -1,0 +1,50 @@
+import type { RunSummary } from '../../store/state/state.ts';
+import type { LinkState } from '../../i18n/faults/shapes.ts';
+import type { HostNow } from './use-fault-panel-context.ts';
+import { isPair } from '../../wording/host-pairs.ts';
+
+type Network = Pick<RunSummary, 'faults' | 'groups'>;
+
+/**
+ * Says whether messages from host `from` reach host `to` and, if not, why. Blocked or held messages are reported ahead
+ * of a cut link or a crash, because healing the link or restarting the host does not clear them.
+ */
+export function linkStateBetween(
+  { faults, groups }: Network,
+  hosts: readonly HostNow[],
+  from: string,
+  to: string,
+): LinkState {
+  const blocked = faults.blocked.some(isPair(from, to));
+  const held = faults.held.some(isPair(from, to));
+  if (blocked && held) return 'both';
+  if (blocked) return 'blocked';
+  if (held) return 'held';
+  const side = groups.find((group) => group.hosts.includes(from));
+  if (side && !side.hosts.includes(to)) return 'cut';
+  const isStopped = (host: string): boolean =>
+    hosts.some((now) => now.host === host && (!now.up || now.paused));
+  return isStopped(from) || isStopped(to) ? 'still' : 'hears';
+}
+
+export type HostIsolation =
+  | { readonly kind: 'none' | 'dumb' | 'deaf' | 'alone' }
+  | { readonly kind: 'some-deaf'; readonly count: number; readonly of: number };
+
+/**
+ * Describes which of a host's messages are blocked: it cannot send (`dumb`), cannot receive (`deaf`), can do neither
+ * (`alone`), or cannot send to some hosts (`some-deaf`).
+ */
+export function hostIsolation(
+  { faults }: Network,
+  host: string,
+  hosts: readonly string[],
+): HostIsolation {
+  const of = hosts.filter((other) => other !== host).length;
+  const unheard = faults.blocked.filter(([from]) => from === host).length;
+  const unhearing = faults.blocked.filter(([, to]) => to === host).length;
+  if (of === 0 || unheard + unhearing === 0) return { kind: 'none' };
+  if (unheard === of) return { kind: unhearing === of ? 'alone' : 'dumb' };
+  if (unhearing === of) return { kind: 'deaf' };
+  return unheard === 0 ? { kind: 'none' } : { kind: 'some-deaf', count: unheard, of };
+}

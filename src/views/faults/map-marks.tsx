@@ -1,0 +1,303 @@
+import { oneWayCutBlock } from '../../engine/index.ts';
+import type { RunSummary } from '../../store/state/state.ts';
+import { cutUnit, pointOnCable } from '../../map/render/cable-curve.ts';
+import type { CableCurve } from '../../map/render/cable-curve.ts';
+import { pathOf } from '../../map/render/geometry.ts';
+import type { Rect } from '../../map/render/geometry.ts';
+import type { MapLayout } from '../../map/render/layout.ts';
+import {
+  RECEIVER_OFFSET,
+  chevron,
+  plateOn,
+  stopMark,
+  straightCurve,
+  wavePath,
+} from '../../map/render/fault-marks.ts';
+import { tagSpot } from '../../map/render/tags.ts';
+import { textWidth } from '../../map/render/text-width.ts';
+import { hostIsolation } from './connectivity.ts';
+import type { FaultTextContext } from '../../wording/fault-text-context.ts';
+import { isPair } from '../../wording/host-pairs.ts';
+import type { DirectedHostPair } from '../../wording/host-pairs.ts';
+import './map-marks.css';
+
+interface MarksProps {
+  readonly layout: MapLayout;
+  readonly tongue: FaultTextContext;
+  readonly slice: RunSummary;
+}
+
+const tagSize = ({ unit }: MapLayout): number => Math.max(12, 0.78 * unit);
+
+function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number }) {
+  return (
+    <g className="map-tag">
+      <rect {...rect} rx={3} />
+      <text x={rect.x + rect.width / 2} y={rect.y + rect.height / 2 + 0.36 * size} fontSize={size}>
+        {text}
+      </text>
+    </g>
+  );
+}
+
+/** Draws faults on cables: waves for message loss, chevrons for a one-way link, icons for blocked or held messages. */
+export function CableMarks({ layout, tongue: context, slice }: MarksProps) {
+  const { faults, cuts } = slice;
+  return (
+    <g aria-hidden="true">
+      {layout.cables.map((curve) =>
+        faults.fibres[curve.fibre]?.stormUntil != null && cuts[curve.fibre] === undefined ? (
+          <Stormy key={curve.fibre} curve={curve} layout={layout} />
+        ) : null,
+      )}
+      <BlockedDirections layout={layout} tongue={context} slice={slice} />
+    </g>
+  );
+}
+
+function Stormy({ curve, layout }: { curve: CableCurve; layout: MapLayout }) {
+  const wave = wavePath(curve, layout.unit);
+  return (
+    <g className="map-storm">
+      <path className="map-storm-area" d={pathOf(curve.points)} strokeWidth={3.4 * layout.unit} />
+      <path className="map-storm-bed" d={wave} strokeWidth={layout.cableWidth + 3} />
+      <path className="map-storm-wave" d={wave} strokeWidth={layout.cableWidth} />
+    </g>
+  );
+}
+
+type Pair = readonly [from: string, to: string];
+
+/**
+ * Reduces the blocked host pairs of a one-way partition to one pair per link that it crosses. Marking every blocked
+ * pair would clutter the map.
+ */
+function collapseOneWayCuts(
+  blocked: readonly Pair[],
+  { layout, tongue: context }: MarksProps,
+): readonly Pair[] {
+  const { scenario } = context;
+  return scenario.cuts.reduce((pairs, cut) => {
+    const own = cut.oneWay ? oneWayCutBlock(scenario, cut).pairs : [];
+    if (own.length === 0 || !own.every((pair) => pairs.some(isPair(...pair)))) return pairs;
+    const isUnheard = (site: string | undefined): boolean =>
+      scenario.hosts.some((host) => host.site === site && cut.groups[0]!.hosts.includes(host.id));
+    const cables = layout.cables
+      .filter(({ fibre }) => cut.fibres.includes(fibre))
+      .map(({ fibre, a, b }): Pair =>
+        isUnheard(scenario.fibres.find(({ id }) => id === fibre)?.a) ? [a, b] : [b, a],
+      );
+    return [...pairs.filter((pair) => !own.some(isPair(...pair))), ...cables];
+  }, blocked);
+}
+
+/** True if every path between a pair crosses a link that is marked as blocked, so that it needs no line of its own. */
+function isBehindMarks(
+  { cables, joints }: MapLayout,
+  blocked: readonly Pair[],
+  [from, to]: Pair,
+): boolean {
+  const open = [...cables, ...joints]
+    .flatMap(({ a, b }): Pair[] => [
+      [a, b],
+      [b, a],
+    ])
+    .filter((hop) => !blocked.some(isPair(...hop)));
+  const reached = new Set([from]);
+  for (const node of reached) for (const [a, b] of open) if (a === node) reached.add(b);
+  return !reached.has(to);
+}
+
+function BlockedDirections(props: MarksProps) {
+  const { layout, tongue: context, slice } = props;
+  const { held } = slice.faults;
+  const blocked = collapseOneWayCuts(slice.faults.blocked, props);
+  const hosts = context.scenario.hosts.map(({ id }) => id);
+  const muted = (host: string): boolean =>
+    !['none', 'some-deaf'].includes(hostIsolation(slice, host, hosts).kind);
+  const marked = [
+    ...blocked.map((pair) => ({ pair, kind: 'block' as const })),
+    ...held.map((pair) => ({ pair, kind: 'hold' as const })),
+  ];
+  return marked.map(({ pair, kind }) => {
+    const found = pathBetween(layout, pair);
+    if (!found) return null;
+    const { way: path, direct, towards } = found;
+    const [from, to] = pair;
+    // If a host is isolated, its label says so. Do not also draw a dotted "blocked" line to every other host.
+    if (!direct && kind === 'block' && (muted(from) || muted(to))) return null;
+    if (!direct && kind === 'block' && isBehindMarks(layout, blocked, pair)) return null;
+    const oneWay = kind === 'block' && !blocked.some(isPair(to, from));
+    const back = towards === 'b' ? 'a' : 'b';
+    return (
+      <g key={`${kind} ${pair.join(' ')}`} className={`map-way map-way-${kind}`}>
+        {!direct && <path className="map-way-dots" d={pathOf(path.points)} />}
+        {direct && kind === 'block' && (
+          <path
+            className="map-way-dashes"
+            d={pathOf(path.points)}
+            strokeWidth={layout.cableWidth}
+          />
+        )}
+        {oneWay &&
+          (back === 'a' ? [220, 340] : [660, 780]).map((where) => (
+            <path
+              key={where}
+              className="map-chevron"
+              d={chevron(path, where, back, layout.unit)}
+              strokeWidth={0.19 * layout.unit}
+            />
+          ))}
+        <StopBadge
+          way={path}
+          where={towards === 'b' ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET}
+          kind={kind}
+          layout={layout}
+        />
+      </g>
+    );
+  });
+}
+
+export function StopBadge(props: {
+  readonly way: CableCurve;
+  readonly where: number;
+  readonly kind: 'block' | 'hold';
+  readonly layout: MapLayout;
+}) {
+  const unit = cutUnit(props.way, props.layout.unit);
+  const d = stopMark(props.way, props.where, props.kind, 0.75 * unit);
+  const { x, y } = pointOnCable(props.way, props.where);
+  return (
+    <>
+      <circle className="map-stop-bed" cx={x} cy={y} r={0.75 * unit} />
+      <path className="map-stop" d={d} strokeWidth={0.15 * unit} />
+    </>
+  );
+}
+
+/** The path between two hosts: their direct link if any, or else a straight line. `towards` is the receiver's end. */
+function pathBetween(
+  layout: MapLayout,
+  [from, to]: DirectedHostPair,
+): { way: CableCurve; direct: boolean; towards: 'a' | 'b' } | null {
+  const cable = layout.cables.find(
+    ({ a, b }) => (a === from && b === to) || (a === to && b === from),
+  );
+  if (cable) return { way: cable, direct: true, towards: cable.b === to ? 'b' : 'a' };
+  const [start, end] = [layout.nodes[from], layout.nodes[to]];
+  return start && end ? { way: straightCurve(start, end), direct: false, towards: 'b' } : null;
+}
+
+/** A link's faults as space-separated tokens for the stylesheet; '' if there are none. */
+export function strainOf(
+  { faults, cuts }: RunSummary,
+  { id, a, b }: { id: string; a: string; b: string },
+): string {
+  const fault = faults.fibres[id];
+  const one = faults.blocked.some(isPair(a, b)) !== faults.blocked.some(isPair(b, a));
+  return [
+    fault && fault.extra > 0 ? 'slow' : '',
+    fault && fault.loss > 0 ? 'lossy' : '',
+    fault && fault.stormUntil !== null && cuts[id] === undefined ? 'stormy' : '',
+    one ? 'one-way' : '',
+  ]
+    .filter((part) => part !== '')
+    .join(' ');
+}
+
+export function linkFaultTexts(
+  { says: messages, scenario }: FaultTextContext,
+  { faults }: RunSummary,
+  fibre: string,
+): string[] {
+  const fault = faults.fibres[fibre];
+  if (!fault) return [];
+  const usual = scenario.fibres.find(({ id }) => id === fibre)?.loss ?? 0;
+  return [
+    fault.stormUntil === null ? '' : messages.tag.storm,
+    fault.extra > 0 ? messages.tag.extra({ by: fault.extra }) : '',
+    fault.loss === usual ? '' : messages.tag.loss({ share: fault.loss }),
+  ].filter((part) => part !== '');
+}
+
+/**
+ * Describes a host's faults, except a crash or pause. On the map (`where` is 'plates'), a block of only some peers is
+ * left out, because icons already show it.
+ */
+export function hostFaultTexts(
+  { says: messages, scenario }: FaultTextContext,
+  slice: RunSummary,
+  host: string,
+  where: 'plates' | 'label',
+): string[] {
+  const fault = slice.faults.hosts[host];
+  const usual = scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
+  const mute = hostIsolation(
+    slice,
+    host,
+    scenario.hosts.map(({ id }) => id),
+  );
+  return [
+    where === 'plates' && mute.kind === 'some-deaf' ? '' : muteText(messages, mute),
+    fault && fault.clockOffset !== usual
+      ? messages.tag.clock({ by: fault.clockOffset - usual })
+      : '',
+    fault && fault.diskExtra > 0 ? messages.tag.disk({ by: fault.diskExtra }) : '',
+  ].filter((part) => part !== '');
+}
+
+function muteText(
+  { mute }: FaultTextContext['says'],
+  how: ReturnType<typeof hostIsolation>,
+): string {
+  switch (how.kind) {
+    case 'none':
+      return '';
+    case 'some-deaf':
+      return mute.someDeaf(how);
+    case 'dumb':
+    case 'deaf':
+    case 'alone':
+      return mute[how.kind];
+  }
+}
+
+/** Draws a text label on each faulty link and replica, above the messages. */
+export function FaultTags(props: MarksProps & { readonly occupied: readonly Rect[] }) {
+  const { layout, tongue: context, slice, occupied } = props;
+  const size = tagSize(layout);
+  const small = layout.kind === 'phone';
+  const height = 1.7 * size;
+  const boxOf = (text: string) => ({ width: textWidth(text, size) + 0.9 * size, height });
+  const taken = [...occupied, ...layout.signs.map(({ rect }) => rect)];
+  const tags: { key: string; text: string; rect: Rect }[] = [];
+  const put = (key: string, text: string, rect: Rect): void => {
+    taken.push(rect);
+    tags.push({ key, text, rect });
+  };
+  for (const { host, rect } of layout.signs) {
+    // Where the replica's label has no free edge left, a tag stands beside an earlier one.
+    const anchors = [rect];
+    for (const [i, text] of hostFaultTexts(context, slice, host, 'plates').entries()) {
+      const spots = anchors.map((anchor) => tagSpot(anchor, boxOf(text), layout, taken));
+      const spot = spots.find(({ isFree }) => isFree) ?? spots.at(-1)!;
+      anchors.push(spot.rect);
+      put(`${host} ${i}`, text, spot.rect);
+    }
+  }
+  for (const curve of layout.cables) {
+    const faultTexts = linkFaultTexts(context, slice, curve.fibre);
+    // On small screens, leave the word "storm" out of the label: the waves drawn on the link already show it.
+    const text = faultTexts.filter((part) => !small || part !== context.says.tag.storm).join(' · ');
+    const oneWay = strainOf(slice, { ...curve, id: curve.fibre }).includes('one-way');
+    if (text !== '') put(curve.fibre, text, plateOn(curve, boxOf(text), taken, layout, oneWay));
+  }
+  return (
+    <g aria-hidden="true">
+      {tags.map(({ key, ...tag }) => (
+        <FaultTag key={key} {...tag} size={size} />
+      ))}
+    </g>
+  );
+}

@@ -1,0 +1,53 @@
+import type { Micros } from '../../engine/index.ts';
+import { messageOf, messageIntervention } from '../../store/run/in-flight.ts';
+import type { App, FlightFrame, Frame } from '../../store/state/app.ts';
+import type { OperationRecord } from '../../engine/index.ts';
+import type { MapAction } from '../../map/components/picked-button.tsx';
+import { messageText } from '../../wording/message-intervention-text.ts';
+import { amountAsked } from '../../wording/phone-text.ts';
+import { capital } from '../../wording/fault-text-context.ts';
+import type { FaultTextContext } from '../../wording/fault-text-context.ts';
+
+/** How long the "hold" fault delays a message: enough for any competing message to arrive first. */
+const TIMED_HOLD: Micros = 1_000_000;
+
+/** Describes a message and its client's operation, e.g. "Asha’s request · pay ₹400". */
+export function flightText(
+  context: FaultTextContext,
+  flight: FlightFrame,
+  operations: readonly OperationRecord[],
+): string {
+  const { map } = context.words;
+  const text = capital(messageText(context, messageOf(context.scenario, flight)));
+  const asked = operations.find(({ id }) => id === flight.serves);
+  if (!asked) return text;
+  const amount = amountAsked(asked);
+  return `${text} · ${amount === 0 ? map.check : map.request({ amount })}`;
+}
+
+export function messageActions(
+  { says: { message: messages }, scenario }: FaultTextContext,
+  app: App,
+  frame: Frame,
+  flight: FlightFrame,
+  more = false,
+): readonly MapAction[] {
+  const { slice } = app.store.getState();
+  const isHeld = slice.faults.messages?.held[flight.id] !== undefined;
+  const action = (
+    label: string,
+    kind: Parameters<typeof messageIntervention>[0],
+    lasts?: Micros,
+  ): MapAction => ({
+    label,
+    act: () => app.actions.intervene(messageIntervention(kind, flight, frame, scenario, lasts)),
+  });
+  return [
+    action(messages.drop, 'drop'),
+    isHeld ? action(messages.release, 'release') : action(messages.hold, 'hold'),
+    action(messages.double, 'double'),
+    ...(more && !isHeld
+      ? [action(messages.holdFor({ lasts: TIMED_HOLD }), 'hold', TIMED_HOLD)]
+      : []),
+  ];
+}

@@ -1,0 +1,180 @@
+/** While the run is paused, lets the user tap a message on the map and apply a fault to it, such as a drop. */
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { App, FlightFrame, Frame } from '../../store/state/app.ts';
+import { distance, holds, squareAround } from '../../map/render/geometry.ts';
+import type { Point } from '../../map/render/geometry.ts';
+import type { MapLayout } from '../../map/render/layout.ts';
+import type { DotModel } from '../../map/render/map-model.ts';
+import { messagePosition, routesOf } from '../../map/render/paint.ts';
+import type { Routes } from '../../map/render/paint.ts';
+import { useApp } from '../../kit/context.ts';
+import { ActionMenu } from '../../map/components/picked-button.tsx';
+import type { MapAction } from '../../map/components/picked-button.tsx';
+import type { FaultTextContext } from '../../wording/fault-text-context.ts';
+import { messageText } from '../../wording/message-intervention-text.ts';
+import { noSuchMessageNotice } from './intervention-notice.ts';
+import { flightText, messageActions } from './message-actions.ts';
+import { usePausedFrame } from './use-paused-frame.ts';
+import './replica-menu.css';
+import './message-tool.css';
+
+/** Hit radius in pixels: a 28 px target for a mouse, 44 px for a finger. */
+const REACH = { mouse: 14, finger: 22 } as const;
+
+interface Spot {
+  readonly flight: FlightFrame;
+  readonly at: Point;
+}
+
+interface ToolProps {
+  readonly layout: MapLayout;
+  readonly tongue: FaultTextContext;
+  readonly app: App;
+  readonly dotsOf: (frame: Frame) => readonly DotModel[];
+  readonly isOneOfSeveral: boolean;
+}
+
+/**
+ * Returns where to put a message's tap target: on the message or, if a client's marker covers the message, at the first
+ * uncovered point further along its route.
+ */
+function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | null {
+  const { at } = dot;
+  if (!('client' in at)) return messagePosition(routes, dot);
+  const pin = layout.people.find(({ client }) => client === at.client)?.pin;
+  for (let { where } = at; where < 1000; where += 25) {
+    const place = messagePosition(routes, { ...dot, at: { ...at, where } });
+    if (!pin || !place || distance(pin, place) > 1.3 * layout.unit) return place;
+  }
+  return messagePosition(routes, dot);
+}
+
+/** Hit targets for the visible messages, except those covered by a replica label or client pin. */
+function spotsOn(layout: MapLayout, frame: Frame, dots: readonly DotModel[]): readonly Spot[] {
+  const routes = routesOf(layout);
+  const flights = new Map(frame.flights.map((flight) => [flight.id, flight]));
+  return dots.flatMap((dot) => {
+    const flight = flights.get(dot.id);
+    const at = dot.died || !flight ? null : placeBeside(layout, routes, dot);
+    if (!at || !flight) return [];
+    const hidden =
+      layout.signs.some(({ rect }) => holds(rect, at)) ||
+      layout.people.some(({ pin }) => distance(pin, at) < layout.unit);
+    return hidden ? [] : [{ flight, at }];
+  });
+}
+
+export function MessageTool(props: ToolProps) {
+  return (
+    <>
+      {props.isOneOfSeveral ? (
+        <NoSuchMessageNote {...props} />
+      ) : (
+        <NotifyNoSuchMessage app={props.app} />
+      )}
+      <Spots {...props} />
+    </>
+  );
+}
+
+function Spots(props: ToolProps) {
+  const { layout, dotsOf } = props;
+  const frame = usePausedFrame();
+  const spots = useMemo(
+    () => (frame ? spotsOn(layout, frame, dotsOf(frame)) : []),
+    // `dotsOf` is omitted from the dependencies because its result depends only on the frame.
+    // oxlint-disable-next-line react/exhaustive-deps
+    [layout, frame],
+  );
+  const [picked, setPicked] = useState<{
+    readonly time: number;
+    readonly ids: readonly number[];
+  }>();
+  if (!frame) return null;
+  const chosen = spots.filter(
+    ({ flight }) => picked?.time === frame.time && picked.ids.includes(flight.id),
+  );
+  const pick = (ids: readonly number[]): void => setPicked({ time: frame.time, ids });
+  return (
+    <>
+      <svg
+        className="map-layer map-messages"
+        viewBox={`0 0 ${layout.width} ${layout.height}`}
+        preserveAspectRatio="xMidYMid slice"
+        aria-hidden="true"
+      >
+        {spots.map(({ flight, at }) => (
+          <circle
+            key={flight.id}
+            data-message={flight.id}
+            data-weight={flight.weight}
+            data-picked={chosen.some((one) => one.flight.id === flight.id) || undefined}
+            cx={at.x}
+            cy={at.y}
+            r={REACH.mouse}
+            onClick={({ nativeEvent }) => {
+              const byFinger =
+                nativeEvent instanceof PointerEvent && nativeEvent.pointerType === 'touch';
+              const reach = byFinger ? REACH.finger : REACH.mouse;
+              pick(spots.filter((one) => distance(one.at, at) < reach).map((one) => one.flight.id));
+            }}
+          />
+        ))}
+      </svg>
+      {chosen[0] && (
+        <ActionMenu
+          key={chosen.map(({ flight }) => flight.id).join()}
+          layout={layout}
+          kind="message"
+          at={squareAround(chosen[0].at, Math.max(REACH.mouse, layout.unit))}
+          action={offered(props, frame, chosen, pick)}
+          onDone={() => pick([])}
+        />
+      )}
+    </>
+  );
+}
+
+function offered(
+  { tongue: context, app }: ToolProps,
+  frame: Frame,
+  chosen: readonly Spot[],
+  pick: (ids: readonly number[]) => void,
+): MapAction {
+  const { operations } = app.store.getState().slice;
+  const textOf = ({ flight }: Spot): string => flightText(context, flight, operations);
+  const isOne = chosen.length === 1;
+  const [first, ...more] = isOne
+    ? messageActions(context, app, frame, chosen[0]!.flight)
+    : chosen.map((spot) => ({ label: textOf(spot), act: () => pick([spot.flight.id]) }));
+  return { ...first!, more, menu: isOne ? textOf(chosen[0]!) : context.says.message.which };
+}
+
+/** In a side-by-side comparison, says that the message targeted by an intervention does not exist in this run. */
+function NoSuchMessageNote({ tongue: context }: ToolProps) {
+  const inVain = useApp(({ slice }) => slice.faults.messages?.inVain);
+  const interventions = useApp(({ run }) => run.interventions);
+  const intervention = interventions.findLast(
+    ({ at, kind }) => kind === 'message' && inVain?.includes(at),
+  );
+  if (intervention?.kind !== 'message') return null;
+  const what = messageText(context, intervention.message);
+  return <p className="map-in-vain">{context.says.message.notHere({ what })}</p>;
+}
+
+/** Tells the user if a fault targets a message that is never sent. Notifies once per fault in each mode. */
+function NotifyNoSuchMessage({ app }: Pick<ToolProps, 'app'>) {
+  const inVain = useApp(({ slice }) => slice.faults.messages?.inVain);
+  const notified = useRef(new Set<string>());
+  useEffect(() => {
+    const { run, mode } = app.store.getState();
+    for (const at of inVain ?? []) {
+      const name = `${mode} ${at}`;
+      const intervention = run.interventions.find((one) => one.at === at && one.kind === 'message');
+      if (!intervention || notified.current.has(name)) continue;
+      notified.current.add(name);
+      app.store.setState({ notice: noSuchMessageNotice(intervention) });
+    }
+  }, [app, inVain]);
+  return null;
+}

@@ -1,0 +1,120 @@
+/** The faults that the user can inject by tapping a replica or cable on the map. Their severity is fixed. */
+import { SECOND } from '../../engine/internal.ts';
+import { setIntervention } from '../../store/run/fault-settings.ts';
+import type { RunSummary, UntimedIntervention } from '../../store/state/state.ts';
+import { fibreName, personName } from '../../i18n/names.ts';
+import type { FaultSelection } from '../../kit/screen.ts';
+import type { MapAction } from '../../map/components/picked-button.tsx';
+import { hostIsolation } from './connectivity.ts';
+import { standsAt } from '../../wording/fault-text-context.ts';
+import type { FaultTextContext } from '../../wording/fault-text-context.ts';
+import type { HostNow } from './use-fault-panel-context.ts';
+import { allFrom, allTo } from '../../wording/host-pairs.ts';
+import type { DirectedHostPair } from '../../wording/host-pairs.ts';
+
+const MENU_ENTRIES = 8;
+const MILLI = 1000;
+const AHEAD = 2 * SECOND;
+const SLOW_DISK = 200 * MILLI;
+const LOSS = 0.2;
+const SLOWER = 100 * MILLI;
+const STORM = 15 * SECOND;
+
+export interface TapActionContext {
+  readonly tongue: FaultTextContext;
+  readonly slice: RunSummary;
+  readonly hosts: readonly HostNow[];
+  readonly act: (intervention: UntimedIntervention) => void;
+  readonly aim: (aim: Partial<FaultSelection>) => void;
+}
+
+export function replicaActions(
+  { tongue: context, slice, hosts, act, aim }: TapActionContext,
+  host: string,
+): MapAction[] {
+  const { says: text, scenario, nameOf } = context;
+  const now = hosts.find((each) => each.host === host);
+  if (!now) return [];
+  const usual = scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
+  const ids = hosts.map((each) => each.host);
+  const { kind } = hostIsolation(slice, host, ids);
+  const cannotSend = kind === 'dumb' || kind === 'alone';
+  const cannotReceive = kind === 'deaf' || kind === 'alone';
+  const copyPairs = (pairs: readonly DirectedHostPair[]) =>
+    pairs.map(([a, b]): [string, string] => [a, b]);
+  const [outgoing, incoming] = [copyPairs(allFrom(host, ids)), copyPairs(allTo(host, ids))];
+  const action = (label: string, intervention: UntimedIntervention): MapAction => ({
+    label,
+    act: () => act(intervention),
+  });
+  return [
+    now.up
+      ? action(text.copy.crash, { kind: 'crash', host })
+      : action(text.copy.restart, { kind: 'restart', host }),
+    now.paused
+      ? action(text.copy.resume, { kind: 'resume', host })
+      : action(text.copy.pause, { kind: 'pause', host }),
+    cannotSend
+      ? action(text.deeds.heard, { kind: 'unblock', pairs: outgoing })
+      : action(text.deeds.dumb, { kind: 'block', pairs: outgoing }),
+    cannotReceive
+      ? action(text.deeds.hearing, { kind: 'unblock', pairs: incoming })
+      : action(text.deeds.deaf, { kind: 'block', pairs: incoming }),
+    now.clockOffset === usual
+      ? action(text.deeds.clockAhead({ by: AHEAD }), { kind: 'skew', host, offset: usual + AHEAD })
+      : action(text.deeds.clockRight, { kind: 'skew', host, offset: usual }),
+    now.diskExtra === 0
+      ? action(text.deeds.diskSlow({ by: SLOW_DISK }), setIntervention('disk', host, SLOW_DISK))
+      : action(text.deeds.diskUsual, setIntervention('disk', host, 0)),
+    {
+      label: text.more({ thing: nameOf(host) }),
+      act: () => aim({ part: 'copy', host }),
+    },
+  ];
+}
+
+export function linkActions(
+  { tongue: context, slice, act, aim }: TapActionContext,
+  fibre: string,
+): MapAction[] {
+  const { says: text, words, scenario } = context;
+  const usual = scenario.fibres.find(({ id }) => id === fibre)?.loss ?? 0;
+  const { loss, extra } = slice.faults.fibres[fibre] ?? { loss: usual, extra: 0 };
+  const action = (label: string, intervention: UntimedIntervention): MapAction => ({
+    label,
+    act: () => act(intervention),
+  });
+  return [
+    loss === usual
+      ? action(text.deeds.lose({ share: LOSS }), setIntervention('loss', fibre, LOSS))
+      : action(text.deeds.loseNothing, setIntervention('loss', fibre, usual)),
+    extra === 0
+      ? action(text.deeds.slow({ by: SLOWER }), setIntervention('extra', fibre, SLOWER))
+      : action(text.deeds.quick, setIntervention('extra', fibre, 0)),
+    action(text.deeds.storm({ lasts: STORM }), { kind: 'storm', fibres: [fibre], duration: STORM }),
+    {
+      label: text.more({ thing: fibreName(words, fibre) }),
+      act: () => aim({ part: 'cable', fibre }),
+    },
+  ];
+}
+
+/** Menu actions that move a client to another host, as an alternative to dragging its pin. */
+export function clientMoveActions(
+  { tongue: context, slice, act, aim }: TapActionContext,
+  client: string,
+): MapAction[] {
+  const { says: text, scenario } = context;
+  const who = scenario.clients.find(({ id }) => id === client);
+  if (!who) return [];
+  const uses = slice.faults.moved[client] ?? who.host;
+  const moves = (scenario.services[who.service]?.hosts ?? [])
+    .filter((host) => host !== uses)
+    .map((host) => ({
+      label: text.phone.moveTo({ place: standsAt(context, client, host).place }),
+      act: () => act({ kind: 'move', client, host }),
+    }));
+  if (moves.length <= MENU_ENTRIES) return moves;
+  const label = text.more({ thing: personName(context.words, client) });
+  return [...moves.slice(0, MENU_ENTRIES - 1), { label, act: () => aim({ part: 'phone' }) }];
+}

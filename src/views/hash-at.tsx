@@ -1,0 +1,18 @@
+/** Shows the run's trace hash with its time, since hashes are comparable only at the same time. */
+import { useShallow } from 'zustand/shallow';
+import { useApp } from '../kit/context.ts';
+import { usePanelWords } from './panel-words.tsx';
+
+export function HashAt() {
+  const { about } = usePanelWords();
+  const [at, hash] = useApp(useShallow(({ slice }) => [slice.time, slice.traceHash] as const));
+  if (hash === '') return null;
+  return (
+    <>
+      <dt>{about.hash({ at })}</dt>
+      <dd>
+        <span className="code">{hash}</span> <small>{about.hashMeans({ at })}</small>
+      </dd>
+    </>
+  );
+}

@@ -1,0 +1,164 @@
+import type {
+  Bet,
+  BetOption,
+  Condition,
+  Lesson,
+  LessonIntervention,
+  LessonStep,
+  ReadingValue,
+  LessonReadings,
+  Scenario,
+} from '../../engine/index.ts';
+import { LESSON_READINGS, isNamed, readingOf } from '../../engine/index.ts';
+import { builtInLesson } from '../../store/lesson/talks.ts';
+import type { Language } from '../../engine/internal.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { count, duration, list } from '../../i18n/format.ts';
+import type { LearnMessages } from './text/all-en.ts';
+import { cutName, fibreName, personName, placeName } from '../../i18n/names.ts';
+
+export interface LessonTextContext {
+  readonly words: Messages;
+  readonly says: LearnMessages;
+  readonly language: Language;
+}
+
+/** Returns a lesson text in the reader's language, else in the first language that has it, else null. */
+export function lessonTextOf(
+  context: LessonTextContext,
+  lesson: Lesson,
+  key: string | undefined,
+): string | null {
+  if (key === undefined) return null;
+  const ours: Readonly<Record<string, Readonly<Record<string, string>>>> = context.says.lessons;
+  const { words = {} } = lesson;
+  const all =
+    builtInLesson(lesson.id) === lesson
+      ? [ours[lesson.id]]
+      : [words[context.language], ...Object.values(words)];
+  return all.find((texts) => texts && Object.hasOwn(texts, key))?.[key] ?? null;
+}
+
+export const titleOf = (context: LessonTextContext, lesson: Lesson): string =>
+  lessonTextOf(context, lesson, 'title') ?? context.says.lesson.untitled;
+
+function readingWords({ says: messages }: LessonTextContext, name: string) {
+  const reading = readingOf(name)!;
+  const [label, means] = messages.readings[reading.kind];
+  return { ...reading, ...LESSON_READINGS[reading.kind], label, means };
+}
+
+export function readingName(context: LessonTextContext, name: string): string {
+  const { label, of, subject, before } = readingWords(context, name);
+  const { words, says: messages } = context;
+  const reading = label({ name: (of === 'client' ? personName : placeName)(words, subject) });
+  return before ? messages.before({ reading }) : reading;
+}
+
+export const readingMeans = (context: LessonTextContext, name: string): string =>
+  readingWords(context, name).means;
+
+export function outcomeText({ words: { outcome } }: LessonTextContext, value: string): string {
+  if (value === 'failed' || value === 'declined') return outcome[value];
+  if (value === 'unknown') return outcome.pending;
+  return value === 'ok' ? outcome.paid : value;
+}
+
+export function readingValueText(
+  context: LessonTextContext,
+  name: string,
+  value: ReadingValue,
+): string {
+  const { outcome } = context.words;
+  const { values } = context.says;
+  if (value === null) return values.none;
+  if (typeof value === 'boolean') return value ? values.yes : values.no;
+  if (typeof value === 'string') return outcomeText(context, value);
+  const { unit } = readingWords(context, name);
+  if (unit === 'held') return outcome.sees({ sees: value });
+  if (unit === 'ms') return duration(value * 1000);
+  return unit === 'percent' ? `${value}\u00a0%` : count(value);
+}
+
+export const readingText = (
+  context: LessonTextContext,
+  name: string,
+  readings: LessonReadings,
+): string =>
+  `${readingName(context, name)}: ${readingValueText(context, name, readings[name] ?? null)}`;
+
+/** Describes the value that a condition requires, e.g. "at most 2". */
+export function wantedText(context: LessonTextContext, [name, is, to]: Condition): string {
+  const { values } = context.says;
+  const format = (one: ReadingValue): string => readingValueText(context, name, one);
+  if (is === 'in') return list(to.map(format), values.or);
+  const value = isNamed(to) ? readingName(context, to) : format(to);
+  if (is === 'is') return value;
+  return is === '>=' ? values.atLeast({ value }) : values.atMost({ value });
+}
+
+export const optionText = (context: LessonTextContext, lesson: Lesson, option: BetOption): string =>
+  lessonTextOf(context, lesson, option.say) ?? wantedText(context, option.if[0]!);
+
+export const betQuestionText = (context: LessonTextContext, lesson: Lesson, bet: Bet): string =>
+  lessonTextOf(context, lesson, bet.ask) ?? `${readingName(context, bet.options[0]!.if[0]![0])}?`;
+
+export function lessonActionText(
+  { words, says: messages }: LessonTextContext,
+  scenario: Scenario,
+  action: LessonIntervention,
+): string {
+  const { deeds } = messages;
+  if (action.kind === 'invoke') {
+    const name = personName(words, action.client);
+    if (action.act.kind === 'check') return deeds.checks({ name });
+    const { change } = action.act;
+    if (change.kind !== 'pay') return deeds.other;
+    return deeds.pays({ name, amount: words.outcome.sees({ sees: change.amount }) });
+  }
+  if (action.kind === 'cut') {
+    const fibres = action.fibres.toSorted().join();
+    const named = scenario.cuts.find((cut) => cut.fibres.toSorted().join() === fibres);
+    if (named) return deeds.cutOff({ name: cutName(words, named.id) });
+    return action.fibres.length === 1
+      ? deeds.cutOne({ name: fibreName(words, fibres) })
+      : deeds.cut;
+  }
+  if (action.kind === 'heal') return words.buttons.repairCables;
+  if (action.kind === 'block') return deeds.block;
+  if (!('host' in action)) return deeds.other;
+  const name = placeName(words, action.host);
+  if (action.kind === 'move')
+    return deeds.move({ name: personName(words, action.client), place: name });
+  if (action.kind === 'skew' && action.offset > 0) return deeds.ahead({ name });
+  return action.kind === 'crash' || action.kind === 'restart'
+    ? deeds[action.kind]({ name })
+    : deeds.other;
+}
+
+export function gateText(
+  context: LessonTextContext,
+  scenario: Scenario,
+  { acts = [] }: LessonStep,
+): string {
+  const payments = acts.filter((act) => act.kind === 'invoke' && act.act.kind === 'change');
+  const areBoth = payments.length === 2 && acts.length === 2;
+  return areBoth ? context.says.deeds.bothPay : lessonActionText(context, scenario, acts[0]!);
+}
+
+/** Returns a lesson step's caption with its metric values filled in. `readings` is null until they are computed. */
+export function stepText(
+  context: LessonTextContext,
+  { lesson, step, scenario }: { lesson: Lesson; step: LessonStep; scenario: Scenario },
+  readings: LessonReadings | null,
+): string {
+  const written = lessonTextOf(context, lesson, step.say);
+  if (written === null) {
+    const acts = step.acts?.map((act) => lessonActionText(context, scenario, act)).join(' · ');
+    return step.exercise ? context.says.task.yours : (acts ?? '');
+  }
+  return written.replaceAll(/\{([^{}]+)\}/g, (whole, name: string) => {
+    if (!step.holds?.some(([held]) => held === name)) return whole;
+    return readings ? readingValueText(context, name, readings[name] ?? null) : '…';
+  });
+}

@@ -1,0 +1,7 @@
+/** Bundles all lesson-related messages into one lazy chunk. */
+import { en as card } from '../../../i18n/card/en.ts';
+import { figures, en as lessons } from './library/en.ts';
+import { en as around } from './en.ts';
+
+export const en = { ...around, ...card, lessons, figures };
+export type LearnMessages = typeof en;

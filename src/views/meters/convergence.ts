@@ -1,0 +1,30 @@
+import type { Micros, Run, Scenario } from '../../engine/index.ts';
+import type { RunSummary } from '../../store/state/state.ts';
+
+const REPAIR_KINDS = ['heal', 'restart', 'unblock', 'release', 'resume'] as const;
+
+export type ConvergenceAfterRepair =
+  /** `apart`: a link is still cut, blocked or withholding messages. `no-repair`: no fault has been repaired yet. */
+  | { readonly kind: 'apart' | 'no-repair' }
+  /** The replicas still differ. `after` is the time since the repair. */
+  | { readonly kind: 'not-yet'; readonly after: Micros }
+  | { readonly kind: 'converged'; readonly took: Micros; readonly at: Micros };
+
+export function convergenceAfterRepair(
+  scenario: Scenario,
+  run: Run,
+  slice: RunSummary,
+): ConvergenceAfterRepair {
+  const { time, convergedAt, cutSince, faults } = slice;
+  if (cutSince !== null || faults.blocked.length > 0 || faults.held.length > 0) {
+    return { kind: 'apart' };
+  }
+  // Convergence time is measured from the last repair of any kind.
+  const repaired = [...scenario.timeline, ...run.interventions]
+    .filter(({ kind, at }) => at <= time && REPAIR_KINDS.some((repairKind) => repairKind === kind))
+    .reduce<Micros | null>((last, { at }) => Math.max(last ?? 0, at), null);
+  if (repaired === null) return { kind: 'no-repair' };
+  return convergedAt === null
+    ? { kind: 'not-yet', after: time - repaired }
+    : { kind: 'converged', took: Math.max(0, convergedAt - repaired), at: convergedAt };
+}

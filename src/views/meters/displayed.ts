@@ -1,0 +1,22 @@
+/** What the screen and the exported metrics both cover. */
+import type { Scenario, SessionStatus } from '../../engine/index.ts';
+import { focusOf, focusOptions } from '../../store/run/focus.ts';
+
+export const DISPLAYED_GUARANTEES = [
+  'read-your-writes',
+  'monotonic-reads',
+  'monotonic-writes',
+  'writes-follow-reads',
+] as const satisfies readonly (keyof SessionStatus)[];
+
+/** Lists the host of each replica, service by service. */
+export function hostsOf(scenario: Scenario): readonly string[] {
+  return Object.values(scenario.services).flatMap(({ hosts }) => hosts);
+}
+
+/**
+ * The number of replicas to display: those of the service being viewed, or all replicas if the scenario offers no
+ * choice of service or key.
+ */
+export const shownReplicaCount = (scenario: Scenario): number =>
+  (focusOptions(scenario).length > 1 ? focusOf(scenario).settings.hosts : hostsOf(scenario)).length;

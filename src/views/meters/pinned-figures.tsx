@@ -1,0 +1,22 @@
+import type { ReactNode } from 'react';
+import { useApp } from '../../kit/context.ts';
+import { HeadlineFigures } from './headline-figures.tsx';
+import './pinned-figures.css';
+
+/** The content of a panel that covers the dashboard, with the dashboard's figures pinned below it. */
+export function WithPinnedFigures({ children }: { readonly children: ReactNode }) {
+  const hasFigures = useApp(
+    (state) =>
+      state.comparedRuns.length === 0 && state.lesson === null && state.openingStep === null,
+  );
+  return (
+    <>
+      <div className="pinned-content">{children}</div>
+      {hasFigures && (
+        <div className="pinned-figures">
+          <HeadlineFigures />
+        </div>
+      )}
+    </>
+  );
+}

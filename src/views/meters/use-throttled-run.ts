@@ -1,0 +1,27 @@
+/**
+ * Provides the run's state to a metrics panel. Large runs update only once a second, because each update recounts all
+ * operations.
+ */
+import { useRef } from 'react';
+import type { State } from '../../store/state/state.ts';
+import { useApp } from '../../kit/context.ts';
+
+type RunView = Pick<State, 'scenario' | 'slice' | 'run'>;
+
+const MANY = 2000;
+/** Minimum time between updates for a large run, in wall-clock microseconds. */
+const PAUSE = 1_000_000;
+
+export function useThrottledRun(): RunView {
+  const held = useRef<RunView | null>(null);
+  return useApp((state) => {
+    const { scenario, slice, run } = state;
+    const last = held.current;
+    if (last && last.slice === slice && last.run === run) return last;
+    const same = last?.scenario === scenario && last.run === run && state.playing;
+    const since = slice.time - (last?.slice.time ?? 0);
+    const soon = since >= 0 && since < PAUSE * state.speed.factor;
+    if (last && same && soon && slice.operations.length > MANY) return last;
+    return (held.current = { scenario, slice, run });
+  });
+}

@@ -1,0 +1,165 @@
+import { useMemo, useState } from 'react';
+import type { OperationRecord } from '../../engine/index.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { loadProof } from '../../i18n/proof/load.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
+import { OutcomeMark } from '../../kit/icons/icons.tsx';
+import { operationMarkKind } from '../../wording/counts.ts';
+import { askedHost } from '../../wording/client-location.ts';
+import { contentEditOf } from '../../wording/content-edit.ts';
+import { amountAsked, ticketText } from '../../wording/phone-text.ts';
+import { useApp, useMessages } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { evidenceContext, clientName } from '../../wording/evidence.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
+
+export interface OperationProofRole {
+  readonly kind: 'origin' | 'clash';
+  readonly text: string;
+}
+
+/** The table starts with this many of the latest operations, and each click on "earlier" adds as many. */
+const ROWS = 50;
+
+export function OperationTable({
+  operations,
+  roles,
+  names,
+}: {
+  readonly operations: readonly OperationRecord[];
+  readonly roles?: ReadonlyMap<number, OperationProofRole>;
+  /** Maps operation ids to the labels that the text beside the table uses for them. */
+  readonly names?: ReadonlyMap<number, string>;
+}) {
+  const words = useMessages();
+  const scenario = useApp((state) => state.scenario);
+  const all = useMemo(
+    () => evidenceContext(words, scenario, operations),
+    [words, scenario, operations],
+  );
+  const text = useLazy(loadProof);
+  const [rows, setRows] = useState(ROWS);
+  if (operations.length === 0) return null;
+  const earlier = Math.max(0, operations.length - rows);
+  return (
+    <div className="table-place">
+      {earlier > 0 && (
+        <LinkButton onClick={() => setRows(rows + ROWS)}>
+          {words.operations.earlier({ n: Math.min(ROWS, earlier), of: earlier })}
+        </LinkButton>
+      )}
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{words.operations.who}</th>
+            <th scope="col">{words.operations.asked}</th>
+            <th scope="col">{words.operations.got}</th>
+            <th scope="col" className="right">
+              {words.operations.when}
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {operations.slice(earlier).map((one) => {
+            const host = askedHost(scenario, one);
+            const reply = ticketText(words, one, host);
+            const role = roles?.get(one.id);
+            const why = text && whyText(words, text, one, host);
+            return (
+              <tr key={one.id} data-role={role?.kind}>
+                <th scope="row">
+                  {names && <b>{names.get(one.id)} </b>}
+                  {clientName(all, one)}
+                </th>
+                <td>
+                  {askedText(words, text, one)}
+                  {one.op.f === 'update' && one.seen?.data != null && (
+                    <small>{words.operations.saw({ saw: one.seen.data })}</small>
+                  )}
+                  {role && <small className="role">{role.text}</small>}
+                </td>
+                <td>
+                  <span className="told">
+                    <OutcomeMark kind={operationMarkKind(one)} />
+                    <span>
+                      <b>{reply.head}</b> {reply.tail}
+                    </span>
+                  </span>
+                  {why !== null && <small>{why}</small>}
+                </td>
+                <td className="right">
+                  {one.outcome === null
+                    ? words.operations.open({ from: one.invokedAt })
+                    : words.operations.at({ from: one.invokedAt, to: one.finishedAt })}
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+export function askedText(
+  words: Messages,
+  text: ProofMessages | null,
+  one: Pick<OperationRecord, 'op'>,
+): string {
+  const own = contentEditOf(one);
+  if (own) return text?.acts[own.f].to(own) ?? own.what;
+  const amount = amountAsked(one);
+  if (one.op.f === 'read') return words.operations.check;
+  if (one.op.f === 'update' && one.op.change.kind === 'pay')
+    return words.operations.pay({ amount });
+  return one.op.f === 'update'
+    ? words.operations.add({ amount })
+    : words.operations.write({ amount });
+}
+
+export function whyText(
+  words: Messages,
+  { why: text }: ProofMessages,
+  one: OperationRecord,
+  host: string,
+): string | null {
+  if (one.why === undefined || one.outcome === 'ok') return null;
+  const place = words.places[host as keyof Messages['places']] ?? host;
+  const gathered = one.reply?.gathered ?? { have: 0, of: 0, need: 0 };
+  switch (one.why) {
+    case 'no-leader':
+      // If a majority was reachable but had no leader, report that an election was in progress.
+      return gathered.have >= gathered.need && gathered.need > 0
+        ? text.noLeaderYet({ place, ...gathered })
+        : text['no-leader']({ place, ...gathered });
+    case 'no-quorum':
+      return text['no-quorum']({ place, ...gathered });
+    case 'timed-out':
+      return timedOutText(text, one);
+    case 'insufficient':
+      return null;
+    case 'stepped-down':
+    case 'overload':
+    case 'replica-down':
+    case 'too-old':
+    case 'policy':
+    case 'partition-limit':
+    case 'share-limit':
+      return text[one.why]({ place });
+    case 'size-limit':
+      return text[one.why]({ n: one.reply?.limit ?? 0 });
+    case 'mismatch':
+    case 'breaker-open':
+    case 'returned':
+    case 'switched':
+    case 'unsupported':
+      return text[one.why];
+  }
+}
+
+/** Describes a timeout. It mentions an unknown outcome only for a write that may have taken effect. */
+function timedOutText(why: ProofMessages['why'], one: OperationRecord): string {
+  const after = one.finishedAt - one.invokedAt;
+  if (one.op.f === 'read') return why.noAnswer({ after });
+  return one.outcome === 'failed' ? why.gaveUp({ after }) : why['timed-out']({ after });
+}

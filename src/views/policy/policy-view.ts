@@ -1,0 +1,73 @@
+/** View model of the displayed service's adaptive policy, for the map and the timeline. */
+import { resolveServiceInMode } from '../../engine/index.ts';
+import type { Micros } from '../../engine/index.ts';
+import { SECOND, activeRules, isServed } from '../../engine/internal.ts';
+import type { PolicyChange, RuleInForce, SystemText } from '../../engine/internal.ts';
+import { focusOf } from '../../store/run/focus.ts';
+import { currentMode, isVoted } from '../../store/run/main-service.ts';
+import type { State } from '../../store/state/state.ts';
+import { ruleLevels } from '../../wording/policy-sentence.ts';
+import { slotsOf } from '../../wording/slots.ts';
+
+type Shown = Pick<State, 'scenario' | 'slice' | 'mode'>;
+type Named = Pick<RuleInForce, 'id' | 'read' | 'write'>;
+
+/**
+ * Returns a function that labels a policy rule: by its consistency levels if it sets any, else by its name. A null rule
+ * is labelled with the service's default levels.
+ */
+export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | null) => string {
+  const { service, settings } = focusOf(state.scenario);
+  const mode = currentMode(state);
+  const own = resolveServiceInMode(service, settings, mode);
+  return (rule) => {
+    if (rule && (rule.read ?? rule.write) === undefined)
+      return text[`policy.${rule.id}`] ?? rule.id;
+    if (isVoted(mode)) return '';
+    return ruleLevels({ read: rule?.read ?? own.read, write: rule?.write ?? own.write });
+  };
+}
+
+export const activeRuleNames = (state: Shown, name: (rule: Named) => string): string[] => [
+  ...new Set(activeRules(focusOf(state.scenario).settings.policy).toReversed().map(name)),
+];
+
+/** Each replica of the displayed service, with the changes that the adaptive policy has made to it. */
+export function policyReplicas({ scenario, slice }: Shown) {
+  const { service, settings } = focusOf(scenario);
+  return slotsOf(scenario, service).map((slot, replica) => {
+    const host = settings.hosts[replica]!;
+    const site = scenario.hosts.find(({ id }) => id === host)!.site;
+    const place = scenario.sites.find(({ id }) => id === site)!.region ?? site;
+    const changes = slice.policyChanges?.filter((change) => change.slot === slot) ?? [];
+    return { replica, host, place, changes };
+  });
+}
+
+/** The intervals between `from` and `to` during which a policy rule was active. */
+export const rulePeriods = (changes: readonly PolicyChange[], from: Micros, to: Micros) =>
+  changes.flatMap(({ time, rule }, index) => {
+    const end = changes[index + 1]?.time ?? to;
+    return rule && end > from ? [{ rule, from: Math.max(from, time), to: end }] : [];
+  });
+
+/** For each second since `from`, counts the finished requests sent to `replicas` and how many went unanswered. */
+export function requestsBySecond(
+  { scenario, slice: { operations } }: Shown,
+  replicas: readonly number[],
+  from: Micros,
+) {
+  const { service } = focusOf(scenario);
+  const seconds = new Map<Micros, { all: number; unanswered: number }>();
+  for (let index = operations.length - 1; index >= 0; index--) {
+    const one = operations[index]!;
+    if (one.invokedAt < from) break;
+    if (!one.outcome || one.service !== service || !replicas.includes(one.replica)) continue;
+    const second = one.invokedAt - (one.invokedAt % SECOND);
+    const counts = seconds.get(second) ?? { all: 0, unanswered: 0 };
+    counts.all++;
+    if (!isServed(one)) counts.unanswered++;
+    seconds.set(second, counts);
+  }
+  return [...seconds].map(([time, counts]) => ({ time, ...counts }));
+}

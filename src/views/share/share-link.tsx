@@ -1,0 +1,81 @@
+import { createElement, useState } from 'react';
+import type { ShareMessages } from '../../i18n/share/en.ts';
+import { useMessages } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import type { Load } from '../../kit/lazy.ts';
+import { CopyField } from '../../kit/copy-field.tsx';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { embedCode } from './embed-code.ts';
+import { usePageAddress } from './page-address.ts';
+import type { PageAddress } from './page-address.ts';
+import { ReachNote } from './reach-note.tsx';
+
+/** Lazy-loads the QR code component and its library, since few users need them. */
+const loadCode = (async () => (await import('./share-qr.tsx')).QrCode) satisfies Load<unknown>;
+
+interface Shared {
+  readonly says: ShareMessages;
+  readonly fragment: string;
+  readonly title: string;
+}
+
+export function ShareLink(props: Shared & { readonly query?: string }) {
+  const { says: text, title } = props;
+  const words = useMessages();
+  const [coded, setCoded] = useState(false);
+  const address = usePageAddress();
+  const url = `${address.url}${props.query ?? ''}${props.fragment && `#${props.fragment}`}`;
+  return (
+    <>
+      <CopyField
+        says={text}
+        label={text.link}
+        copy={text.copy}
+        text={url}
+        send={{ name: text.send, title: title || words.app.title, failed: text.sendFailed }}
+        more={<QuietButton onClick={() => setCoded(true)}>{text.qr.show}</QuietButton>}
+      />
+      <ReachNote address={address} />
+      {coded && (
+        <Code
+          says={text}
+          address={address}
+          url={url}
+          title={title}
+          onClose={() => setCoded(false)}
+        />
+      )}
+    </>
+  );
+}
+
+export function ShareEmbed({ says: text, fragment, title }: Shared) {
+  const words = useMessages();
+  const address = usePageAddress();
+  return (
+    <details className="panel-row share-fold">
+      <summary>
+        <b>{text.embed.title}</b>
+      </summary>
+      <p className="second">{text.embed.means}</p>
+      <CopyField
+        says={text}
+        label={text.embed.code}
+        copy={text.embed.copy}
+        text={embedCode(`${address.url}?embed#${fragment}`, title || words.app.title)}
+      />
+      <ReachNote address={address} />
+    </details>
+  );
+}
+
+function Code(props: {
+  readonly says: ShareMessages;
+  readonly address: PageAddress;
+  readonly url: string;
+  readonly title: string;
+  readonly onClose: () => void;
+}) {
+  const QrCode = useLazy(loadCode, props.onClose);
+  return QrCode && createElement(QrCode, props);
+}

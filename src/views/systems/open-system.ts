@@ -1,0 +1,7 @@
+import type { App } from '../../store/state/app.ts';
+
+export function openSystem({ store, actions }: App, name: string): void {
+  const { run, openingStep, lesson } = store.getState();
+  if (run.scenario !== name || openingStep !== null || lesson !== null) actions.openStage(name);
+  actions.openPanel(null);
+}

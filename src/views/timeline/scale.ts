@@ -1,0 +1,86 @@
+/** Maps simulated time to timeline positions. Idle periods can be collapsed, so that brief requests stay visible. */
+import type { Micros } from '../../engine/index.ts';
+import type { State } from '../../store/state/state.ts';
+import { timeScale } from '../../map/render/space-time.ts';
+import type { AxisStretch } from '../../map/render/space-time.ts';
+
+const SPANS: readonly Micros[] = [10, 20, 30, 60, 120, 300, 600].map((s) => s * 1_000_000);
+
+/** How far the playhead can be dragged, as a fraction of the timeline. Beyond this, the timeline would rescale. */
+export const FARTHEST = 0.95;
+
+/** Number of columns into which the timeline groups events: about as many as the eye can tell apart. */
+export const COLUMNS = 120;
+
+export interface Scale {
+  readonly span: Micros;
+  /** Maps a time to a position, in percent of the timeline's width. */
+  readonly x: (at: Micros) => number;
+  readonly time: (x: number) => Micros;
+  readonly ticks: readonly { readonly x: number; readonly time: Micros }[];
+  readonly folds: readonly { readonly x1: number; readonly x2: number }[];
+  /** The times at the column boundaries. */
+  readonly edges: readonly Micros[];
+}
+
+/** The timeline's duration: the shortest of `SPANS` that leaves room after `frontier`, the furthest time played. */
+export const timelineSpan = (frontier: Micros): Micros =>
+  SPANS.find((span) => frontier <= span * FARTHEST) ?? Math.max(frontier, SPANS.at(-1)!);
+
+const within = (x: number): number => Math.min(100, Math.max(0, x));
+
+const edgesOf = (time: Scale['time']): readonly Micros[] =>
+  Array.from({ length: COLUMNS + 1 }, (_, i) => time((i / COLUMNS) * 100));
+
+export function evenScale(span: Micros): Scale {
+  const x = (at: Micros): number => within((at / span) * 100);
+  const time = (place: number): Micros => Math.round((place / 100) * span);
+  const ticks = [0, 20, 40, 60, 80, 100].map((place) => ({ x: place, time: time(place) }));
+  return { span, x, time, ticks, folds: [], edges: edgesOf(time) };
+}
+
+/** Time (µs) before and after each intervention that the timeline never collapses. It is enough to show a reply. */
+const [BEFORE, AFTER]: readonly Micros[] = [200_000, 800_000];
+/** On the timeline, any idle period longer than this is drawn as if it lasted only this long. */
+const QUIET: Micros = 600_000;
+/** Width reserved for a tick label, in percent. */
+const LABEL = 14;
+
+function stretchesOf(span: Micros, moments: readonly Micros[]): readonly AxisStretch[] {
+  const found: AxisStretch[] = [];
+  let edge = 0;
+  const add = (to: Micros, most: Micros): void => {
+    if (to > edge) found.push({ from: edge, to, width: Math.min(most, to - edge) });
+    edge = Math.max(edge, to);
+  };
+  for (const at of moments.toSorted((a, b) => a - b)) {
+    add(Math.min(span, at - BEFORE!), QUIET);
+    add(Math.min(span, at + AFTER!), Infinity);
+  }
+  add(span, QUIET);
+  return found;
+}
+
+/** Returns a scale that is linear around `moments` and collapses the idle time between them. */
+export function foldedScale(span: Micros, moments: readonly Micros[]): Scale {
+  const stretches = stretchesOf(span, moments);
+  const room = stretches.reduce((sum, { width }) => sum + width, 0);
+  const scale = timeScale(stretches, room, { left: 0, right: 100, label: LABEL });
+  const x = (at: Micros): number => within(scale.x(at));
+  return { ...scale, span, x, edges: edgesOf(scale.time) };
+}
+
+/** Returns the times of the interventions in all branches, and of the scenario's scripted events so far. */
+export const interventionTimes = ({
+  scenario,
+  run,
+  branches,
+  frontier,
+}: State): readonly Micros[] => [
+  ...new Set([
+    ...scenario.timeline.map(({ at }) => at).filter((at) => at <= frontier),
+    ...[run, ...branches.map((branch) => branch.run)].flatMap(({ interventions }) =>
+      interventions.map(({ at }) => at),
+    ),
+  ]),
+];

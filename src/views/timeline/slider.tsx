@@ -1,0 +1,151 @@
+/** The timeline slider. Its thumb is moved directly in the DOM, as React gets the playhead only five times a second. */
+import { useEffect, useRef, useState } from 'react';
+import type { KeyboardEvent, PointerEvent, ReactNode, RefObject } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { Micros } from '../../engine/index.ts';
+import type { TimeMessages } from '../../i18n/timeline/en.ts';
+import { useActions, useApp, useShell } from '../../kit/context.ts';
+import { FARTHEST } from './scale.ts';
+import type { Scale } from './scale.ts';
+
+/** Seek steps for the arrow keys (FINE) and for Page Up and Page Down (COARSE). */
+const FINE: Micros = 100_000;
+const COARSE: Micros = 1_000_000;
+/** A touch that moves fewer pixels than this counts as a tap. */
+const TAP = 8;
+
+function seekTarget(key: string, at: Micros, frontier: Micros): Micros | undefined {
+  const known: Readonly<Record<string, Micros>> = {
+    ArrowLeft: at - FINE,
+    ArrowDown: at - FINE,
+    ArrowRight: at + FINE,
+    ArrowUp: at + FINE,
+    PageDown: at - COARSE,
+    PageUp: at + COARSE,
+    Home: 0,
+    End: frontier,
+  };
+  return Object.hasOwn(known, key) ? known[key] : undefined;
+}
+
+/** Interval between thumb updates during playback, in ms. Equals the CSS transition's duration. */
+const STEP = 200;
+
+/**
+ * Keeps the slider's thumb at the playhead. If `glides` is true, the thumb is moved only periodically and a CSS
+ * transition smooths the motion, because moving it on every frame costs 20% of the frame time.
+ */
+function useThumb(
+  line: RefObject<HTMLElement | null>,
+  scale: Scale,
+  glides: boolean,
+): RefObject<HTMLSpanElement | null> {
+  const { app } = useShell();
+  const thumb = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    const picture = line.current?.closest<HTMLElement>('.time-picture');
+    let shown = '';
+    const place = (time: Micros): void => {
+      // Round to 0.1% (about a pixel) to skip invisible updates.
+      const at = `${scale.x(time).toFixed(1)}%`;
+      // A frame can fire after the slider unmounts and before this effect is cleaned up.
+      if (at === shown || !thumb.current) return;
+      shown = at;
+      thumb.current.style.transform = `translateX(${at})`;
+      picture?.style.setProperty('--at', at);
+    };
+    const now = (): void => place(app.frame()?.time ?? 0);
+    now();
+    if (!glides) return app.onFrame(now);
+    const timer = setInterval(now, STEP);
+    return () => clearInterval(timer);
+  }, [app, line, scale, glides]);
+  return thumb;
+}
+
+export function TimeSlider({
+  says: text,
+  scale,
+  className,
+  onTap,
+  children,
+}: {
+  readonly says: TimeMessages;
+  readonly scale: Scale;
+  readonly className: string;
+  /** If set, a tap calls this instead of seeking, and only a drag seeks. For timelines too thin to tap accurately. */
+  readonly onTap?: () => void;
+  readonly children?: ReactNode;
+}) {
+  const { look } = useActions();
+  const [held, setHeld] = useState(false);
+  const [playhead, frontier, playing] = useApp(
+    useShallow((state) => [state.playhead, state.frontier, state.playing]),
+  );
+  const line = useRef<HTMLDivElement>(null);
+  const glides = playing && !held;
+  const thumb = useThumb(line, scale, glides);
+  /** The x coordinate at which the current touch began. Null if there is no touch or it has moved. */
+  const down = useRef<number | null>(null);
+
+  const drag = ({ clientX }: PointerEvent): void => {
+    const { left, width } = line.current!.getBoundingClientRect();
+    const place = Math.min(100, Math.max(0, ((clientX - left) / width) * 100));
+    look(Math.min(scale.time(place), Math.round(FARTHEST * scale.span)));
+  };
+  const moves = (event: PointerEvent): void => {
+    if (!held || (down.current !== null && Math.abs(event.clientX - down.current) < TAP)) return;
+    down.current = null;
+    drag(event);
+  };
+  const letGo = (): void => {
+    setHeld(false);
+    down.current = null;
+  };
+  const press = (event: KeyboardEvent): void => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const to = seekTarget(event.key, playhead, frontier);
+    if (to === undefined) return;
+    event.preventDefault();
+    look(Math.max(0, to));
+  };
+  return (
+    <div
+      ref={line}
+      className={`time-line ${className}`}
+      // Not a native range input, because its thumb would jump in steps instead of moving smoothly.
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
+      role="slider"
+      tabIndex={0}
+      aria-label={text.slider}
+      aria-valuemin={0}
+      aria-valuemax={frontier / 1_000_000}
+      aria-valuenow={playhead / 1_000_000}
+      aria-valuetext={text.value({ at: playhead, of: frontier })}
+      data-held={held ? '' : undefined}
+      onKeyDown={press}
+      onPointerDown={(event) => {
+        if (event.button !== 0) return;
+        event.currentTarget.setPointerCapture(event.pointerId);
+        setHeld(true);
+        if (onTap && event.pointerType === 'touch') down.current = event.clientX;
+        else drag(event);
+      }}
+      onPointerMove={moves}
+      onPointerUp={() => {
+        if (down.current !== null) onTap?.();
+        letGo();
+      }}
+      onPointerCancel={letGo}
+    >
+      <span className="time-shown" style={{ width: `${scale.x(frontier)}%` }} />
+      {scale.folds.map(({ x1, x2 }) => (
+        <span key={x1} className="time-fold" style={{ left: `${x1}%`, width: `${x2 - x1}%` }} />
+      ))}
+      {children}
+      <span ref={thumb} className={`time-thumb-way ${glides ? 'glides' : ''}`}>
+        <span className="time-thumb" />
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,45 @@
+/**
+ * Shows a notice when the user creates a branch by intervening in the past. The notice lists the later interventions
+ * that the new branch lacks.
+ */
+import { useEffect } from 'react';
+import type { Intervention, Micros } from '../../engine/index.ts';
+import { runDifference, divergenceTime } from '../../store/run/branch-tree.ts';
+import type { State } from '../../store/state/state.ts';
+import { useShell } from '../../kit/context.ts';
+import { interventionPhrases } from '../../wording/time-phrases.ts';
+import type { TimelineTextContext } from '../../wording/time-phrases.ts';
+
+interface Fork {
+  readonly at: Micros;
+  readonly missing: readonly Intervention[];
+}
+
+/** The branch that an intervention created between the states `before` and `now`, or null. */
+function forkIn(now: State, before: State): Fork | null {
+  const left = now.branches.at(-1);
+  if (!left || now.branches.length <= before.branches.length) return null;
+  const at = divergenceTime(now.run, left.run);
+  // Report only branches created by an intervention. Undo, mode changes and new runs have their own notices.
+  const intervened = now.run.interventions.at(-1)?.at === now.playhead;
+  if (!intervened || at <= 0 || left.shownUntil <= at + 1) return null;
+  return { at, missing: runDifference(now.run, left.run).there };
+}
+
+export function useForks(context: TimelineTextContext): void {
+  const { app, screen } = useShell();
+  useEffect(
+    () =>
+      app.store.subscribe((now, before) => {
+        const fork = forkIn(now, before);
+        // Skip the notice while a scripted demo is playing: the demo branched the run, not the user.
+        if (fork === null || screen.getState().showing?.over === false) return;
+        const { at, missing } = fork;
+        const story = context.says.forked({ at, missing: interventionPhrases(context, missing) });
+        const notice = { key: 'told', parameters: { story }, action: 'undo' } as const;
+        // Use a microtask, so that this notice replaces the one set by the intervention that created the branch.
+        queueMicrotask(() => app.store.setState({ notice }));
+      }),
+    [app, screen, context],
+  );
+}
