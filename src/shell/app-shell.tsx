@@ -2,29 +2,29 @@ import { createElement, useCallback, useEffect, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
-import { Bar } from '../ui/page/bar/bar.tsx';
-import { Caption } from '../ui/page/caption/caption.tsx';
-import { DashboardPlace } from '../ui/page/dashboard/dashboard-place.tsx';
+import { Bar } from '../screen/bar/bar.tsx';
+import { Caption } from '../screen/caption/caption.tsx';
+import { DashboardPlace } from '../screen/dashboard/dashboard-place.tsx';
 import { loadComparisonView } from '../features/compare/load-comparison.ts';
-import { Live } from '../ui/page/live/live.tsx';
+import { Live } from '../screen/live/live.tsx';
 import { Header } from './header/header.tsx';
 import { PageHost } from './page-host.tsx';
-import { ModeRow } from '../ui/page/mode/mode.tsx';
+import { ModeRow } from '../screen/mode/mode.tsx';
 import { MapSwitch } from '../features/playground/map-switch.tsx';
-import { PanelHost } from '../ui/page/panels.tsx';
-import { Phones } from '../ui/page/phones/phones.tsx';
-import { Toast } from '../ui/page/toast/toast.tsx';
-import { LanguageCorner, Top } from '../ui/page/top/top.tsx';
-import { Trouble } from '../ui/page/trouble/trouble.tsx';
-import { VerdictPlace } from '../ui/page/verdict/verdict-place.tsx';
+import { PanelHost } from '../screen/panels.tsx';
+import { Phones } from '../screen/phones/phones.tsx';
+import { Toast } from '../screen/toast/toast.tsx';
+import { LanguageCorner, Top } from '../screen/top/top.tsx';
+import { Trouble } from '../screen/trouble/trouble.tsx';
+import { VerdictPlace } from '../screen/verdict/verdict-place.tsx';
 import { useFocusedShell } from '../kit/about.ts';
 import { Shell, useActions, useApp, useScreen, useShell, useMessages } from '../kit/context.ts';
 import type { ShellContext } from '../kit/context.ts';
 import { useWithSystem } from '../kit/with-system.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { useNames } from '../kit/names.ts';
-import { TrackPlace } from '../ui/page/track/track-place.tsx';
-import { TrailPlace } from '../ui/page/trail/trail-place.tsx';
+import { TrackPlace } from '../screen/track/track-place.tsx';
+import { TrailPlace } from '../screen/trail/trail-place.tsx';
 import type { Load } from '../kit/lazy.ts';
 import { enabledBugs } from '../store/run/fault-status.ts';
 import { OPENING_SCENARIO } from '../store/run/first-run.ts';
@@ -136,7 +136,7 @@ function SystemPlace() {
 }
 
 const loadScoreboard: Load<ComponentType> = async () =>
-  (await import('../ui/page/scoreboard/scoreboard.tsx')).Scoreboard;
+  (await import('../screen/scoreboard/scoreboard.tsx')).Scoreboard;
 
 /** The scoreboard is hidden during a lesson, which shows its own metrics. */
 function ScoreboardPlace() {

@@ -6,7 +6,7 @@ import { initialState } from '../store/run/initial.ts';
 import { NOTHING_SAVED, NO_STORAGE } from '../store/persistence/saved.ts';
 import type { Actions, State } from '../store/state/state.ts';
 import { en } from '../i18n/en.ts';
-import { mapModel } from '../ui/page/map/map-model.ts';
+import { mapModel } from '../screen/map/map-model.ts';
 import { MapStage } from '../map/components/map-stage.tsx';
 import { AppShell } from './app-shell.tsx';
 import type { ShellContext } from '../kit/context.ts';

@@ -1,8 +1,8 @@
 import type { State } from '../store/state/state.ts';
 import { useApp } from '../kit/context.ts';
 import { LazyPanel } from '../kit/panel/lazy-panel.tsx';
-import { loadOf } from '../ui/page/panels.tsx';
-import { Toast } from '../ui/page/toast/toast.tsx';
+import { loadOf } from '../screen/panels.tsx';
+import { Toast } from '../screen/toast/toast.tsx';
 
 /** A notice that is about the run waits until the run is on screen again. */
 const hasPageNotice = ({ notice }: State): boolean =>

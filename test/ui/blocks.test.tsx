@@ -9,10 +9,10 @@ import {
   ONLY_THROUGH_MUMBAI,
 } from '../../src/engine/systems/ledgers/scenario.ts';
 import { OPENING_SEED } from '../../src/store/run/first-run.ts';
-import { blockLanes } from '../../src/ui/page/map/block-lanes.ts';
-import { blockTags } from '../../src/ui/page/map/blocks.tsx';
+import { blockLanes } from '../../src/screen/map/block-lanes.ts';
+import { blockTags } from '../../src/screen/map/blocks.tsx';
 import { en } from '../../src/i18n/blocks/en.ts';
-import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
+import { LiveMap } from '../../src/screen/map/map-wiring.tsx';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { renderApp } from './render-app.tsx';
 

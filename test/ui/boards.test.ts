@@ -4,7 +4,7 @@ import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
 import { initialState } from '../../src/store/run/initial.ts';
 import { displayValueText } from '../../src/kit/value-text.ts';
-import { mapModel } from '../../src/ui/page/map/map-model.ts';
+import { mapModel } from '../../src/screen/map/map-model.ts';
 import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';

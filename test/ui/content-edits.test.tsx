@@ -1,8 +1,8 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { Language } from '../../src/engine/internal.ts';
-import { mapModel } from '../../src/ui/page/map/map-model.ts';
-import { stableMapSummary } from '../../src/ui/page/map/stable-summary.ts';
+import { mapModel } from '../../src/screen/map/map-model.ts';
+import { stableMapSummary } from '../../src/screen/map/stable-summary.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { change, click, find, get } from './user.ts';

@@ -5,7 +5,7 @@ import { SECOND } from '../engine/runs.ts';
 import type { Scenario } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Language } from '../../src/engine/internal.ts';
-import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
+import { LiveMap } from '../../src/screen/map/map-wiring.tsx';
 import { loadFlowWords } from '../../src/i18n/flows/load.ts';
 import { renderStage } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';

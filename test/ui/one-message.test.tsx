@@ -1,7 +1,7 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createScreen } from '../../src/kit/screen.ts';
-import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
+import { LiveMap } from '../../src/screen/map/map-wiring.tsx';
 import { AppShell } from '../../src/shell/app-shell.tsx';
 import { loadWords } from '../../src/i18n/load.ts';
 import type { FlightFrame } from '../../src/store/state/app.ts';

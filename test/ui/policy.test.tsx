@@ -2,7 +2,7 @@ import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { FROM_DELHI } from '../../src/engine/systems/adaptive/scenario.ts';
-import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
+import { LiveMap } from '../../src/screen/map/map-wiring.tsx';
 import { renderStage } from './render-app.tsx';
 import { ms } from './runs.ts';
 

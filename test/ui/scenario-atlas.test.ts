@@ -5,7 +5,7 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Scenario } from '../../src/engine/index.ts';
 import { isAroundMumbai, isDrawnTopology } from '../../src/wording/map-choice.ts';
 import { atlasOf } from '../../src/map/components/scenario-atlas.ts';
-import { mapModel } from '../../src/ui/page/map/map-model.ts';
+import { mapModel } from '../../src/screen/map/map-model.ts';
 import { initialState, initialSummary } from '../../src/store/run/initial.ts';
 import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
 import { overlaps, squareAround } from '../../src/map/render/geometry.ts';

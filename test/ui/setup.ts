@@ -2,7 +2,7 @@ import '@testing-library/jest-dom/vitest';
 import { createRequire } from 'node:module';
 import { cleanup, configure } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, vi } from 'vitest';
-import { fetchPanels } from '../../src/ui/page/panels.tsx';
+import { fetchPanels } from '../../src/screen/panels.tsx';
 
 // A long timeout, because lazy chunks load slowly on a busy machine.
 configure({ asyncUtilTimeout: 60_000 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { toastOffset } from '../../src/ui/page/toast/position-toast.ts';
+import { toastOffset } from '../../src/screen/toast/position-toast.ts';
 
 const box = (left: number, top: number, width: number, height: number) => ({
   left,

@@ -5,8 +5,8 @@ import type { Phone } from '../../store/state/state.ts';
 import type { CompareMessages } from './text/en.ts';
 import { personInitial, personName } from '../../i18n/names.ts';
 import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';
-import { LiveMap } from '../../ui/page/map/map-wiring.tsx';
-import { useTicket, useDisplayedPhone } from '../../ui/page/phones/phone-parts.tsx';
+import { LiveMap } from '../../screen/map/map-wiring.tsx';
+import { useTicket, useDisplayedPhone } from '../../screen/phones/phone-parts.tsx';
 import { useMoment } from '../../views/proof/use-moment.ts';
 import { Replaying } from '../../kit/replaying.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../kit/context.ts';
@@ -14,13 +14,13 @@ import { useRunName } from '../../kit/controls.ts';
 import { shownPhones } from '../../kit/screen.ts';
 import { displayValueText } from '../../kit/value-text.ts';
 import { useLazy } from '../../kit/lazy.ts';
-import { loadFlowPhone } from '../../ui/page/phones/phone-buttons.tsx';
-import { hasFlows } from '../../ui/page/trail/trail-place.tsx';
-import { Trouble } from '../../ui/page/trouble/trouble.tsx';
+import { loadFlowPhone } from '../../screen/phones/phone-buttons.tsx';
+import { hasFlows } from '../../screen/trail/trail-place.tsx';
+import { Trouble } from '../../screen/trouble/trouble.tsx';
 import { ComparisonResult } from './result.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName, modeDetail } from './mode-name.tsx';
-import { settingsTabFor } from '../../ui/page/mode/mode.tsx';
+import { settingsTabFor } from '../../screen/mode/mode.tsx';
 
 interface ColumnProps {
   readonly says: CompareMessages;

@@ -3,7 +3,7 @@ import { useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { App } from '../../store/state/app.ts';
 import type { CompareMessages } from './text/en.ts';
-import { PanelHost } from '../../ui/page/panels.tsx';
+import { PanelHost } from '../../screen/panels.tsx';
 import { Shell, useApp, useShell } from '../../kit/context.ts';
 import { useChoiceKey, useComparedChoices } from '../../kit/controls.ts';
 import { ComparisonResult } from './result.tsx';

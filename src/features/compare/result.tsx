@@ -1,7 +1,7 @@
 import type { CompareMessages } from './text/en.ts';
 import { useApp } from '../../kit/context.ts';
 import { useRunName } from '../../kit/controls.ts';
-import { Scoreboard } from '../../ui/page/scoreboard/scoreboard.tsx';
+import { Scoreboard } from '../../screen/scoreboard/scoreboard.tsx';
 import { ComparisonRows } from './rows.tsx';
 import { ComparisonProgress } from './progress.tsx';
 

@@ -18,7 +18,7 @@ import type { Grade } from '../../wording/figures.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import type { ComparedSystem } from './comparison.ts';
 import { Scales } from './scales.tsx';
-import { useSeeWhy } from '../../ui/page/dashboard/use-see-why.ts';
+import { useSeeWhy } from '../../screen/dashboard/use-see-why.ts';
 import './rows.css';
 
 interface Part {

@@ -1,8 +1,8 @@
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { shownPhones } from '../../kit/screen.ts';
-import { PhoneButtons } from '../../ui/page/phones/phone-buttons.tsx';
-import { Owner } from '../../ui/page/phones/phone-row.tsx';
-import { hasFlows } from '../../ui/page/trail/trail-place.tsx';
+import { PhoneButtons } from '../../screen/phones/phone-buttons.tsx';
+import { Owner } from '../../screen/phones/phone-row.tsx';
+import { hasFlows } from '../../screen/trail/trail-place.tsx';
 import { personInitial, personName } from '../../i18n/names.ts';
 import type { CompareMessages } from './text/en.ts';
 

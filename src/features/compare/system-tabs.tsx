@@ -2,7 +2,7 @@ import type { App } from '../../store/state/app.ts';
 import type { CompareMessages } from './text/en.ts';
 import { Shell, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
-import { SettingsButton } from '../../ui/page/mode/mode.tsx';
+import { SettingsButton } from '../../screen/mode/mode.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName } from './mode-name.tsx';
 

@@ -2,7 +2,7 @@
 import { useApp, useMessages } from '../../kit/context.ts';
 import { SystemLabel } from '../../kit/panel/panel.tsx';
 import { Replaying } from '../../kit/replaying.tsx';
-import { ModeRow } from '../../ui/page/mode/mode.tsx';
+import { ModeRow } from '../../screen/mode/mode.tsx';
 import { windowName } from '../../wording/outcomes.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';
 import { HeadlineFigures } from '../../views/meters/headline-figures.tsx';

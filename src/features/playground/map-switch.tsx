@@ -1,7 +1,7 @@
 import { PLAYGROUNDS, playgroundOf } from '../../store/state/destinations.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
-import { NavigationLink } from '../../ui/page/navigation/link.tsx';
-import '../../ui/page/navigation/navigation.css';
+import { NavigationLink } from '../../screen/navigation/link.tsx';
+import '../../screen/navigation/navigation.css';
 
 export function MapSwitch() {
   const { navigation: text } = useMessages();

@@ -8,7 +8,7 @@ import { focusOf } from '../../store/run/focus.ts';
 import { currentMode, isVoted } from '../../store/run/main-service.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 import { Select } from '../../kit/inputs.tsx';
-import { useTuner } from '../../ui/page/mode/use-tunable.ts';
+import { useTuner } from '../../screen/mode/use-tunable.ts';
 import { useTunableWords } from './words.ts';
 import { linkTerms } from '../../kit/terms.tsx';
 import './quorums/quorums.css';

@@ -6,7 +6,7 @@ import { RowButton } from '../../kit/buttons.tsx';
 import { Checkbox, Radio } from '../../kit/inputs.tsx';
 import { usePanelWords } from '../../views/panel-words.tsx';
 import { Panel } from '../../kit/panel/panel.tsx';
-import { DestinationMenu } from '../../ui/page/navigation/destinations.tsx';
+import { DestinationMenu } from '../../screen/navigation/destinations.tsx';
 import { PANEL_LABELS } from '../../i18n/panels/labels.ts';
 import './settings.css';
 

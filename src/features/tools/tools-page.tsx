@@ -1,7 +1,7 @@
 import { Page } from '../../kit/page.tsx';
 import { TOOL_PAGES } from '../../store/state/destinations.ts';
 import { useMessages } from '../../kit/context.ts';
-import { DescribedLink } from '../../ui/page/navigation/destinations.tsx';
+import { DescribedLink } from '../../screen/navigation/destinations.tsx';
 
 /** Lists the tools where the header has no space for their menu. */
 export function ToolsPage() {

@@ -1,10 +1,10 @@
 import { useApp, useScreen, useMessages } from '../../kit/context.ts';
 import { DrawnText } from '../../kit/icons/drawn.tsx';
 import { LanguageChips } from '../../kit/language-chips.tsx';
-import { LanguageMenu, SkipButton } from '../../ui/page/top/top.tsx';
-import { Destinations } from '../../ui/page/navigation/destinations.tsx';
-import { PageTools } from '../../ui/page/navigation/page-tools.tsx';
-import { useTitle } from '../../ui/page/navigation/use-destination.ts';
+import { LanguageMenu, SkipButton } from '../../screen/top/top.tsx';
+import { Destinations } from '../../screen/navigation/destinations.tsx';
+import { PageTools } from '../../screen/navigation/page-tools.tsx';
+import { useTitle } from '../../screen/navigation/use-destination.ts';
 import './header.css';
 
 export function Header() {

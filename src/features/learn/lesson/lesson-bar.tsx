@@ -11,7 +11,7 @@ import { useSubject } from '../../../kit/use-subject.ts';
 import { useLessonTextContext, usePlayer, useProgress } from '../../../views/lessons/kit.ts';
 import { gateText, titleOf } from '../../../views/lessons/lesson-text.ts';
 import type { LessonTextContext } from '../../../views/lessons/lesson-text.ts';
-import { PlayTool, Tool } from '../../../ui/page/bar/bar.tsx';
+import { PlayTool, Tool } from '../../../screen/bar/bar.tsx';
 
 interface MainButton {
   readonly label: string;

@@ -5,7 +5,7 @@ import { isSerial } from '../../../engine/internal.ts';
 import type { ModeField } from '../../../store/run/tuning.ts';
 import { Checkbox, Radio } from '../../../kit/inputs.tsx';
 import { OriginNote } from './origin-note.tsx';
-import type { Tuner } from '../../../ui/page/mode/use-tunable.ts';
+import type { Tuner } from '../../../screen/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
 
 const EVERY: Micros = 2_000_000;

@@ -1,5 +1,5 @@
 import { Select } from '../../../kit/inputs.tsx';
-import type { Tuner } from '../../../ui/page/mode/use-tunable.ts';
+import type { Tuner } from '../../../screen/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
 import { OriginNote } from './origin-note.tsx';
 

@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { isPresetInForce, presetsFor } from '../../../store/run/presets.ts';
 import { ToggleButton } from '../../../kit/buttons.tsx';
-import type { Tuner } from '../../../ui/page/mode/use-tunable.ts';
+import type { Tuner } from '../../../screen/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
 import '../../../kit/panel/inside.css';
 

@@ -9,7 +9,7 @@ import { useApp, useShell } from '../../../kit/context.ts';
 import { preload, useLazy } from '../../../kit/lazy.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
 import { compareModes } from '../../../kit/compare-modes.ts';
-import { PageTools } from '../../../ui/page/navigation/page-tools.tsx';
+import { PageTools } from '../../../screen/navigation/page-tools.tsx';
 import { SharedRunIntro } from './shared-run-intro.tsx';
 import './shared-link-banner.css';
 

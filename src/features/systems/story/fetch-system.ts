@@ -13,10 +13,10 @@ export async function fetchSystem({
   await Promise.allSettled([
     import('../sheet/system-panel.tsx'),
     import('./story.tsx'),
-    import('../../../ui/page/mode/focus-selector.tsx'),
-    import('../../../ui/page/trail/trail.tsx'),
-    import('../../../ui/page/phones/flow-phone.tsx'),
-    import('../../../ui/page/map/service-signs.ts'),
+    import('../../../screen/mode/focus-selector.tsx'),
+    import('../../../screen/trail/trail.tsx'),
+    import('../../../screen/phones/flow-phone.tsx'),
+    import('../../../screen/map/service-signs.ts'),
     import('../../../kit/system-names.ts'),
     preload(loadFlows, language),
     import('../../../i18n/datatypes/page/index.ts').then(({ wordsAbout }) =>

@@ -1,0 +1,58 @@
+import { useMemo } from 'react';
+import type { TimeMessages } from '../../i18n/timeline/en.ts';
+import { useActions, useApp } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { Bands, useBands } from '../../views/timeline/bands.tsx';
+import { loadCatalogues, useCreateTimelineText } from '../../wording/time-kit.ts';
+import type { Catalogues } from '../../wording/time-kit.ts';
+import { evenScale, timelineSpan } from '../../views/timeline/scale.ts';
+import { TimeSlider } from '../../views/timeline/slider.tsx';
+import { useForks } from '../../views/timeline/use-forks.ts';
+import { Clock } from './clock.tsx';
+import '../../views/timeline/timeline.css';
+
+/** Faults beyond this many have only their band. */
+const MOST_PINS = 4;
+const SCISSORS =
+  'M7.5 4.5l5.5 9M14.5 4.5L9 13.5M5.5 15a2 2 0 1 0 4 0a2 2 0 1 0-4 0M12.5 15a2 2 0 1 0 4 0a2 2 0 1 0-4 0';
+const BOLT = 'M12 4.5L7.5 11.5h7L10 17.5';
+
+export function Scrubber() {
+  const catalogues = useLazy(loadCatalogues);
+  return catalogues && <LoadedScrubber catalogues={catalogues} />;
+}
+
+function LoadedScrubber({ catalogues }: { readonly catalogues: Catalogues }) {
+  useForks(useCreateTimelineText(catalogues));
+  const { says: text } = catalogues;
+  const open = useApp((state) => state.panel === 'time');
+  return (
+    <>
+      {!open && <Edge says={text} />}
+      <Clock says={text} />
+    </>
+  );
+}
+
+function Edge({ says: text }: { readonly says: TimeMessages }) {
+  const bands = useBands();
+  const { openPanel } = useActions();
+  const span = useApp((state) => timelineSpan(state.frontier));
+  const scale = useMemo(() => evenScale(span), [span]);
+  return (
+    <TimeSlider says={text} scale={scale} className="time-edge" onTap={() => openPanel('time')}>
+      <Bands bands={bands} scale={scale} />
+      {bands.slice(-MOST_PINS).map(({ kind, from }) => (
+        <svg
+          key={`${kind}${from}`}
+          className="time-pin only-wide"
+          viewBox="0 0 22 22"
+          style={{ left: `${scale.x(from)}%` }}
+          aria-hidden="true"
+        >
+          <path d={kind === 'cut' ? SCISSORS : BOLT} />
+        </svg>
+      ))}
+    </TimeSlider>
+  );
+}

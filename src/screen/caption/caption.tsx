@@ -1,0 +1,78 @@
+/** The large main caption, an ARIA live region. Its height is fixed so that nothing below it moves. */
+import { useState } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { useApp, useScreen, useShell } from '../../kit/context.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { linkTerms } from '../../kit/terms.tsx';
+import { captionText, plainCaption } from '../../wording/caption-text.ts';
+import { useFlowCaption } from './use-flow-caption.ts';
+import './caption.css';
+
+/** Characters that fit on one line as a headline, and on two lines as a sentence. */
+const HEADLINE = 44;
+const LONG = 85;
+
+/** Inserts a no-break space before each amount, so that no line starts with an amount. */
+const unbroken = (sentence: string): string => sentence.replaceAll(' ₹', '\u00a0₹');
+
+export function Caption() {
+  const { words } = useShell();
+  const ofFlow = useFlowCaption();
+  const override = useScreen((state) => state.captionOverride);
+  const button = useScreen((state) => state.captionButton);
+  const text = useApp(
+    useShallow((state) => {
+      const customText = override ?? ofFlow;
+      return customText ? plainCaption(customText) : captionText(words, state);
+    }),
+  );
+  const opening = useApp((state) => state.openingStep !== null);
+  // Outside the guided intro there is no room for a third line of caption, so a long caption gets a smaller font.
+  const long = !opening && text.main.length > LONG;
+  return (
+    <p
+      className="caption"
+      data-long={long}
+      data-headline={
+        (!opening && (text.small !== null || text.main.length <= HEADLINE)) || undefined
+      }
+      data-prompt={text.small === words.free.cutOne || undefined}
+      data-told={opening && override !== null}
+      aria-live="polite"
+      aria-atomic="true"
+    >
+      <span>
+        {linkTerms(unbroken(text.main))}
+        {text.aside !== null && <small className="caption-aside"> {linkTerms(text.aside)}</small>}
+      </span>
+      {text.small !== null && <small>{linkTerms(text.small)}</small>}
+      {text.small !== null && !opening && <Unfold label={words.bar.explain} />}
+      {button && (
+        <button
+          type="button"
+          className="button caption-button"
+          aria-label={button.name}
+          onClick={button.press}
+        >
+          {button.label}
+        </button>
+      )}
+    </p>
+  );
+}
+
+/** A small phone shows the line under the headline only on request. */
+function Unfold({ label }: { readonly label: string }) {
+  const [open, setOpen] = useState(false);
+  return (
+    <button
+      type="button"
+      className="caption-unfold"
+      aria-label={label}
+      aria-expanded={open}
+      onClick={() => setOpen(!open)}
+    >
+      <ToolIcon kind="down" />
+    </button>
+  );
+}

@@ -1,0 +1,85 @@
+/** Captions the guided intro one network hop at a time, skipping hops with nothing new to report. */
+import { useCallback, useEffect, useMemo, useRef } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { LogEvent } from '../../engine/index.ts';
+import type { State } from '../../store/state/state.ts';
+import { loadInside } from '../../i18n/inspector/load.ts';
+import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
+import { placesOf } from '../../wording/places.ts';
+import { sentenceOf } from '../../wording/sentence.ts';
+import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { captionText } from '../../wording/caption-text.ts';
+
+/** When the user steps through messages one by one, a step with nothing to describe is skipped after this delay. */
+const SKIP_DELAY_MS = 250;
+
+/** The latest log event about a user-initiated operation since the last intervention. Ignores lost messages. */
+function latestUserEvent({ feed, run, playhead }: State): LogEvent | null {
+  const since = run.interventions.findLast(({ at }) => at <= playhead)?.at ?? 0;
+  const lines = feed?.lines.filter(
+    ({ last, happening, operations }) =>
+      last >= since && happening.kind !== 'died' && operations.some(({ byHand }) => byHand),
+  );
+  return lines?.toSorted((a, b) => a.last - b.last).at(-1) ?? null;
+}
+
+export function HopCaption() {
+  const inside = useLazy(loadInside);
+  return inside && <Hop inside={inside} />;
+}
+
+function Hop({ inside }: { readonly inside: InsideMessages }) {
+  const words = useMessages();
+  const { screen } = useShell();
+  const scenario = useApp((state) => state.scenario);
+  const news = useApp(latestUserEvent);
+  const context = useMemo(
+    () => ({ words, inside, scenario, places: placesOf(words, scenario) }),
+    [words, inside, scenario],
+  );
+  const setCaption = useCallback(
+    (text: string | null) => screen.setState({ captionOverride: text }),
+    [screen],
+  );
+  useEffect(() => () => setCaption(null), [setCaption]);
+  useAutoAdvance(news && sentenceOf(context, news), setCaption);
+  return null;
+}
+
+/**
+ * Shows `sentence` as the caption while the user steps through the guided intro one network hop at a time. A hop with
+ * no new text is skipped automatically.
+ */
+function useAutoAdvance(sentence: string | null, setCaption: (text: string | null) => void): void {
+  const { proceed } = useActions();
+  const words = useMessages();
+  const [playhead, caption, isShown, isThere] = useApp(
+    useShallow((state) => [
+      state.playhead,
+      captionText(words, state).main,
+      state.asked === 'next' && state.panel === null,
+      state.slice.time === state.playhead,
+    ]),
+  );
+  /** The last text shown and its playback time. A step that shows new text must not be skipped automatically. */
+  const last = useRef({ sentence, caption: '', playhead: -1, captionAt: -1 });
+  useEffect(() => {
+    if (!isShown) {
+      setCaption(null);
+      return undefined;
+    }
+    const { current } = last;
+    // Record new text without waiting for the simulation to catch up, because the user may press Next before it does.
+    const isNew = sentence !== null && sentence !== current.sentence;
+    const isNewCaption = caption !== current.caption;
+    if (isNew || isNewCaption) {
+      const captionAt = isNewCaption ? playhead : current.captionAt;
+      last.current = { sentence: sentence ?? current.sentence, caption, playhead, captionAt };
+      setCaption(captionAt === playhead ? null : sentence);
+    }
+    if (!isThere || last.current.playhead === playhead) return undefined;
+    const passing = setTimeout(proceed, SKIP_DELAY_MS);
+    return () => clearTimeout(passing);
+  }, [isShown, isThere, sentence, caption, playhead, proceed, setCaption]);
+}

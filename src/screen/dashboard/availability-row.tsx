@@ -1,0 +1,163 @@
+import type { CSSProperties } from 'react';
+import type { Availability, Scenario } from '../../engine/index.ts';
+import { focusOf, focusOptions } from '../../store/run/focus.ts';
+import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
+import { placeName } from '../../i18n/names.ts';
+import { useMessages, useShell } from '../../kit/context.ts';
+import { systemMessage } from '../../kit/controls.ts';
+import { availabilitySteps, recentRequests } from '../../wording/chart-series.ts';
+import {
+  COUNTS_BELOW,
+  availabilityGrade,
+  availabilityText,
+  sharePercentText,
+  sumAvailability,
+} from '../../wording/figures.ts';
+import type { Grade } from '../../wording/figures.ts';
+import { outcomeGrade } from '../../wording/outcomes.ts';
+import { sideName } from '../../wording/sides.ts';
+import { Chart, OtherFigure } from './chart.tsx';
+import { GradeMark } from '../../views/meters/grade-mark.tsx';
+import { Figure, RowHeading } from './parts.tsx';
+import type { Counted, ViewProps } from './view.ts';
+
+/** The name of the service whose requests the dashboard counts, or undefined if the page already makes that clear. */
+function useCountedService(scenario: Scenario): string | undefined {
+  const shell = useShell();
+  const { service, isFlow, hasFrontServices } = focusOf(scenario);
+  const isOneOfMany =
+    shell.system?.record.views?.length === 1 &&
+    focusOptions(scenario).some((one) => one.service !== service);
+  return isOneOfMany && !isFlow && !hasFrontServices
+    ? systemMessage(shell, `service.${service}`)
+    : undefined;
+}
+
+/** More places than this share one figure, which opens all requests. */
+const MOST_PLACES = 3;
+
+const percentOf = ({ answered, closed }: Availability): string =>
+  sharePercentText(answered / closed);
+
+export function AvailabilityRow({ view }: ViewProps) {
+  const { availability: says } = view.says;
+  const { sides } = view.outcomes;
+  const service = useCountedService(view.scenario);
+  return (
+    <section className="live-row" data-row="availability" aria-label={says.term}>
+      <RowHeading term={says.term} gloss={says.gloss} />
+      <div className="live-lanes" data-sides={sides.length > 2 ? 'many' : sides.length}>
+        {sides.length === 0 && <Lane view={view} />}
+        {sides.toReversed().map((side) => (
+          <Lane key={side.id} view={view} side={side} />
+        ))}
+      </div>
+      <p className="live-notes">
+        <Qualifiers view={view} />
+        {service && <span>{says.only({ service })}</span>}
+      </p>
+    </section>
+  );
+}
+
+/** The figure and the chart of one side of the window's partition, or of all clients. */
+function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides'][number] }) {
+  const words = useMessages();
+  const { says, scenario, metrics, outcomes } = view;
+  const share = side ?? outcomes.availability;
+  const grade = outcomeGrade(outcomes, share);
+  const colour = side ? `var(--group-${side.pattern})` : 'var(--act)';
+  const recent = recentRequests(metrics, side?.id);
+  const isNews =
+    recent.closed > 0 && (view.isPast || availabilityGrade(recent) !== availabilityGrade(share));
+  const figureOf = ({ outcomes: { sides, availability } }: Counted) => {
+    const theirs = side ? sides.find(({ id }) => id === side.id) : availability;
+    return theirs?.closed ? availabilityText(theirs) : null;
+  };
+  return (
+    <div className="live-lane" style={{ '--side': colour } as CSSProperties}>
+      {share.closed === 0 ? (
+        <p className="live-none">
+          {
+            says.availability[
+              outcomes.waiting > 0 ? 'waiting' : outcomes.down > 0 ? 'allDown' : 'noRequests'
+            ]
+          }
+        </p>
+      ) : (
+        <Figure
+          view={view}
+          className="live-share"
+          grade={grade}
+          opens={{ figure: 'availability', ...(side && { side: side.id }) }}
+        >
+          <b>
+            <GradeMark grade={grade} />
+            {availabilityText(share)}
+          </b>{' '}
+          <span>
+            {side && <span className="live-side">{sideName(words, scenario, [side.name])} </span>}
+            {share.closed >= COUNTS_BELOW && (
+              <span className="live-of">{says.availability.of(share)}</span>
+            )}
+            {isNews && <OtherFigure view={view} figureOf={figureOf} />}
+          </span>
+        </Figure>
+      )}
+      <Chart
+        view={view}
+        label={says.availability.chart}
+        colour={colour}
+        leastMax={1}
+        steps
+        pointsOf={(run) => availabilitySteps(run.metrics, side?.id)}
+        now={isNews ? percentOf(recent) : null}
+        figureOf={figureOf}
+      />
+    </div>
+  );
+}
+
+/** What the share of answered requests alone would hide. */
+function Qualifiers({ view }: ViewProps) {
+  const words = useMessages();
+  const { overdue, firstTry, down, sides, byPlace, availability } = view.outcomes;
+  const { availability: says } = view.says;
+  const graded = (grade: Grade) =>
+    byPlace.flatMap((share, place) =>
+      availabilityGrade(share) === grade ? { ...share, place } : [],
+    );
+  const lowest = graded('bad').length > 0 ? 'bad' : 'partial';
+  const worst =
+    sides.length === 0 && lowest !== availabilityGrade(availability) ? graded(lowest) : [];
+  return (
+    <>
+      {overdue > 0 && (
+        <Figure view={view} grade="partial" opens={{ figure: 'overdue' }}>
+          {words.outcomes.count.overdue({ n: overdue })}
+        </Figure>
+      )}
+      {firstTry && (
+        <Figure view={view} opens={{ figure: 'firstTry' }}>
+          {says.firstTry({ share: availabilityText(firstTry) })}
+        </Figure>
+      )}
+      {down > 0 && (
+        <Figure view={view} opens={{ figure: 'down' }}>
+          {says.notCounted}: {words.outcomes.count.down({ n: down })}
+        </Figure>
+      )}
+      {worst.length > MOST_PLACES ? (
+        <Figure view={view} grade={lowest} opens={{ figure: 'availability' }}>
+          {says.places({ n: worst.length })}: {availabilityText(sumAvailability(worst))}
+        </Figure>
+      ) : (
+        worst.map(({ place, ...share }) => (
+          <Figure key={place} view={view} grade={lowest} opens={{ figure: 'availability', place }}>
+            {placeName(words, view.scenario.sites[place]!.id)} {availabilityText(share)}
+          </Figure>
+        ))
+      )}
+    </>
+  );
+}

@@ -1,0 +1,125 @@
+/**
+ * A dashboard chart on the shared time axis. Its coordinates are percentages, so it stretches to any size without being
+ * measured. Labels stand beside it, so that they are not stretched too.
+ */
+import { area, curveLinear, curveStepAfter, line, scaleLinear } from 'd3';
+import type { CSSProperties, MouseEvent, ReactNode } from 'react';
+import { useShell } from '../../kit/context.ts';
+import type { ChartPoint } from '../../wording/chart-series.ts';
+import type { Counted, DashboardView, ViewProps } from './view.ts';
+
+/** A longer name of the other mode does not fit beside a chart. A dash stands for it. */
+const LONGEST_NAME = 3;
+
+interface ChartProps extends ViewProps {
+  readonly label: string;
+  readonly colour: string;
+  /** The top of the scale, unless a line goes higher. */
+  readonly leastMax: number;
+  readonly steps?: boolean;
+  readonly pointsOf: (run: Counted) => readonly ChartPoint[];
+  /** How things are now, if the window's figure does not say. It then labels the solid line. */
+  readonly now?: string | null;
+  /** Labels the solid line otherwise. */
+  readonly end?: ReactNode;
+  readonly figureOf: FigureOf;
+}
+
+/** A run's figure for the window, which labels the other mode's line. */
+type FigureOf = (run: Counted) => string | null;
+
+function otherLabel({ other }: DashboardView, figureOf: FigureOf, className: string) {
+  const figure = other && !other.isBehind ? figureOf(other) : null;
+  return other && other.name.length <= LONGEST_NAME
+    ? { className, text: figure && `${other.name} ${figure}` }
+    : { className: `${className} live-dashed`, text: figure };
+}
+
+/** The other mode's figure beside this run's. Next to a chart's "now" it would invite a comparison of different times. */
+export function OtherFigure({ view, figureOf }: ViewProps & { readonly figureOf: FigureOf }) {
+  const { className, text } = otherLabel(view, figureOf, 'live-versus');
+  return (
+    text && (
+      <>
+        {' '}
+        <span className={className}>{text}</span>
+      </>
+    )
+  );
+}
+
+export function Chart({ view, colour, pointsOf, figureOf, now, ...props }: ChartProps) {
+  const { x, metrics, other } = view;
+  const { store, actions } = useShell().app;
+  const [own, dashed] = [pointsOf(view), other ? pointsOf(other) : []];
+  const max = [...own, ...dashed].reduce(
+    (most, { value }) => Math.max(most, value),
+    props.leastMax,
+  );
+  const y = scaleLinear([0, max], [100, 0]);
+  const across = ({ at }: ChartPoint): number => x(at);
+  const down = ({ value }: ChartPoint): number => y(value);
+  const curve = props.steps ? curveStepAfter : curveLinear;
+  const stroke = line(across, down).curve(curve).digits(1);
+  const seek = ({ clientX, currentTarget }: MouseEvent): void => {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    actions.look(Math.min(store.getState().frontier, x.invert(((clientX - left) / width) * 100)));
+  };
+  const { kind, since, until } = view.outcomes.window;
+  const theirs = otherLabel(view, figureOf, 'live-other');
+  const ends = [
+    {
+      className: 'live-end',
+      text: now ? `${view.says.axis.now} ${now}` : props.end,
+      points: own,
+    },
+    { ...theirs, points: dashed },
+  ]
+    .flatMap(({ points, ...end }) => (end.text ? { ...end, at: y(points.at(-1)?.value ?? 0) } : []))
+    .toSorted((a, b) => a.at - b.at);
+  return (
+    <div className="live-plot" data-now={now ? '' : undefined} style={{ color: colour }}>
+      {/* Click-to-seek needs no key handler: keyboard users seek with the bottom bar's slider. */}
+      {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/prefer-tag-over-role */}
+      <div className="live-chart" role="img" aria-label={props.label} onClick={seek}>
+        <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true" focusable="false">
+          {kind !== 'run' && (
+            <g className="live-band">
+              <rect
+                x={x(since)}
+                width={Math.max(0, x(until ?? metrics.time) - x(since))}
+                height={100}
+              />
+              <path d={`M${x(since)},0V100`} />
+            </g>
+          )}
+          <path className="live-now" d={`M${x(metrics.time)},100H0`} />
+          <path
+            className="live-area"
+            d={area(across, 100, down).curve(curve).digits(1)(own) ?? ''}
+          />
+          {other && <path className="live-line" data-style="other" d={stroke(dashed) ?? ''} />}
+          <path className="live-line" d={stroke(own) ?? ''} />
+          <path className="live-dot" d={stroke(own.slice(-1)) ?? ''} />
+        </svg>
+      </div>
+      <p className="live-ends">
+        {ends.map(({ className, text, at }, index) => (
+          <span
+            key={className}
+            className={className}
+            style={
+              {
+                '--at': at / 100,
+                '--index': now ? 0 : index,
+                '--count': now ? 1 : ends.length,
+              } as CSSProperties
+            }
+          >
+            {text}
+          </span>
+        ))}
+      </p>
+    </div>
+  );
+}

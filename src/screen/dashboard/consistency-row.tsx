@@ -1,0 +1,147 @@
+import { Fragment } from 'react';
+import type { ReactNode } from 'react';
+import { focusOf } from '../../store/run/focus.ts';
+import { hasScriptedClients } from '../../store/run/traffic.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { count } from '../../i18n/format.ts';
+import { useApp, useMessages } from '../../kit/context.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { anomalyPoints, divergenceSteps } from '../../wording/chart-series.ts';
+import { behindLabel, isOverdrawn } from '../../wording/figures.ts';
+import { anomalyParts, anomalyText, gradedVerdict } from '../../wording/outcomes.ts';
+import { Chart } from './chart.tsx';
+import { GradeMark } from '../../views/meters/grade-mark.tsx';
+import { Figure, RowHeading } from './parts.tsx';
+import { useSeeWhy } from './use-see-why.ts';
+import type { Counted, DashboardView, ViewProps } from './view.ts';
+
+/** Lowest allowed maximum for the y axis, so that a single anomaly does not fill the chart. */
+const LEAST_MAX = 4;
+
+const COLOURS = {
+  good: 'var(--ok)',
+  partial: 'var(--wait)',
+  bad: 'var(--bad)',
+  none: 'var(--ink2)',
+} as const;
+
+/** The sentence under a verdict that has no anomalies to list. */
+function explanationOf(words: Messages, view: DashboardView, isLesson: boolean): ReactNode {
+  const { scenario, metrics, outcomes, isOrdered } = view;
+  const { consistency: says } = view.says;
+  const { merges, isRegister } = focusOf(scenario);
+  if (metrics.oversold) return words.verdict.paidFrom(metrics.oversold);
+  if (isOverdrawn(scenario, metrics)) return says.belowZero;
+  if (merges) return isOrdered ? says.ordered : says.merging;
+  if (!isRegister) return says.unchecked;
+  if (outcomes.verdict === 'linearizable')
+    return (
+      <Figure view={view} opens={{ figure: 'correct' }}>
+        {says.explained({ answers: outcomes.correct })}
+      </Figure>
+    );
+  if (outcomes.verdict === 'noAnomaly') return says.outside;
+  if (outcomes.verdict !== 'noAnswers') return words.verdict.notKnown;
+  if (outcomes.requests > 0) return words.verdict.nobodyAnswered;
+  const isTrafficOff = scenario.crowd?.size === 0 && !hasScriptedClients(scenario);
+  return isTrafficOff && !isLesson && outcomes.waiting === 0 ? says.idle : '';
+}
+
+function Total({ view: { says, outcomes } }: ViewProps) {
+  const n = outcomes.foundAfterRepair;
+  return (
+    <>
+      {count(outcomes.anomalies)}
+      {n > 0 && <small> {says.consistency.including({ n })}</small>}
+    </>
+  );
+}
+
+export function ConsistencyRow({ view }: ViewProps) {
+  const words = useMessages();
+  const { scenario, metrics, outcomes, isOrdered } = view;
+  const { consistency: says } = view.says;
+  const { anomalies, foundAfterRepair, overwritten } = outcomes;
+  const { merges, isRegister, service, settings } = focusOf(scenario);
+  const { grade, text } = gradedVerdict(words, scenario, metrics, outcomes);
+  const example = anomalies === 1 && outcomes.example;
+  const seeWhy = useSeeWhy(metrics);
+  const isLesson = useApp((state) => state.lesson !== null);
+  // Where no checker applies, a zero would suggest that the run had passed.
+  const isCounted = isRegister || anomalies > 0;
+  const pointsOf = (run: Counted) =>
+    isCounted
+      ? anomalyPoints(run.outcomes, run.metrics.time)
+      : divergenceSteps(run.metrics, service);
+  const figureOf = (run: Counted): string =>
+    count(isCounted ? run.outcomes.anomalies : pointsOf(run).at(-1)!.value);
+  const registerGloss =
+    isOrdered && settings.raft?.reads === 'local' ? says.localReads : says.gloss;
+  return (
+    <section className="live-row" data-row="consistency" aria-label={says.term}>
+      <div className="live-figures">
+        <RowHeading
+          term={says.term}
+          gloss={merges ? says[isOrdered ? 'orderedGloss' : 'mergingGloss'] : registerGloss}
+        />
+        {/* Divergence changes too often to be announced. */}
+        <p className="live-main" data-grade={grade} aria-live={merges ? 'off' : 'polite'}>
+          <GradeMark grade={grade} />
+          {text}
+        </p>
+        <div className="live-sum">
+          {isCounted && outcomes.verdict !== 'noAnswers' && (
+            <Figure view={view} opens={{ figure: 'anomalies' }}>
+              {words.outcomes.count.anomalies({ n: anomalies })}
+            </Figure>
+          )}
+        </div>
+      </div>
+      {(isCounted || merges) && (
+        <Chart
+          view={view}
+          label={
+            isCounted ? says.chart : `${says.mergingChart} (${behindLabel(view.says, scenario)})`
+          }
+          colour={COLOURS[isCounted ? grade : 'none']}
+          // The note on later anomalies needs the room below the line's end.
+          leastMax={foundAfterRepair > 0 ? 1 : LEAST_MAX}
+          end={anomalies > 0 && <Total view={view} />}
+          steps={!isCounted}
+          pointsOf={pointsOf}
+          figureOf={figureOf}
+        />
+      )}
+      <p className="live-finding">
+        {anomalies === 0 && explanationOf(words, view, isLesson)}
+        {anomalyParts(words, outcomes).map(({ figure, text: part }, index) => (
+          <Fragment key={figure}>
+            {index > 0 && ' '}
+            <span className="live-part">
+              {index === 0 ? '= ' : '+ '}
+              <Figure view={view} opens={{ figure }}>
+                {part}
+              </Figure>
+              {example && ':'}
+            </span>
+          </Fragment>
+        ))}
+        {example && ` ${anomalyText(words, scenario, example)}`}
+        {overwritten > 0 && (
+          <>
+            {' · '}
+            <Figure view={view} opens={{ figure: 'overwritten' }}>
+              {words.outcomes.count.overwritten({ n: overwritten })}
+            </Figure>
+          </>
+        )}
+      </p>
+      {metrics.wholeRun.availability.answered > 0 && (
+        <button type="button" className="live-why" onClick={seeWhy}>
+          {words.verdict.seeWhy}
+          <ToolIcon kind="onward" />
+        </button>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,58 @@
+import type { Micros } from '../../engine/index.ts';
+import { shortTime } from '../../i18n/format.ts';
+import { latencyPoints, recentSeconds } from '../../wording/chart-series.ts';
+import { hasStretchedDelays } from '../../wording/map-choice.ts';
+import { Chart, OtherFigure } from './chart.tsx';
+import { Figure, RowHeading } from './parts.tsx';
+import type { Counted, ViewProps } from './view.ts';
+
+const LEAST_MAX: Micros = 10_000;
+/** Of fewer answers than this, the 99th percentile is just the slowest. */
+const LEAST_FOR_P99 = 100;
+
+const figureOf = ({ outcomes: { latency } }: Counted): string | null =>
+  latency.p50 === null ? null : shortTime(latency.p50);
+
+export function LatencyRow({ view }: ViewProps) {
+  const { latency: says } = view.says;
+  const { count, p50, p99 } = view.outcomes.latency;
+  const now = view.isPast ? (recentSeconds(view.metrics).at(-1)?.p50 ?? null) : null;
+  return (
+    <section className="live-row" data-row="latency" aria-label={says.term}>
+      <div className="live-figures">
+        <RowHeading term={says.term} gloss={says.gloss} />
+        {p50 === null || p99 === null ? (
+          <p className="live-none">{says.noAnswers}</p>
+        ) : (
+          <Figure view={view} className="live-main" opens={{ figure: 'latency' }}>
+            {shortTime(p50)}
+            {count >= LEAST_FOR_P99 && (
+              <small>
+                {' '}
+                {says.p99} {shortTime(p99)}
+              </small>
+            )}
+            {now !== null && (
+              <OtherFigure
+                view={view}
+                figureOf={(run) => figureOf(run) && `${says.p50} ${figureOf(run)}`}
+              />
+            )}
+          </Figure>
+        )}
+        {p50 !== null && hasStretchedDelays(view.scenario) && (
+          <p className="live-stretched">{says.stretched}</p>
+        )}
+      </div>
+      <Chart
+        view={view}
+        label={says.chart}
+        colour="var(--ink2)"
+        leastMax={LEAST_MAX}
+        pointsOf={({ metrics, outcomes }) => latencyPoints(metrics, outcomes)}
+        now={now === null ? null : shortTime(now)}
+        figureOf={figureOf}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,78 @@
+import { scaleLinear } from 'd3';
+import type { ScaleLinear } from 'd3';
+import { useMemo } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { Micros, Scenario } from '../../engine/index.ts';
+import { SECOND } from '../../engine/internal.ts';
+import type { DashboardMessages } from '../../i18n/dashboard/en.ts';
+import { currentMode, isVoted } from '../../store/run/main-service.ts';
+import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
+import type { Metrics, ShownOutcomes } from '../../worker/shared/metrics.ts';
+import { useApp } from '../../kit/context.ts';
+import { useModeName } from '../../kit/controls.ts';
+
+/** Minimum span of the time axis, so that a new run fills the charts from the left. */
+const LEAST_SPAN: Micros = 10 * SECOND;
+/** How far the displayed run and the other mode may drift apart in playback time and still count as in sync. */
+const LAG_ALLOWED: Micros = 1.5 * SECOND;
+
+export interface Counted {
+  readonly metrics: Metrics;
+  /** The counts in the window that the user has chosen. */
+  readonly outcomes: ShownOutcomes;
+}
+
+export interface DashboardView extends Counted {
+  readonly says: DashboardMessages;
+  readonly scenario: Scenario;
+  /** True under a consensus mode, where even a CRDT's writes are applied in one order. */
+  readonly isOrdered: boolean;
+  /** True if the window has ended or began before the latest fault, so that its figures are not those of now. */
+  readonly isPast: boolean;
+  /** The same run under the other mode. While it lags behind playback, its figures are out of date. */
+  readonly other: (Counted & { readonly name: string; readonly isBehind: boolean }) | null;
+  /** Maps simulated time to percent of a chart's width. Shared by all charts. */
+  readonly x: ScaleLinear<number, number>;
+}
+
+export interface ViewProps {
+  readonly view: DashboardView;
+}
+
+export function useView(says: DashboardMessages): DashboardView {
+  const [scenario, metrics, other, frontier, speed, isOrdered, isWholeRun] = useApp(
+    useShallow((state) => [
+      (state.replayed ?? state).scenario,
+      state.replayed?.metrics ?? metricsOf(state.slice),
+      state.showOtherMode && !state.replayed && state.slice.outcomes.window.kind !== 'run'
+        ? state.otherMode
+        : null,
+      state.frontier,
+      state.speed.factor,
+      isVoted(currentMode(state)),
+      state.showWholeRun,
+    ]),
+  );
+  const name = useModeName(other?.mode) ?? '';
+  return useMemo(() => {
+    const counted = (of: Metrics): Counted => ({
+      metrics: of,
+      outcomes: outcomesIn(of, isWholeRun),
+    });
+    const { kind, since, until } = metrics.outcomes.window;
+    const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
+    const isBehind = lead < -LAG_ALLOWED || other?.metrics.outcomes.window.since !== since;
+    // Traffic begins after a second, which would be a gap at the left of every chart.
+    const start =
+      (metrics.series[0]?.at ?? 0) >= SECOND && (kind === 'run' || since >= SECOND) ? SECOND : 0;
+    return {
+      says,
+      scenario,
+      ...counted(metrics),
+      isOrdered,
+      isPast: kind !== 'run' && (isWholeRun || until !== null),
+      other: other && lead <= LAG_ALLOWED ? { name, ...counted(other.metrics), isBehind } : null,
+      x: scaleLinear([start, Math.max(LEAST_SPAN, frontier, metrics.time)], [0, 100]).clamp(true),
+    };
+  }, [says, scenario, metrics, other, frontier, speed, isOrdered, isWholeRun, name]);
+}

@@ -1,0 +1,55 @@
+import { useApp, useShell } from '../../kit/context.ts';
+import { Dropdown } from '../../kit/dropdown.tsx';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { OtherModeSwitch } from '../../kit/other-mode-switch.tsx';
+import { useBreakpoint } from '../../kit/use-breakpoint.ts';
+import { windowName } from '../../wording/outcomes.ts';
+import { LatencyRow } from './latency-row.tsx';
+import type { ViewProps } from './view.ts';
+
+/** Names the window that all rows count, and opens the dashboard's options. */
+export function WindowMenu({ view }: ViewProps) {
+  const { says, metrics, outcomes } = view;
+  const {
+    words,
+    app: { actions },
+  } = useShell();
+  const isWholeRun = useApp((state) => state.showWholeRun);
+  const isLesson = useApp((state) => state.lesson !== null);
+  const isCompact = useBreakpoint('compact');
+  return (
+    <Dropdown
+      className="live-menu"
+      label={
+        <>
+          {windowName(words, outcomes.window, metrics.time, isWholeRun)}
+          <ToolIcon kind="down" />
+        </>
+      }
+    >
+      {/* A small phone has room for only two of the three rows. */}
+      {isCompact && <LatencyRow view={view} />}
+      {(isWholeRun || metrics.outcomes.window.kind !== 'run') && (
+        <>
+          <label>
+            <input
+              type="checkbox"
+              checked={isWholeRun}
+              onChange={() => actions.setShowWholeRun(!isWholeRun)}
+            />
+            {says.wholeRun}
+          </label>
+          <OtherModeSwitch label={says.compare} />
+        </>
+      )}
+      <button type="button" onClick={() => actions.openPanel('series')}>
+        {says.table.title}
+      </button>
+      {metrics.wholeRun.requests > 0 && !isLesson && (
+        <button type="button" onClick={() => actions.openPanel('incident')}>
+          {says.report}
+        </button>
+      )}
+    </Dropdown>
+  );
+}

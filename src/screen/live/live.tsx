@@ -1,0 +1,33 @@
+/** Live region that announces partitions and repairs to screen readers, in addition to the caption. */
+import type { State } from '../../store/state/state.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { placeName } from '../../i18n/names.ts';
+import { cutOffName, strandedText } from '../../wording/caption-facts.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { useFlowCaption } from '../caption/use-flow-caption.ts';
+
+export function Live() {
+  const { words } = useShell();
+  const isSaid = useFlowCaption() !== null;
+  const text = useApp((state) => (isSaid ? '' : liveText(words, state)));
+  return <output className="sr-only">{text}</output>;
+}
+
+export function liveText(words: Messages, state: State): string {
+  const { slice } = state;
+  const cables = Object.keys(slice.cuts).length;
+  if (cables === 0) return '';
+  if (slice.groups.length < 2) {
+    return strandedText(words, state) ?? words.live.cutRerouted({ cables });
+  }
+  return words.live.cutOff({
+    cut: cutOffName(words, state),
+    groups: slice.groups
+      .toSorted((a, b) => a.copies - b.copies)
+      .map((group) => ({
+        places: group.hosts.map((host) => placeName(words, host)),
+        copies: group.copies,
+        of: group.of,
+      })),
+  });
+}

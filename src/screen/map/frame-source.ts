@@ -1,0 +1,79 @@
+/** Supplies a simulation frame to the map's canvas on each animation frame, reading the store without subscribing. */
+import type { OperationRecord } from '../../engine/index.ts';
+import { userOperations } from '../../store/run/recounts.ts';
+import type { App, FlightFrame } from '../../store/state/app.ts';
+import type { Messages } from '../../i18n/en.ts';
+import type { FrameSource } from '../../map/components/use-painter.ts';
+import type { useFlowWords } from '../../wording/use-flows.ts';
+import { SAMPLED_FROM, dotsOf } from './dots.ts';
+import { MessageSample } from './message-sample.ts';
+
+/** Indexes the user's operations by id. Background operations get no label on the map, so they are skipped. */
+const userOperationsById = (
+  operations: readonly OperationRecord[],
+): ReadonlyMap<number, OperationRecord> =>
+  new Map(userOperations(operations).map((one) => [one.id, one]));
+
+/** A paused run that moves on by more playing time than this was sought, not stepped. */
+const SEEK_MS = 500;
+
+export function createFrameSource(
+  app: App,
+  words: Messages,
+  flows?: ReturnType<typeof useFlowWords>,
+): FrameSource {
+  const sample = new MessageSample();
+  let epoch = 0;
+  let last = 0;
+  let cuts = 0;
+  let repairedAt = -1;
+  let known = app.store.getState().slice.operations;
+  let operations = userOperationsById(known);
+  return () => {
+    const frame = app.frame();
+    if (!frame) return null;
+    const { scenario, slice, speed, openingStep, playing } = app.store.getState();
+    const { factor } = speed;
+    const isSampled = factor >= SAMPLED_FROM;
+    // Playing time, not wall time, so that the sample stands still with the run.
+    const playedMs = Math.max(0, frame.time - last) / 1000 / factor;
+    const cutNow = Object.keys(slice.cuts).length + slice.faults.blocked.length;
+    // After a seek or a heal, clear the crosses that mark lost messages, or they would look like cut links.
+    const isSought = frame.time < last || (!playing && playedMs > SEEK_MS);
+    if (isSought || cutNow < cuts) {
+      epoch += 1;
+      sample.clear();
+      repairedAt = frame.time < last || cutNow >= cuts ? -1 : frame.time;
+    }
+    [last, cuts] = [frame.time, cutNow];
+    const flights = frame.flights.filter(({ died, diedAt }) => !died || diedAt > repairedAt);
+    if (slice.operations !== known) {
+      known = slice.operations;
+      operations = userOperationsById(known);
+    }
+    const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
+    // Whether to label messages with their type. True when paused, or in slow motion if the map is not busy with
+    // multi-step payments or per-host sums. Always false in the guided intro.
+    const named =
+      openingStep === null && (!playing || (!isSampled && !slice.flows && !slice.contributions));
+    if (!isSampled) sample.clear();
+    const sampled = isSampled
+      ? sample.advance(playedMs, { ...frame, flights }, scenario, slice, !playing)
+      : [];
+    // Votes serve no request. While the sample moves, it shows them.
+    const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;
+    return {
+      dots: dotsOf({
+        frame: { ...frame, flights: exact },
+        scenario,
+        operations,
+        words,
+        factor,
+        named,
+        said: customLabel,
+      }).concat(sampled),
+      epoch,
+      isPaused: !playing,
+    };
+  };
+}

@@ -1,0 +1,82 @@
+/** Chooses the legend's entries by what the map has drawn, whichever of its layers drew it. */
+import type { LegendMessages } from './legend-text/en.ts';
+
+type Mark = keyof LegendMessages['marks'];
+type Group = keyof LegendMessages['groups'];
+
+const tag = (kind: string): string => `.map-tag[data-tag~='${kind}']`;
+const LOSSES =
+  ".map-cable-cut, .map-way-block, .map-storm, .map-lamp-cross, [data-strain~='lossy']";
+
+/** For each mark, the selector that finds it on the map. Messages are on a canvas, so their links stand for them. */
+const SELECTORS: Readonly<Record<Group, Partial<Record<Mark, string>>>> = {
+  replicas: {
+    sign: '.map-sign',
+    diverged: '.map-sign [data-colour]',
+    stale: '.map-dog-ear',
+    lag: '.map-lag',
+    leader: '[data-leader]',
+    running: '.map-lamp-lit',
+    refusing: '.map-lamp-refusing',
+    'read-only': '.map-lamp-read-only',
+    paused: '.map-lamp-paused',
+    crashed: '.map-lamp-cross',
+    queue: '.map-queue',
+    counter: '.map-counter',
+    negative: "[data-negative='true']",
+    part: tag('part'),
+    lacks: tag('lacks'),
+    sum: '.sum-note',
+    'in-flight': tag('money'),
+    'cut-off': '[data-cut-off]',
+    calls: '.map-lines-calls',
+    breaker: tag('breaker'),
+  },
+  clients: {
+    person: '.map-person',
+    answered: '.map-clients-answered',
+    declined: '.map-clients-declined',
+    refused: '.map-clients-refused',
+    unknown: '.map-clients-unknown',
+    overdrawn: '.map-clients-overdrawn',
+    none: '.map-clients-none',
+    requests: '.map-lines-requests',
+    checks: '.map-lines-checks',
+  },
+  network: {
+    sides: '.map-hull',
+    cable: '.map-cable',
+    satellite: '.map-satellite',
+    cut: '.map-cut',
+    slow: "[data-strain~='slow']",
+    lossy: "[data-strain~='lossy']",
+    storm: '.map-storm',
+    'one-way': '.map-chevron',
+    block: '.map-stop',
+  },
+  messages: {
+    request: '.map-node',
+    copy: '.map-cable',
+    vote: '.map-cable',
+    answer: '.map-node',
+    lost: LOSSES,
+  },
+};
+
+const ENTRIES = Object.entries(SELECTORS).map(
+  ([group, marks]) => [group as Group, Object.entries(marks) as [Mark, string][]] as const,
+);
+
+export const marksOn = (map: Element): Mark[] =>
+  ENTRIES.flatMap(([, marks]) => marks)
+    .filter(([, selector]) =>
+      [...map.querySelectorAll(selector)].some((one) => !one.closest('.legend')),
+    )
+    .map(([mark]) => mark);
+
+/** Sorts marks into the legend's groups, and leaves out the empty ones. */
+export const grouped = (shown: readonly Mark[]): (readonly [Group, Mark[]])[] =>
+  ENTRIES.map(
+    ([group, marks]) =>
+      [group, marks.map(([mark]) => mark).filter((mark) => shown.includes(mark))] as const,
+  ).filter(([, marks]) => marks.length > 0);

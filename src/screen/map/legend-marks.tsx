@@ -1,0 +1,340 @@
+import { useEffect, useRef } from 'react';
+import type { ReactNode } from 'react';
+import { MUMBAI } from '../../map/atlas/mumbai.ts';
+import { pathOf } from '../../map/render/geometry.ts';
+import { layOut, tagHeight, tagWidth } from '../../map/render/layout.ts';
+import type { MapLayout } from '../../map/render/layout.ts';
+import type {
+  DotModel,
+  ReplicaLampState as LampState,
+  SignModel,
+} from '../../map/render/map-model.ts';
+import { paintMessages, routesOf } from '../../map/render/paint.ts';
+import { signMeasures, placeSign, signSize } from '../../map/render/sign-box.ts';
+import { chevron, straightCurve, wavePath } from '../../map/render/fault-marks.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { rupees } from '../../i18n/format.ts';
+import type { LegendMessages } from './legend-text/en.ts';
+import { personInitial, placeName } from '../../i18n/names.ts';
+import { useMessages } from '../../kit/context.ts';
+import { MapCables } from '../../map/components/map-cables.tsx';
+import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../map/components/map-crowd.tsx';
+import type { Tone } from '../../map/components/map-crowd.tsx';
+import { LagRing } from '../../map/components/map-lag.tsx';
+import { MapHulls } from '../../map/components/map-hulls.tsx';
+import { MapNodes } from '../../map/components/map-nodes.tsx';
+import { MapPeople } from '../../map/components/map-people.tsx';
+import { MapCounter } from '../../map/components/map-plates.tsx';
+import { SignBoard, StatusLamp, LeaderTag } from '../../map/components/map-signs.tsx';
+import { readPalette } from '../../map/components/palette.ts';
+import { StopBadge } from '../../views/faults/map-marks.tsx';
+
+type Mark = keyof LegendMessages['marks'];
+
+const CABLES = ['cable', 'satellite', 'cut', 'slow', 'lossy', 'storm', 'one-way', 'block'] as const;
+const MESSAGES = ['request', 'copy', 'vote', 'answer', 'lost'] as const;
+type CableMark = (typeof CABLES | typeof MESSAGES)[number];
+
+const isOnCable = (mark: Mark): mark is CableMark =>
+  [...CABLES, ...MESSAGES].some((one) => one === mark);
+
+const [WIDTH, HEIGHT, UNIT] = [84, 36, 16];
+const MIDDLE = { x: WIDTH / 2, y: HEIGHT / 2 };
+const [FROM, TO] = [
+  { ...MIDDLE, x: 10 },
+  { ...MIDDLE, x: WIDTH - 10 },
+];
+const SAMPLE_CABLE = straightCurve(FROM, TO);
+const NO_MAP = { ...MUMBAI, hosts: {}, clients: {}, rings: [], lakes: [] };
+const SAMPLE_LAYOUT: MapLayout = {
+  ...layOut(NO_MAP, { width: WIDTH, height: HEIGHT }, [], 'phone'),
+  unit: UNIT,
+  cableWidth: 3,
+  nodes: { a: FROM, b: TO },
+  cables: [SAMPLE_CABLE],
+};
+const NONE = new Set<string>();
+
+function sign(words: Messages, stale: boolean, amount = 600): ReactNode {
+  const name = placeName(words, 'worli');
+  const text = { host: 'worli', name, shortName: name, value: rupees(amount) };
+  const model: SignModel = {
+    ...text,
+    stale,
+    isNegative: amount < 0,
+    lamp: 'running',
+    leader: false,
+    label: '',
+    dimmed: false,
+  };
+  const unit = 9.6;
+  const measures = signMeasures('phone', false, []);
+  const size = signSize(text, 'phone', unit, false, measures);
+  const corner = { x: (WIDTH - size.width) / 2, y: (HEIGHT - size.height) / 2 };
+  const box = placeSign(
+    size,
+    corner,
+    { side: 'south', dx: 0, dy: 0 },
+    unit,
+    SAMPLE_LAYOUT,
+    measures,
+  );
+  return (
+    <SignBoard box={{ ...box, flag: box.rect }} sign={model} layout={{ ...SAMPLE_LAYOUT, unit }} />
+  );
+}
+
+const lamp = (state: LampState): ReactNode => (
+  <g className="map-sign" data-lamp={state}>
+    <rect className="map-flap" width={WIDTH} height={HEIGHT} />
+    <StatusLamp {...MIDDLE} unit={1.2 * UNIT} lamp={state} />
+  </g>
+);
+
+const cable = (state: 'normal' | 'cut', strain = '', more = {}): ReactNode => (
+  <MapCables
+    layout={SAMPLE_LAYOUT}
+    cables={[{ fibre: '', name: '', label: '', state, where: 500, strain, ...more }]}
+    marks={new Map()}
+    onPick={() => undefined}
+  />
+);
+
+const centred = ({ width, height }: { width: number; height: number }) => ({
+  x: (WIDTH - width) / 2,
+  y: (HEIGHT - height) / 2,
+  width,
+  height,
+});
+
+const tag = (text: string, tone: Tone): ReactNode => (
+  <TextTag
+    layout={SAMPLE_LAYOUT}
+    rect={centred(textTagSize(SAMPLE_LAYOUT, text))}
+    text={text}
+    tone={tone}
+  />
+);
+
+const TAGS = {
+  part: ['+120', 'plain'],
+  lacks: ['240', 'wait'],
+  sum: ['2 + 3 = 5', 'plain'],
+  'in-flight': [rupees(300), 'wait'],
+  breaker: ['open', 'bad'],
+} as const;
+
+const SIDES = [
+  { hosts: ['a'], pattern: 1 },
+  { hosts: ['b'], pattern: 2 },
+] as const;
+const SIDES_LAYOUT = {
+  ...SAMPLE_LAYOUT,
+  unit: 12,
+  nodes: { a: { ...MIDDLE, x: 22 }, b: { ...MIDDLE, x: 62 } },
+};
+
+function pin(words: Messages): ReactNode {
+  const layout = {
+    ...SAMPLE_LAYOUT,
+    people: [{ client: '', foot: { x: 20, y: 28 }, pin: MIDDLE }],
+  };
+  const person = {
+    client: '',
+    initial: personInitial(words, 'asha'),
+    shape: 'disc',
+    label: '',
+  } as const;
+  return <MapPeople layout={layout} people={[person]} carried={null} onEnter={undefined} />;
+}
+
+function sample(mark: Mark, words: Messages): ReactNode {
+  if (isOnCable(mark)) return onCable(mark);
+  switch (mark) {
+    case 'sign':
+    case 'stale':
+      return sign(words, mark === 'stale');
+    case 'diverged':
+      return <g data-colour={1}>{sign(words, false)}</g>;
+    case 'lag':
+      return <LagRing at={MIDDLE} unit={0.9 * UNIT} lag={0.7} />;
+    case 'negative':
+      return sign(words, false, -100);
+    case 'cut-off':
+      return <g data-cut-off="">{sign(words, false)}</g>;
+    case 'part':
+    case 'lacks':
+    case 'sum':
+    case 'in-flight':
+    case 'breaker':
+      return tag(TAGS[mark][0], TAGS[mark][1]);
+    case 'calls':
+    case 'requests':
+    case 'checks':
+      return (
+        <path
+          className={`map-lines-${mark}`}
+          d={pathOf(SAMPLE_CABLE.points)}
+          strokeWidth={mark === 'calls' ? 5 : 1.5}
+        />
+      );
+    case 'running':
+    case 'refusing':
+    case 'read-only':
+    case 'paused':
+    case 'crashed':
+      return lamp(mark);
+    case 'leader': {
+      const flag = centred({
+        width: tagWidth(SAMPLE_LAYOUT, words.map.leader),
+        height: tagHeight(SAMPLE_LAYOUT),
+      });
+      return (
+        <LeaderTag
+          layout={SAMPLE_LAYOUT}
+          box={{ host: '', rect: flag, flag }}
+          text={words.map.leader}
+        />
+      );
+    }
+    case 'queue':
+      return (
+        <QueueTag
+          layout={SAMPLE_LAYOUT}
+          rect={centred(queueSize(SAMPLE_LAYOUT, '00'))}
+          length={5}
+          text="5"
+        />
+      );
+    case 'counter': {
+      const counter = { host: '', have: 2, of: 3, text: '' };
+      return (
+        <MapCounter
+          layout={SAMPLE_LAYOUT}
+          counter={counter}
+          rect={centred({ width: 64, height: 24 })}
+        />
+      );
+    }
+    case 'person':
+      return pin(words);
+    case 'answered':
+    case 'refused':
+    case 'unknown':
+    case 'declined':
+    case 'overdrawn':
+    case 'none':
+      return <ClientMarks spots={[MIDDLE]} outcomes={[mark]} radius={6} />;
+    case 'sides':
+      return (
+        <>
+          <MapHulls layout={SIDES_LAYOUT} sides={SIDES} />
+          <MapNodes layout={SIDES_LAYOUT} dimmed={NONE} />
+        </>
+      );
+  }
+}
+
+function onCable(mark: CableMark): ReactNode {
+  switch (mark) {
+    case 'cable':
+      return (
+        <>
+          {cable('normal')}
+          <MapNodes layout={SAMPLE_LAYOUT} dimmed={NONE} />
+        </>
+      );
+    case 'satellite':
+      return cable('normal', '', { medium: mark });
+    case 'cut':
+      return cable('cut');
+    case 'slow':
+    case 'lossy':
+      return cable('normal', mark);
+    case 'storm':
+      return (
+        <g className="map-storm">
+          <path className="map-storm-area" d={pathOf(SAMPLE_CABLE.points)} strokeWidth={HEIGHT} />
+          <path
+            className="map-storm-wave"
+            d={wavePath(SAMPLE_CABLE, UNIT)}
+            strokeWidth={SAMPLE_LAYOUT.cableWidth}
+          />
+        </g>
+      );
+    case 'one-way':
+    case 'block':
+      return (
+        <g className="map-way">
+          {cable('normal', 'one-way')}
+          {mark === 'one-way' ? (
+            <path
+              className="map-chevron"
+              d={chevron(SAMPLE_CABLE, 400, 'b', UNIT) + chevron(SAMPLE_CABLE, 600, 'b', UNIT)}
+              strokeWidth={3}
+            />
+          ) : (
+            <>
+              <StopBadge way={SAMPLE_CABLE} where={300} kind="block" layout={SAMPLE_LAYOUT} />
+              <StopBadge way={SAMPLE_CABLE} where={700} kind="hold" layout={SAMPLE_LAYOUT} />
+            </>
+          )}
+        </g>
+      );
+    case 'request':
+    case 'copy':
+    case 'vote':
+    case 'answer':
+    case 'lost':
+      return cable('normal');
+  }
+}
+
+const SHAPES: Partial<Record<Mark, DotModel['shape']>> = {
+  request: 'request',
+  copy: 'copy',
+  vote: 'vote',
+  answer: 'answer',
+  lost: 'request',
+};
+
+function Message({ shape, died }: Pick<DotModel, 'shape' | 'died'>) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  useEffect(() => {
+    const ctx = canvas.current?.getContext('2d');
+    if (!canvas.current || !ctx) return;
+    const dot: DotModel = {
+      id: 0,
+      shape,
+      died,
+      weight: 'hero',
+      at: { fibre: '', where: 500 },
+      heading: 1,
+      label: null,
+    };
+    const frame = { dots: [dot], deaths: died ? [{ dot, opacity: 1 }] : [] };
+    ctx.setTransform(2, 0, 0, 2, 0, 0);
+    paintMessages(
+      ctx,
+      SAMPLE_LAYOUT,
+      routesOf(SAMPLE_LAYOUT),
+      frame,
+      readPalette(canvas.current),
+      false,
+    );
+  }, [shape, died]);
+  return <canvas ref={canvas} className="map-layer" width={2 * WIDTH} height={2 * HEIGHT} />;
+}
+
+export function LegendMark({ mark }: { readonly mark: Mark }) {
+  const words = useMessages();
+  const shape = SHAPES[mark];
+  return (
+    <span className="map-stage map-still legend-mark" inert aria-hidden="true">
+      <svg className="map-layer" viewBox={`0 0 ${WIDTH} ${HEIGHT}`}>
+        {sample(mark, words)}
+      </svg>
+      {shape && <Message shape={shape} died={mark === 'lost'} />}
+    </span>
+  );
+}

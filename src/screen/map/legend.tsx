@@ -1,0 +1,89 @@
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
+import type { RefObject } from 'react';
+import type { LegendMessages } from './legend-text/en.ts';
+import { useMessages } from '../../kit/context.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { grouped, marksOn } from './legend-entries.ts';
+import { LegendMark } from './legend-marks.tsx';
+import './legend.css';
+
+interface LegendProps {
+  readonly says: LegendMessages;
+  readonly opener: RefObject<HTMLElement | null>;
+  readonly onClose: () => void;
+}
+
+/** The marks seen on the map since the legend opened. None is removed, so that the list holds still while it is read. */
+function useMarks(opener: LegendProps['opener']) {
+  const [shown, setShown] = useState<ReturnType<typeof marksOn>>([]);
+  useLayoutEffect(() => {
+    // Maps that stand side by side share one legend.
+    const maps = opener.current?.closest('.stage') ?? document.body;
+    const look = (): void => {
+      const now = marksOn(maps);
+      setShown((before) =>
+        now.every((mark) => before.includes(mark)) ? before : [...before, ...now],
+      );
+    };
+    look();
+    const observer = new MutationObserver(look);
+    observer.observe(maps, { childList: true, subtree: true });
+    return () => observer.disconnect();
+  }, [opener]);
+  return shown;
+}
+
+/** The map's legend, in a non-modal dialog. Closes on Escape, or when the user presses or moves focus outside it. */
+export function Legend({ says: text, opener, onClose }: LegendProps) {
+  const words = useMessages();
+  const shown = useMarks(opener);
+  const id = useId();
+  const card = useRef<HTMLDialogElement>(null);
+  const close = (): void => {
+    opener.current?.focus();
+    onClose();
+  };
+  useEffect(() => card.current?.focus(), []);
+  useEffect(() => {
+    const outside = ({ target }: Event): void => {
+      const within = (part: HTMLElement | null) => target instanceof Node && part?.contains(target);
+      if (!within(card.current) && !within(opener.current)) onClose();
+    };
+    const escape = (event: KeyboardEvent): void => {
+      if (event.key !== 'Escape') return;
+      event.stopPropagation();
+      close();
+    };
+    const listening = new AbortController();
+    const options = { capture: true, signal: listening.signal };
+    addEventListener('pointerdown', outside, options);
+    addEventListener('focusin', outside, options);
+    addEventListener('keydown', escape, options);
+    return () => listening.abort();
+  });
+  return (
+    <dialog open ref={card} className="legend" aria-labelledby={id} tabIndex={-1}>
+      <header role="none">
+        <h2 id={id}>{words.map.legend}</h2>
+        <button type="button" aria-label={text.close} onClick={close}>
+          <ToolIcon kind="close" />
+        </button>
+      </header>
+      <div className="legend-groups">
+        {grouped(shown).map(([group, marks]) => (
+          <div key={group}>
+            <h3>{text.groups[group]}</h3>
+            <ul>
+              {marks.map((mark) => (
+                <li key={mark}>
+                  <LegendMark mark={mark} />
+                  {text.marks[mark]}
+                </li>
+              ))}
+            </ul>
+          </div>
+        ))}
+      </div>
+    </dialog>
+  );
+}

@@ -1,0 +1,330 @@
+import type { Scenario } from '../../engine/index.ts';
+import { agreesOnBlocks } from '../../engine/internal.ts';
+import type { ReplicaFrame } from '../../store/state/app.ts';
+import { focusOf } from '../../store/run/focus.ts';
+import { groupsOf, mainService } from '../../worker/shared/groups.ts';
+import { OPENING_LEADER } from '../../features/opening/state/opening.ts';
+import type { OpeningStepId, State } from '../../store/state/state.ts';
+import type { PreviewGroup } from '../../map/render/groups.ts';
+import type {
+  CableModel,
+  PlaceModel,
+  ReplicaLampState,
+  MapModel,
+  SignModel,
+} from '../../map/render/map-model.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { kilometres } from '../../i18n/format.ts';
+import {
+  fibreName,
+  personInitial,
+  personName,
+  placeName,
+  shortPlaceName,
+} from '../../i18n/names.ts';
+import { displayValueText, signText } from '../../kit/value-text.ts';
+import type { SignedAtlas } from '../../map/components/use-atlas.ts';
+import { slotsOf } from '../../wording/slots.ts';
+import { whereIs } from '../../wording/client-location.ts';
+import { lagsOf, withBriefStatus, withOneAge, withReplication } from './replication-signs.ts';
+import { isWallet, sideLabels, withSideColours } from './side-labels.ts';
+
+export type MapState = Pick<
+  State,
+  'scenario' | 'slice' | 'openingStep' | 'asked' | 'facts' | 'notice' | 'mode' | 'replaying'
+> & {
+  /** True while a lesson waits for the user's prediction. The map must then not reveal which replicas refuse requests. */
+  readonly betting?: boolean;
+};
+
+/** Maximum number of client pins; more would cover the map. */
+const MAX_PINS = 8;
+
+/**
+ * Builds the data that the map displays. `replicas` lists the replicas of all services, and is empty until the first
+ * frame. If `short` is true, labels are fewer and shorter.
+ */
+export function mapModel(
+  words: Messages,
+  state: MapState,
+  replicas: readonly ReplicaFrame[],
+  short: boolean,
+  { gather, far }: Pick<SignedAtlas, 'gather' | 'far'> = {},
+  byKind = (sign: SignModel): SignModel => sign,
+): MapModel {
+  // Show no value labels until the run has loaded, or their first values would trigger the flip animation.
+  const visibleSigns =
+    state.replaying === 'blank'
+      ? []
+      : signs(words, state, replicas, short, far).map((sign) =>
+          withReplication(words, byKind(sign), state.slice.replication?.[sign.host], short),
+        );
+  const coloured = withSideColours(visibleSigns, state.slice);
+  const gathered = withBriefStatus(gather?.(words, coloured) ?? coloured);
+  const shown = short ? fewEnough(gathered, state).map(withOneAge) : gathered;
+  const { groups, repair } = state.slice;
+  return {
+    signs: shown,
+    places: shown.length > 0 ? unnamedPlaces(words, state.scenario, shown) : [],
+    lags: lagsOf(gathered),
+    cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),
+    people: state.slice.phones.slice(0, MAX_PINS).map((phone, index) => {
+      const name = personName(words, phone.client);
+      const { movedTo, place } = whereIs(words, state, phone.client);
+      const host = movedTo ?? state.scenario.clients.find(({ id }) => id === phone.client)?.host;
+      const side = groups.length > 1 && groups.find(({ hosts }) => hosts.includes(host ?? ''));
+      return {
+        client: phone.client,
+        ...(side && { side: side.pattern }),
+        initial: personInitial(words, phone.client),
+        shape: index % 2 === 0 ? ('disc' as const) : ('square' as const),
+        label: words.map.person({ name, place }),
+        ...(movedTo !== null && { at: movedTo }),
+      };
+    }),
+    chips: sideLabels(words, state, coloured, {
+      isSilent: !showsRefusals(state),
+      waits: waitsForQuorum(state),
+    }),
+    ...(repair && { repaired: repair.cut }),
+    counter: counter(words, state),
+  };
+}
+
+/** Maximum number of value labels for one service on a phone or in presenter view. More would overlap. */
+const MAX_LARGE_SIGNS = 7;
+
+/**
+ * If the map has too many replica labels, keeps only the important ones: those of leaders, of crashed or paused hosts,
+ * and of hosts that a user-controlled client talks to.
+ */
+function fewEnough(all: readonly SignModel[], { scenario, slice }: MapState): readonly SignModel[] {
+  if (all.length <= MAX_LARGE_SIGNS || all.some((sign) => sign.isOtherService)) return all;
+  const asked = scenario.clients
+    .filter(({ id }) => slice.phones.some(({ client }) => client === id))
+    .map(({ host }) => host);
+  const matters = ({ host, leader, lamp }: SignModel): boolean =>
+    leader || asked.includes(host) || lamp === 'crashed' || lamp === 'paused';
+  return all.filter((sign) => (sign.copies ?? [sign]).some(matters));
+}
+
+/** Dummy text that sets the width of a replica's value label, so that the width does not depend on what clients write. */
+const SIGN_ROOM = '0'.repeat(6);
+
+/** Intro steps in which the map hides which replicas refuse requests, as that would spoil the quiz. */
+const UNTIL_THE_BET: readonly (OpeningStepId | null)[] = ['cut', 'parted', 'ask'];
+
+function showsRefusals({ openingStep, facts, betting }: MapState): boolean {
+  if (openingStep === 'refused') return (facts?.asha?.outcome ?? null) !== null;
+  return !betting && !UNTIL_THE_BET.includes(openingStep);
+}
+
+/** Without a quorum, a BFT replica keeps requests in its mempool instead of refusing them. */
+const waitsForQuorum = ({ scenario }: MapState): boolean =>
+  agreesOnBlocks(focusOf(scenario).settings.mode);
+
+const REFUSALS = { all: 'refusing', writes: 'read-only' } as const;
+
+const lampOf = (
+  replica: ReplicaFrame | undefined,
+  refuses?: keyof typeof REFUSALS,
+): ReplicaLampState => {
+  if (!replica) return 'running';
+  if (!replica.up) return 'crashed';
+  if (replica.paused) return 'paused';
+  return refuses ? REFUSALS[refuses] : 'running';
+};
+
+/** Which requests a host's replica does not answer, the word for that, and whether its clients are left waiting. */
+function refusalAt(state: MapState, host: string, slot: number) {
+  const { dynamo, raft } = focusOf(state.scenario).settings;
+  const { looks, refusing, unanswered } = state.slice;
+  const isTooStale = (dynamo?.darkAfter ?? raft?.maxAge) !== undefined && looks?.[slot] === null;
+  const lacks = showsRefusals(state) ? refusing?.[host] : undefined;
+  const fails = showsRefusals(state) && !lacks ? unanswered?.[host] : undefined;
+  return {
+    refuses: isTooStale || fails ? 'all' : lacks,
+    word: fails ?? 'refuses',
+    waits: fails === 'timesOut' || waitsForQuorum(state),
+  } as const;
+}
+
+function signs(
+  words: Messages,
+  state: MapState,
+  replicas: readonly ReplicaFrame[],
+  short: boolean,
+  far: SignedAtlas['far'] = {},
+): SignModel[] {
+  const { scenario, openingStep, slice } = state;
+  // Omit the Raft term during the guided intro, which has not explained terms.
+  const leadsIn = (term: number) =>
+    openingStep === null ? words.map.leaderIn({ term }) : words.map.leader;
+  const { service, settings, key } = focusOf(scenario);
+  const initial = settings.initial[key] ?? null;
+  const slots = slotsOf(scenario, service);
+  return scenario.hosts.map((host) => {
+    const slot = slots[settings.hosts.indexOf(host.id)] ?? -1;
+    const replica = replicas[slot];
+    const isUnused = Object.values(scenario.services).every(
+      ({ hosts }) => !hosts.includes(host.id),
+    );
+    const atStart = isUnused ? null : initial;
+    const money = replica ? replica.value : atStart;
+    const isKeeper = slice.keepers.includes(host.id);
+    const { [host.id]: km } = far;
+    const away = km === undefined ? '' : ` · ${kilometres(km)}`;
+    const isAlone = scenario.hosts.every(({ id, site }) => site !== host.site || id === host.id);
+    const called = isAlone ? host.site : host.id;
+    const name = placeName(words, called) + away;
+    const shortName = shortPlaceName(words, called) + away;
+    const isOtherDown = slot < 0 && slice.serviceSigns?.[host.id]?.value === null;
+    const { refuses, word, waits } = refusalAt(state, host.id, slot);
+    const refusal = words.map[word];
+    const lamp = isOtherDown ? 'crashed' : lampOf(replica, refuses);
+    const leader = replica
+      ? replica.up && replica.role === 'leader'
+      : openingStep === 'hello' && host.id === OPENING_LEADER;
+    const { isDark, said, ...flap } = signContentOf(words, slice, {
+      slot,
+      money,
+      initial,
+      isKeeper,
+      isDown: lamp === 'crashed',
+    });
+    const stale = replica?.stale === true && isKeeper && !isDark;
+    const hides =
+      lamp === 'refusing' && isKeeper && !isDark && isWallet(scenario) && !waitsForQuorum(state);
+    // A minority's replicas stand for election again and again in vain, so only a narrated election is marked.
+    const isCandidate =
+      openingStep === null &&
+      !leader &&
+      lamp === 'running' &&
+      slice.election?.host === host.id &&
+      replica?.role === 'candidate';
+    const leads = leader
+      ? leadsIn(replica?.term ?? 0)
+      : isCandidate
+        ? words.map.candidate
+        : undefined;
+    return {
+      host: host.id,
+      name,
+      shortName,
+      ...flap,
+      ...(money !== null && { amount: money }),
+      ...(money !== null && money < 0 && { isNegative: true }),
+      lamp,
+      ...(hides && { refusal }),
+      leader,
+      ...(isCandidate && { isCandidate }),
+      ...(leads !== undefined && { leads }),
+      tagRoom: leadsIn(10),
+      stale,
+      // The accessible name uses the visible place name, so that voice control matches it.
+      label: words.map.sign({
+        place: short ? shortName : name,
+        value: hides ? `${refusal}, ${said}` : said,
+        leads,
+        stale,
+        lamp: hides ? 'running' : lamp === 'refusing' && waits ? 'waiting' : lamp,
+      }),
+      dimmed: false,
+    };
+  });
+}
+
+interface ReplicaValue {
+  readonly slot: number;
+  readonly money: number | null;
+  readonly initial: number | null;
+  readonly isKeeper: boolean;
+  readonly isDown: boolean;
+}
+
+function signContentOf(
+  words: Messages,
+  { signs: shown, looks = [] }: MapState['slice'],
+  { slot, money, initial, isKeeper, isDown }: ReplicaValue,
+): Pick<SignModel, 'value' | 'room' | 'age'> & { readonly isDark: boolean; readonly said: string } {
+  const sees = money ?? initial ?? 0;
+  const whole = shown?.[slot];
+  const amount = whole ? signText(words, whole, sees) : words.map.answer({ amount: sees });
+  const look = looks[slot];
+  // True if the replica is up but would refuse a read. Its label then says "Wait" instead of a value.
+  const isDark = look === null && !isDown;
+  const isAged = looks.some((each) => each?.age !== undefined);
+  const age = look?.age === undefined ? '' : words.phone.agoShort({ age: look.age });
+  // A host without a value shows a dash (down, or key deleted), or "no replica" if it never stores the key.
+  const none = isKeeper ? '—' : words.map.noCopy;
+  const held = money === null ? none : amount;
+  const value = isDark ? words.map.wait : held;
+  const isWord = isDark || (money === null && !isKeeper);
+  const room = shown ? SIGN_ROOM : isWord ? amount : undefined;
+  const fullText = money === null ? value : displayValueText(words, whole ?? null, sees);
+  return {
+    value,
+    ...(room !== undefined && { room }),
+    ...(isAged && { age }),
+    isDark,
+    said: [isDark ? value : fullText, age].filter((part) => part !== '').join(', '),
+  };
+}
+
+function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][number]): CableModel {
+  const where = state.slice.cuts[fibre.id];
+  const island = state.scenario.cuts[0]?.fibres ?? [];
+  const asked =
+    (state.asked === 'cut' && island.includes(fibre.id)) || state.notice?.fibre === fibre.id;
+  const name = fibreName(words, fibre.id);
+  return {
+    fibre: fibre.id,
+    name,
+    state: where !== undefined ? 'cut' : asked ? 'asked' : 'normal',
+    where: where ?? 500,
+    ...(fibre.medium && { medium: fibre.medium }),
+    label: words.map.cable({
+      name,
+      a: placeName(words, fibre.a),
+      b: placeName(words, fibre.b),
+      cut: where !== undefined,
+    }),
+  };
+}
+
+/** The places with a client whose name no value label gives. */
+function unnamedPlaces(
+  words: Messages,
+  { clients, hosts }: Scenario,
+  shown: readonly SignModel[],
+): PlaceModel[] {
+  const named = new Set(
+    shown.flatMap((sign) => [sign, ...(sign.copies ?? [])]).map(({ host }) => host),
+  );
+  return [...new Set(clients.map(({ site }) => site))].flatMap((site) => {
+    const nodes = [...hosts.filter((host) => host.site === site).map(({ id }) => id), site];
+    return nodes.some((node) => named.has(node))
+      ? []
+      : [{ node: nodes[0]!, name: shortPlaceName(words, site) }];
+  });
+}
+
+function counter(words: Messages, { slice, openingStep, facts }: MapState): MapModel['counter'] {
+  const stopped =
+    (openingStep === 'refused' || openingStep === 'rule') && facts?.asha?.gathered
+      ? { host: facts.asha.host, ...facts.asha.gathered }
+      : null;
+  const now = slice.gathering ?? stopped;
+  if (!now) return null;
+  const { host, have, of } = now;
+  return { host, have, of, text: words.map.gathered({ have, of }) };
+}
+
+/** The sides of the partition that would result if the links in `cut` were cut. */
+export function previewGroups(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
+  return groupsOf(scenario, cut, mainService(scenario).mode).map(({ name, hosts, pattern }) => ({
+    name,
+    hosts,
+    pattern,
+  }));
+}

@@ -1,0 +1,73 @@
+import { useCallback, useRef, useState } from 'react';
+import { focusOf } from '../../store/run/focus.ts';
+import { loadLegendWords } from './legend-text/load.ts';
+import type { Language } from '../../i18n/load.ts';
+import { useActions, useApp, useMessages, useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import './map-notes.css';
+
+async function loadLegend(language: Language) {
+  const { Legend } = await import('./legend.tsx');
+  return { Legend, says: await loadLegendWords(language) };
+}
+
+function FaultsButton() {
+  const { app, page = app, words } = useShell();
+  const mayAct = useApp(({ lock, stopAt }) => lock === 'none' && stopAt === null);
+  return (
+    mayAct && (
+      <button
+        type="button"
+        className="faults-button"
+        aria-label={words.map.faults}
+        title={words.map.faults}
+        onClick={() => page.actions.openPanel('break')}
+      >
+        <ToolIcon kind="fault" />
+        <span>{words.map.faults}</span>
+      </button>
+    )
+  );
+}
+
+export function MapTools() {
+  const words = useMessages();
+  const { cannotOpen } = useActions();
+  const button = useRef<HTMLButtonElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  const onMissing = useCallback(() => {
+    setOpen(false);
+    cannotOpen();
+  }, [cannotOpen]);
+  const part = useLazy(isOpen ? loadLegend : null, onMissing);
+  return (
+    <>
+      <div className="map-tools" data-map-overlay="">
+        <FaultsButton />
+        <button
+          ref={button}
+          type="button"
+          className="legend-button"
+          aria-label={words.map.legend}
+          title={words.map.legend}
+          aria-expanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        >
+          <span aria-hidden="true">?</span>
+        </button>
+      </div>
+      {isOpen && part && (
+        <part.Legend says={part.says} opener={button} onClose={() => setOpen(false)} />
+      )}
+    </>
+  );
+}
+
+const loadSum = () => import('./traffic.tsx');
+
+export function SignsNote() {
+  const addsUp = useApp(({ scenario }) => focusOf(scenario).addsUp);
+  const sum = useLazy(addsUp ? loadSum : null);
+  return addsUp && sum && <sum.SumNote />;
+}

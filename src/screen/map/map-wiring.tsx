@@ -1,0 +1,231 @@
+import { useCallback, useEffect, useMemo, useRef } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { Scenario } from '../../engine/index.ts';
+import type { State } from '../../store/state/state.ts';
+import type { MapModel, StrokePreview } from '../../map/render/map-model.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { fibreName } from '../../i18n/names.ts';
+import { MapStage } from '../../map/components/map-stage.tsx';
+import type { BubblePart } from '../../map/components/map-plates.tsx';
+import { useMoment } from '../../views/proof/use-moment.ts';
+import { useApp, useScreen, useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { useDiffering } from '../../views/timeline/use-differing.ts';
+import { createFrameSource } from './frame-source.ts';
+import { autoResetZoom } from './auto-reset-zoom.ts';
+import { useBlocks } from './use-blocks.ts';
+import { useIdle } from './use-idle.ts';
+import { mapModel, previewGroups } from './map-model.ts';
+import { MapTools, SignsNote } from './map-notes.tsx';
+import { stableMapSummary } from './stable-summary.ts';
+import { useMapSurroundings } from './use-map-surroundings.ts';
+import { tapsOn } from './taps.ts';
+import { useAtlas } from '../../map/components/use-atlas.ts';
+import { useFaultLayers } from './use-fault-layers.ts';
+import type { LoadedFaultLayers } from './use-fault-layers.ts';
+import { sideName } from '../../wording/sides.ts';
+import { useFlowWords } from '../../wording/use-flows.ts';
+import { useReplicas } from '../../wording/use-replicas.ts';
+
+const loadHighlight = async () => (await import('../../map/components/look-here.tsx')).highlightSign;
+
+const loadTraffic = () => import('./traffic.tsx');
+
+const loadPolicyChart = () => import('../../views/policy/policy-chart.tsx');
+const loadWaitingRoom = () => import('./waiting-room.tsx');
+
+const loadServiceSigns = () => import('./service-signs.ts');
+
+/**
+ * True if the UI should chart which rule of a service's adaptive policy is active. Rules that force a failover or
+ * change the voting members need no chart, because the map shows their effect.
+ */
+const hasPolicyChart = ({ slice, scenario }: State): boolean =>
+  slice.policyChanges !== undefined &&
+  Object.values(scenario.services).some(({ policy }) =>
+    policy?.rules.some(({ takeover, members }) => !takeover && !members),
+  );
+
+const hasTraffic = ({ scenario, slice }: State): boolean =>
+  (slice.flows ?? slice.policyChanges ?? slice.blockTree ?? slice.contributions) !== undefined ||
+  slice.congestion !== undefined ||
+  scenario.clients.some(({ workload }) => workload) ||
+  slice.meters.queues.some((length) => length > 1);
+
+const hasWaitingRoom = ({ slice: { congestion } }: State): boolean =>
+  congestion !== undefined && congestion.rate + congestion.waiting > 0;
+
+function OpenWaitingRoom() {
+  const isOpen = useApp(hasWaitingRoom);
+  const part = useLazy(isOpen ? loadWaitingRoom : null);
+  return isOpen && part && <part.WaitingRoomBox />;
+}
+
+const WIDE_VIEWPORT = { width: 760, height: 616 };
+
+/** Selects only the state that the map needs, so that most store updates do not re-render the map. */
+function useMapState() {
+  const steady = useMemo(() => stableMapSummary(), []);
+  const betSettled = useScreen((all) => all.betSettled);
+  return useApp(
+    useShallow((all) => ({
+      scenario: all.scenario,
+      slice: steady(all.slice),
+      openingStep: all.openingStep,
+      asked: all.asked,
+      facts: all.facts,
+      notice: all.notice,
+      mode: all.mode,
+      rewinding: all.rewinding,
+      replaying: all.replaying,
+      reducedMotion: all.reducedMotion,
+      theme: all.theme,
+      panel: all.panel,
+      betting: all.lesson !== null && !betSettled,
+    })),
+  );
+}
+
+/** The live map. `of` names its run when several are shown side by side. */
+export function LiveMap({ of }: { readonly of?: string }) {
+  const { app, words, screen } = useShell();
+  const { actions } = app;
+  const place = useRef<HTMLDivElement>(null);
+  const state = useMapState();
+  const view = useScreen((all) => all.view);
+  const room = useScreen((all) => all.room);
+  useEffect(() => autoResetZoom(app, screen), [app, screen]);
+  const replicas = useReplicas(app);
+  const { phone, reserved } = useMapSurroundings(place, state.openingStep);
+  const traffic = useLazy(useApp(hasTraffic) ? loadTraffic : null);
+  const hasPolicy = useApp(hasPolicyChart);
+  const policy = useLazy(hasPolicy ? loadPolicyChart : null);
+  const atlas = useAtlas(state.scenario);
+  const hold = (drawing: boolean): void => {
+    screen.setState({ drawing });
+    actions.holdFor(drawing);
+  };
+  const { hands: faultLayers, want } = useFaultLayers(state, replicas, hold, of !== undefined);
+  const shown = useMoment();
+  const differing = useDiffering();
+  const highlightedHost = useScreen((all) => all.look);
+  const highlight = useLazy(highlightedHost === null ? null : loadHighlight);
+  const speech = useFlowWords();
+  const blocks = useBlocks();
+  const byKind = useLazy(speech ? loadServiceSigns : null);
+  const model = useMemo(() => {
+    const short = phone || room;
+    if (!speech || !byKind) return mapModel(words, state, replicas, short, atlas);
+    const usual = mapModel(words, state, replicas, short, atlas, (sign) =>
+      byKind.serviceSign(speech, state.slice, sign, short),
+    );
+    return { ...usual, chips: byKind.serviceChips(speech, usual.chips) };
+  }, [words, state, replicas, phone, room, atlas, speech, byKind]);
+  const idle = useIdle(model);
+  const frameSource = useMemo(() => createFrameSource(app, words, speech), [app, words, speech]);
+  const groupsOf = useCallback(
+    (cut: readonly string[]) => previewGroups(state.scenario, cut),
+    [state.scenario],
+  );
+  const label = atlas.projection === 'conic' ? words.app.mapOfIndia : words.app.mapOf;
+  const map = (
+    <div className="map-place" ref={place} data-short={phone || undefined}>
+      <MapStage
+        model={faultLayers ? withFaults(model, faultLayers, state.scenario.fibres) : model}
+        atlas={atlas}
+        idle={idle}
+        label={of === undefined ? label : `${of}: ${label}`}
+        initialSize={WIDE_VIEWPORT}
+        view={view}
+        room={room && of !== undefined ? 'part' : room}
+        onView={(next) => screen.setState({ view: next })}
+        wholeMap={words.map.wholeMap}
+        // The map rereads its colours when this changes. Presenter view (`room`) forces light colours.
+        theme={`${state.theme} ${room}`}
+        reducedMotion={state.reducedMotion}
+        canDraw={(state.openingStep === null || state.asked === 'cut') && !state.rewinding}
+        ghost={state.asked === 'cut'}
+        frameSource={frameSource}
+        Traffic={traffic?.MapTraffic}
+        reserved={reserved}
+        groupsOf={groupsOf}
+        bubble={(preview) => bubbleText(words, preview, state.scenario)}
+        onStrokeStart={() => hold(true)}
+        onStrokeCancel={() => hold(false)}
+        onStrokeEnd={(fibres, where) => {
+          hold(false);
+          actions.cut(fibres, where);
+        }}
+        layers={faultLayers ?? undefined}
+        lit={
+          shown?.litBy(shown, app.frame) ??
+          differing ??
+          (highlightedHost === null ? undefined : highlight?.(highlightedHost))
+        }
+        {...tapsOn({ app, screen, words, state, hands: faultLayers, want })}
+      />
+      {hasPolicy && policy && <policy.RecentPolicy />}
+      <OpenWaitingRoom />
+      {state.openingStep === null && <SignsNote />}
+      {state.openingStep === null && <MapTools />}
+    </div>
+  );
+  return (
+    <>
+      {map}
+      {blocks && <blocks.BlockStrip says={blocks.says} short={phone} />}
+    </>
+  );
+}
+
+function withFaults(
+  model: MapModel,
+  faultLayers: LoadedFaultLayers,
+  fibres: Scenario['fibres'],
+): MapModel {
+  const withSuffix = (label: string, faults: string): string =>
+    faults === '' ? label : `${label}, ${faults}`;
+  return {
+    ...model,
+    signs: model.signs.map((sign) => ({
+      ...sign,
+      label: withSuffix(sign.label, faultLayers.ofSign(sign.host)),
+    })),
+    cables: model.cables.map((cable) => {
+      const fibre = fibres.find(({ id }) => id === cable.fibre);
+      return {
+        ...cable,
+        label: withSuffix(cable.label, faultLayers.ofCable(cable.fibre)),
+        ...(fibre && { strain: faultLayers.strainOf(fibre) }),
+      };
+    }),
+  };
+}
+
+/** The tooltip while the user draws a cut: the partition's sides, or else what is still left to cut. */
+function bubbleText(
+  words: Messages,
+  { fibres, groups }: StrokePreview,
+  scenario: Scenario,
+): readonly BubblePart[] | null {
+  if (groups.length > 1) {
+    return groups.map(({ name, hosts, pattern }) => ({
+      text: words.map.groupCount({ name: sideName(words, scenario, [name]), count: hosts.length }),
+      pattern,
+    }));
+  }
+  if (fibres.length === 0) return null;
+  const cables = fibres.length;
+  const nearly = scenario.cuts
+    .map((cut) => cut.fibres.filter((fibre) => !fibres.includes(fibre)))
+    .find((left) => left.length === 1);
+  const by = nearly?.[0];
+  return [
+    {
+      text:
+        by === undefined
+          ? words.map.stillJoinedPlain({ cables })
+          : words.map.stillJoined({ cables, by: words.theFibre({ fibre: fibreName(words, by) }) }),
+    },
+  ];
+}

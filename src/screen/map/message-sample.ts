@@ -1,0 +1,143 @@
+/**
+ * At normal speed a message crosses its link within a frame or two. This keeps a sample of the run's messages, one for
+ * each link and direction, and replays each one's hop slowly enough to follow.
+ */
+import type { Scenario } from '../../engine/index.ts';
+import { RECEIVER_OFFSET } from '../../map/render/fault-marks.ts';
+import type { DotModel } from '../../map/render/map-model.ts';
+import type { FlightFrame, Frame } from '../../store/state/app.ts';
+import type { RunSummary } from '../../store/state/state.ts';
+import { isPair } from '../../wording/host-pairs.ts';
+import { SHAPES } from './dots.ts';
+
+/** Playing time of a sampled message's hop, in ms. It varies by message, so that the links do not move in step. */
+const hopOf = ({ id }: FlightFrame): number => 1200 + ((id * 619) % 800);
+/** After a hop, the lane is kept this long for a write. Heartbeats would otherwise crowd the writes out. */
+const REST_MS = 700;
+
+/** How long a message has been on its hop in a still picture. In one direction, lost messages have reached their end. */
+const headStart = (flight: FlightFrame): number =>
+  flight.died && flight.heading === 1
+    ? hopOf(flight) + 1
+    : (flight.died ? 0.7 : 0.45) * hopOf(flight);
+
+interface Sampled {
+  readonly flight: FlightFrame;
+  readonly since: number;
+  readonly lostAt: number | null;
+}
+
+const hostsBySlot = ({ services }: Scenario): string[] =>
+  Object.values(services).flatMap(({ hosts }) => hosts);
+
+type Network = Pick<RunSummary, 'cuts' | 'faults'>;
+
+/**
+ * Where on its link a message is lost: null if it is not, undefined if it should not be sampled. The engine drops a
+ * blocked message at its receiver, but the map marks the block on a link, so the message is shown only up to that mark.
+ */
+function lossOf(
+  flight: FlightFrame,
+  scenario: Scenario,
+  { faults: { blocked }, cuts }: Network,
+): number | null | undefined {
+  const { id, a, b } = scenario.fibres[flight.fibre]!;
+  const usual = flight.died ? flight.where : null;
+  if (blocked.length === 0 || cuts[id] !== undefined) return usual;
+  const hosts = hostsBySlot(scenario);
+  if (!blocked.some(isPair(hosts[flight.from] ?? '', hosts[flight.to] ?? ''))) return usual;
+  const isMarked =
+    blocked.some(flight.heading === 1 ? isPair(a, b) : isPair(b, a)) ||
+    scenario.cuts.some(({ oneWay, fibres }) => oneWay && fibres.includes(id));
+  if (!isMarked) return undefined;
+  return flight.heading === 1 ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET;
+}
+
+/** A site forwards messages even while its replicas are down, but a hop from there would look as if they had sent it. */
+function leavesDownSite(
+  { fibre, heading }: FlightFrame,
+  { replicas }: Frame,
+  scenario: Scenario,
+): boolean {
+  if (replicas.every(({ up }) => up)) return false;
+  const from = scenario.fibres[fibre]![heading === 1 ? 'a' : 'b'];
+  const hosts = hostsBySlot(scenario);
+  const there = replicas.filter((_, slot) =>
+    scenario.hosts.some(({ id, site }) => site === from && id === hosts[slot]),
+  );
+  return there.length > 0 && there.every(({ up }) => !up);
+}
+
+export class MessageSample {
+  private readonly lanes = new Map<number, Sampled>();
+  private now = 0;
+  private isNew = true;
+
+  clear(): void {
+    this.lanes.clear();
+    this.isNew = true;
+  }
+
+  /** Advances the sample by `ms` of playing time, and fills its empty lanes from `frame`. */
+  advance(
+    ms: number,
+    frame: Frame,
+    scenario: Scenario,
+    network: Network,
+    isPaused: boolean,
+  ): DotModel[] {
+    const { lanes } = this;
+    const { fibres } = scenario;
+    this.now += ms;
+    // A run that is opened or sought while paused shows its messages under way, not hidden under their senders.
+    const isStill = this.isNew && isPaused;
+    this.isNew = false;
+    const crossesCut = ({ died, fibre }: FlightFrame): boolean =>
+      !died && network.cuts[fibres[fibre]!.id] !== undefined;
+    for (const flight of ms > 0 || isStill ? frame.flights : []) {
+      if (!fibres[flight.fibre] || flight.weight === 'hero' || crossesCut(flight)) continue;
+      // While paused, the other messages in flight are drawn where they are.
+      if (isStill && !flight.died && flight.weight !== 'background') continue;
+      const lane = flight.heading * (flight.fibre + 1);
+      // Two messages under way would meet in the middle of a still picture's link.
+      if (isStill && !flight.died && lanes.get(-lane)?.lostAt === null) continue;
+      const held = lanes.get(lane);
+      // A message that was sampled in flight may turn out to be lost.
+      const isHeld = held?.flight.id === flight.id;
+      const isFree =
+        !held ||
+        (flight.messageClass === 'copy' && this.now - ms - held.since > hopOf(held.flight));
+      const lostAt = isHeld || isFree ? lossOf(flight, scenario, network) : undefined;
+      if (lostAt !== undefined && (isHeld || !leavesDownSite(flight, frame, scenario)))
+        lanes.set(lane, {
+          flight,
+          since: isHeld ? held.since : this.now - (isStill ? headStart(flight) : 0),
+          lostAt,
+        });
+    }
+    const dots: DotModel[] = [];
+    for (const [lane, { flight, since, lostAt }] of lanes) {
+      const { id, heading } = flight;
+      const age = this.now - since;
+      const fibre = fibres[flight.fibre]?.id;
+      if (fibre === undefined || crossesCut(flight) || age > hopOf(flight) + REST_MS) {
+        lanes.delete(lane);
+        continue;
+      }
+      const start = heading === 1 ? 0 : 1000;
+      const done = Math.min(1, age / hopOf(flight));
+      if (done === 1 && lostAt === null) continue;
+      dots.push({
+        id,
+        shape: SHAPES[flight.messageClass],
+        weight: 'sampled',
+        at: { fibre, where: start + done * ((lostAt ?? 1000 - start) - start) },
+        heading,
+        died: done === 1,
+        ...(lostAt !== null && { lostAt }),
+        label: null,
+      });
+    }
+    return dots;
+  }
+}

@@ -1,0 +1,115 @@
+/** Adapts a host's map label to the service it runs, e.g. to show unfinished payments or an account's owner. */
+import type { Scenario } from '../../engine/index.ts';
+import { shardsOf, focusOf } from '../../store/run/focus.ts';
+import type { RunSummary } from '../../store/state/state.ts';
+import { connectedComponents } from '../../map/render/groups.ts';
+import type { ChipModel, SignModel } from '../../map/render/map-model.ts';
+import { termsOf } from '../../i18n/datatypes/page/terms.ts';
+import { count, rupees } from '../../i18n/format.ts';
+import { placeName, shortPlaceName } from '../../i18n/names.ts';
+import { ownerOf } from '../../wording/flow-text.ts';
+import type { FlowWords } from '../../wording/flow-text.ts';
+
+/** Placeholder text that gives a replica's compact map label a constant width. */
+const ROOM = '0'.repeat(7);
+
+/** True if the displayed service coordinates multi-step transactions and `host` is cut off from all its replicas. */
+function isCutOff(scenario: Scenario, { cuts }: RunSummary, host: string): boolean {
+  const { isFlow, settings } = focusOf(scenario);
+  const siteOf = (id: string): string => scenario.hosts.find((one) => one.id === id)!.site;
+  const links = scenario.fibres.map(({ id, a, b }) => ({ fibre: id, a, b }));
+  const sites = [host, ...settings.hosts].map(siteOf);
+  const [reached] = connectedComponents(sites, links, new Set(Object.keys(cuts)));
+  return isFlow && reached!.length === 1;
+}
+
+/** Adapts a replica's map label to its kind of service. `short` is true if there is no room for a second line. */
+export function serviceSign(
+  speech: FlowWords,
+  slice: RunSummary,
+  sign: SignModel,
+  short: boolean,
+): SignModel {
+  const { words, says, scenario } = speech;
+  const looked = focusOf(scenario);
+  const described = (next: SignModel, value: string): SignModel => ({
+    ...next,
+    label: words.map.sign({
+      ...next,
+      place: short ? next.shortName : next.name,
+      value,
+      leads: next.leads,
+    }),
+  });
+  const own = slice.serviceSigns?.[sign.host];
+  if (!own) {
+    if (!looked.addsUp || looked.kept !== 'rupees') return sign;
+    const note = ownerOf(speech, looked.key);
+    // Staleness is not measured for keys that multi-step payments update, so never mark their values as stale.
+    const stale = sign.stale && !looked.isBehindFlows;
+    return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
+  }
+  const { room: _, age: __, ...rest } = sign;
+  const { sign: named } = termsOf({ value: speech.text[`value.${own.service}`] });
+  const format = named ?? (own.kept === 'rupees' ? rupees : count);
+  const value = own.value === null ? '—' : format(own.value);
+  const base = { ...rest, value, stale: false, isNegative: (own.value ?? 0) < 0 };
+  if (own.kept !== 'unfinished') {
+    const isAccount = own.key.startsWith(`${own.service}:`);
+    const isPersonal = named && scenario.clients.some(({ key }) => key === own.key);
+    const note = isAccount
+      ? says.map.account(ownerOf(speech, own.key))
+      : isPersonal
+        ? ownerOf(speech, own.key)
+        : placeName(words, own.service);
+    const cutOff = isCutOff(scenario, slice, sign.host) && says.map.cutOff;
+    return described(
+      { ...base, isOtherService: true, ...(!short && { note }), ...(cutOff && { cutOff }) },
+      [value, note, cutOff].filter(Boolean).join(', '),
+    );
+  }
+  const note = says.map.unfinished;
+  const name = placeName(words, sign.host);
+  // Omit the leader badge for a service with a single replica, which is always the leader.
+  const { leads: ___, ...unled } = { ...base, leader: false };
+  const isAlone = scenario.services[own.service]!.hosts.length === 1;
+  const titled = {
+    ...(isAlone ? unled : base),
+    isFlow: true,
+    name,
+    shortName: short ? shortPlaceName(words, own.service) : name,
+  };
+  if (!short) return described({ ...titled, note }, `${value}, ${note}`);
+  const small = described(
+    { ...titled, value: `${value} ${note}`, room: ROOM },
+    `${value}, ${note}`,
+  );
+  return { ...small, label: `${small.label} (${name})` };
+}
+
+export function serviceChips(
+  { says, scenario, words }: FlowWords,
+  chips: readonly ChipModel[],
+): readonly ChipModel[] {
+  const { settings, isFlow, isBehindFlows } = focusOf(scenario);
+  // For a sharded service, do not label the partition's sides: the labels would count only one shard's replicas.
+  if (shardsOf(scenario).length > 0) return [];
+  if (isFlow) {
+    // For a payment coordinator, label the partition's sides only if its replicas are on more than one side.
+    const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
+    return parted.length > 1 ? parted : [];
+  }
+  // If the scenario has a custom payment flow, keep the labels: that flow may not support offline payments.
+  const keys = Object.values(scenario.services).flatMap((one) => Object.values(one.keys ?? {}));
+  if (keys.some(({ flow }) => flow)) return chips;
+  // Card terminals still accept payments when cut off, so label their side "offline", not "refusing".
+  const statement = { full: says.map.offline, brief: says.map.offline };
+  return chips.map((chip) =>
+    isBehindFlows &&
+    !chip.fate &&
+    chip.statement &&
+    chip.statement.full !== words.map.statements['can-decide']
+      ? { ...chip, statement, room: statement }
+      : chip,
+  );
+}

@@ -1,0 +1,39 @@
+import { focusOf, focusOptions } from '../../store/run/focus.ts';
+import { FOCUS_LABELS } from '../../i18n/datatypes/focus-labels.ts';
+import { list } from '../../i18n/format.ts';
+import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
+import './focus-selector.css';
+
+export function FocusSelector() {
+  const { and } = useMessages();
+  const { language } = useShell();
+  const actions = useActions();
+  const scenario = useApp((state) => state.scenario);
+  const { label, names, rule, things } = FOCUS_LABELS[language];
+  const all = focusOptions(scenario);
+  const { service, kept: valueKind } = focusOf(scenario);
+  const shown = all.findIndex((one) => one.service === service && one.kept === valueKind);
+  const ofService = all
+    .filter((one) => one.service === service)
+    .map(({ key }) => things[key] ?? key);
+  return (
+    <div className="sight">
+      <select
+        aria-label={label}
+        value={shown}
+        onChange={({ target }) => {
+          const chosen = all[Number(target.value)];
+          if (chosen) actions.lookAt({ service: chosen.service, key: chosen.key });
+        }}
+      >
+        {all.map(({ service: id, key }, index) => (
+          <option key={`${id} ${key}`} value={index}>
+            {names[key] ?? key}
+          </option>
+        ))}
+      </select>
+      {/* Each service has its own consistency mode, so list the data that the selected mode applies to. */}
+      {Object.keys(scenario.services).length > 1 && <span>{rule(list(ofService, and))}</span>}
+    </div>
+  );
+}

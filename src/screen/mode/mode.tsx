@@ -1,0 +1,137 @@
+import { createElement, useId } from 'react';
+import type { ComponentType } from 'react';
+import type { Mode } from '../../engine/index.ts';
+import { focusOptions } from '../../store/run/focus.ts';
+import { MODES } from '../../engine/index.ts';
+import {
+  OPENING_SECOND_MODE,
+  hasLevels,
+  hasNumbers,
+  isVoted,
+  isTuned,
+  currentMode,
+} from '../../store/run/main-service.ts';
+import { upperFirst } from '../../i18n/datatypes/record.ts';
+import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import type { Load } from '../../kit/lazy.ts';
+import { levelsInForce } from '../../wording/caption-text.ts';
+import type { PanelId } from '../../store/state/panels.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import './mode.css';
+
+const loadFocusSelector: Load<ComponentType> = async () =>
+  (await import('./focus-selector.tsx')).FocusSelector;
+export const loadQuorums: Load<ComponentType> = async () => (await import('./quorums.tsx')).Quorums;
+
+const loadChoiceRow = async () => (await import('./choice-row.tsx')).ChoiceRow;
+
+/** Shows the open case study's own options (settings presets), or else the three modes: CP, AP and Tunable. */
+export function ModeRow() {
+  const opening = useApp((state) => state.openingStep !== null);
+  const record = useShell().system?.record;
+  const ChoiceRow = useLazy(record ? loadChoiceRow : null);
+  if (record && ChoiceRow) return createElement(ChoiceRow, { record });
+  return (
+    <div className="mode">
+      {!opening && <ModeHeader />}
+      <div className="mode-choice">
+        <Toggle modes={opening ? MODES.slice(0, 2) : MODES} />
+        {!opening && <SettingsButton />}
+      </div>
+      <ModeNumbers />
+    </div>
+  );
+}
+
+export function ModeNumbers() {
+  const tuned = useApp((state) => isTuned(currentMode(state)));
+  const Quorums = useLazy(tuned ? loadQuorums : null);
+  return tuned ? (
+    <div className="quorums">{Quorums && createElement(Quorums)}</div>
+  ) : (
+    <Overridden />
+  );
+}
+
+/** Shows a note if the scenario overrides the mode's consistency levels, since AP may then refuse requests. */
+function Overridden() {
+  const { tunable, rule } = useMessages();
+  const scenario = useApp((state) => state.scenario);
+  const mode = useApp(currentMode);
+  if (!hasNumbers(scenario, mode)) return null;
+  return (
+    <p className="mode-overridden">{`${tunable.overrides} ${upperFirst(rule.levels(levelsInForce(scenario, mode)))}`}</p>
+  );
+}
+
+function ModeHeader() {
+  const several = useApp(({ scenario }) => focusOptions(scenario).length > 1);
+  const Selector = useLazy(several ? loadFocusSelector : null);
+  return (
+    several && (
+      <div className="mode-beside" data-several>
+        {Selector && createElement(Selector)}
+      </div>
+    )
+  );
+}
+
+/** Opens the protocol's settings at the tab that matters most in the current mode. */
+export function SettingsButton({ iconOnly = false }: { readonly iconOnly?: boolean }) {
+  const { settings } = useMessages().rule;
+  const { openPanel } = useActions();
+  const mode = useApp(currentMode);
+  return (
+    <button
+      type="button"
+      className="mode-settings"
+      aria-label={settings}
+      title={settings}
+      onClick={() => openPanel(settingsTabFor(mode))}
+    >
+      <ToolIcon kind="sliders" />
+      {!iconOnly && <span>{settings}</span>}
+    </button>
+  );
+}
+
+export function settingsTabFor(mode: Mode): PanelId {
+  if (hasLevels(mode)) return 'tunable';
+  return isVoted(mode) ? 'elections' : 'model';
+}
+
+function Toggle({ modes }: { readonly modes: readonly Mode[] }) {
+  const words = useMessages();
+  const actions = useActions();
+  const name = useId();
+  const mode = useApp(currentMode);
+  const calling = useApp((state) => state.asked === 'rule');
+  const choose = (next: Mode) => {
+    if (calling && next === OPENING_SECOND_MODE) actions.proceed();
+    else actions.setMode(next);
+  };
+  return (
+    <fieldset className="mode-toggle">
+      <legend>{words.rule.ask}</legend>
+      <div>
+        {modes.map((each) => (
+          <label
+            key={each}
+            data-checked={each === mode}
+            className={calling && each === OPENING_SECOND_MODE ? 'call' : undefined}
+          >
+            <input
+              type="radio"
+              name={name}
+              value={each}
+              checked={each === mode}
+              onChange={() => choose(each)}
+            />
+            <b>{words.rules[each].term}</b> <small>{words.rules[each].name}</small>
+          </label>
+        ))}
+      </div>
+    </fieldset>
+  );
+}

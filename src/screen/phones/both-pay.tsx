@@ -1,0 +1,18 @@
+import { playgroundOf } from '../../store/state/destinations.ts';
+import { ToolButton } from '../../kit/buttons.tsx';
+import { useApp, useShell } from '../../kit/context.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { pressBoth } from '../../kit/offered.ts';
+
+export function BothPay() {
+  const { app, screen, words } = useShell();
+  const isOffered = useApp((state) => playgroundOf(state) !== null);
+  return (
+    isOffered && (
+      <ToolButton className="both-pay" onClick={() => pressBoth(app, screen.getState())}>
+        <ToolIcon kind="together" />
+        {words.bar.bothPay}
+      </ToolButton>
+    )
+  );
+}

@@ -1,0 +1,190 @@
+import { useId, useRef } from 'react';
+import type { SubmitEvent, ToggleEvent } from 'react';
+import type { DisplayValue } from '../../engine/index.ts';
+import { isWaiting } from '../../store/run/focus.ts';
+import { OWN_ACTS } from '../../i18n/datatypes/own-acts.ts';
+import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
+import { ticketText } from '../../wording/phone-text.ts';
+import './edit-popover.css';
+
+export function PhoneEditPopover({
+  client,
+  name,
+}: {
+  readonly client: string;
+  readonly name: string;
+}) {
+  const words = useMessages();
+  const { language, kept: valueKind } = useShell();
+  const id = useId();
+  const opener = useRef<HTMLButtonElement>(null);
+  const field = useRef<HTMLInputElement>(null);
+  const messages = OWN_ACTS[language];
+  const place = ({ currentTarget: { style }, newState }: ToggleEvent<HTMLElement>) => {
+    const at = opener.current?.getBoundingClientRect();
+    if (newState !== 'open' || !at) return;
+    style.setProperty('--above', `${innerHeight - at.top}px`);
+    style.setProperty('--right', `${innerWidth - at.right}px`);
+  };
+  return (
+    <>
+      <button
+        ref={opener}
+        type="button"
+        className="button"
+        popoverTarget={id}
+        aria-label={words.phone.payLabel({ name, amount: 1 })}
+      >
+        {words.buttons.payAmount({ amount: 1 })}
+      </button>
+      <section
+        id={id}
+        popover="auto"
+        tabIndex={-1}
+        className="own-acts"
+        aria-label={messages.shown(name)}
+        onBeforeToggle={place}
+        onToggle={({ newState }) => newState === 'open' && field.current?.focus()}
+      >
+        <b>{messages.shown(name)}</b>
+        {valueKind === 'list' ? <Items client={client} /> : <Lines client={client} />}
+        <LastOutcome client={client} />
+        <Field client={client} field={field} />
+      </section>
+    </>
+  );
+}
+
+const usePhone = (client: string) =>
+  useApp(({ slice }) => slice.phones.find((phone) => phone.client === client));
+
+/** Shows the list as this client last read it; the client can remove only the items it has seen. */
+function Items({ client }: { readonly client: string }) {
+  const { language } = useShell();
+  const messages = OWN_ACTS[language];
+  const shown = usePhone(client)?.shown;
+  if (shown?.as === 'versions') return <Versions client={client} shown={shown} />;
+  if (!shown || shown.items.length === 0) return <p>{messages.list.nothing}</p>;
+  return <Removable client={client} items={shown.items} />;
+}
+
+/** Shows conflicting versions of a list. The next write merges them into their union. */
+function Versions(props: {
+  readonly client: string;
+  readonly shown: Extract<DisplayValue, { as: 'versions' }>;
+}) {
+  const { language } = useShell();
+  const actions = useActions();
+  const messages = OWN_ACTS[language].versions;
+  const { items, all } = props.shown;
+  const [first = ''] = all;
+  return (
+    <>
+      <p>{messages.differ(items.length)}</p>
+      <p className="own-acts-text">{items.map((one) => `· ${one || messages.empty}`).join('\n')}</p>
+      <p>{messages.decide}</p>
+      <Removable client={props.client} items={all} />
+      <button
+        type="button"
+        className="button quiet"
+        onClick={({ currentTarget }) => {
+          focusPopover(currentTarget);
+          // Merge the conflicting versions by adding an item that is already in the list. Any write merges them.
+          actions.change(props.client, { kind: 'act', name: 'add', fields: { item: first } });
+        }}
+      >
+        {messages.keepAll}
+      </button>
+    </>
+  );
+}
+
+/** Call before removing the pressed button, so that keyboard focus stays in the popover. */
+const focusPopover = (button: HTMLElement): void =>
+  button.closest<HTMLElement>('[popover]')?.focus();
+
+function Removable(props: { readonly client: string; readonly items: readonly string[] }) {
+  const { language } = useShell();
+  const actions = useActions();
+  const { client, items } = props;
+  return (
+    <ul>
+      {items.map((item) => (
+        <li key={item}>
+          <span>{item}</span>
+          <button
+            type="button"
+            aria-label={OWN_ACTS[language].takeOff(item)}
+            onClick={({ currentTarget }) => {
+              focusPopover(currentTarget);
+              actions.change(client, { kind: 'act', name: 'remove', fields: { item } });
+            }}
+          >
+            ✕
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Lines({ client }: { readonly client: string }) {
+  const { language } = useShell();
+  const text = usePhone(client)?.shown?.items.join('\n') ?? '';
+  return <p className="own-acts-text">{text || OWN_ACTS[language].text.nothing}</p>;
+}
+
+/** The last request's outcome, repeated here because the popover may cover the client's panel. */
+function LastOutcome({ client }: { readonly client: string }) {
+  const words = useMessages();
+  const phone = usePhone(client);
+  const { head, tail } = phone?.last
+    ? ticketText(words, phone.last, '', phone.shown)
+    : { head: '', tail: '' };
+  return (
+    <p className="own-acts-told" aria-hidden="true">
+      {[head, tail].filter((part) => part !== '').join(' · ')}
+    </p>
+  );
+}
+
+function Field(props: {
+  readonly client: string;
+  readonly field: React.RefObject<HTMLInputElement | null>;
+}) {
+  const { language, kept: valueKind } = useShell();
+  const actions = useActions();
+  const { client, field } = props;
+  const phone = usePhone(client);
+  const isList = valueKind === 'list';
+  const messages = OWN_ACTS[language][isList ? 'list' : 'text'];
+  const send = (event: SubmitEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const form = event.currentTarget;
+    const entry = new FormData(form).get('written');
+    const written = typeof entry === 'string' ? entry.trim() : '';
+    if (written === '') return;
+    // Add a trailing space to a text edit, to separate it from the next one.
+    const change = isList
+      ? { name: 'add', fields: { item: written } }
+      : { name: 'write', fields: { text: `${written} ` } };
+    actions.change(client, { kind: 'act', ...change });
+    // Keep the typed text if the client could not send it because it is still waiting for a reply.
+    if (!phone || !isWaiting(phone)) form.reset();
+  };
+  return (
+    <form onSubmit={send}>
+      <input
+        ref={field}
+        name="written"
+        type="text"
+        autoComplete="off"
+        aria-label={messages.field}
+        placeholder={messages.field}
+      />
+      <button type="submit" className="button">
+        {messages.send}
+      </button>
+    </form>
+  );
+}

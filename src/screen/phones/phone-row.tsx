@@ -1,0 +1,163 @@
+import type { Phone } from '../../store/state/state.ts';
+import { personName } from '../../i18n/names.ts';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
+import { OutcomeMark } from '../../kit/icons/icons.tsx';
+import { useLazy } from '../../kit/lazy.ts';
+import { shownPhones } from '../../kit/screen.ts';
+import { latestOf } from '../../wording/use-flows.ts';
+import { GradeMark } from '../../views/meters/grade-mark.tsx';
+import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
+import { ValueAge, ClientBadge, Balance, usePhone, useDisplayedPhone } from './phone-parts.tsx';
+import type { PhoneProps } from './phone-parts.tsx';
+
+/**
+ * A reply is flagged as stale only if it is at least this many µs old. Every reply is slightly stale, so without a
+ * threshold the warning would flicker.
+ */
+const MIN_STALENESS_SHOWN = 1_000_000;
+
+/** The row of a client that makes multi-step payments. A narrow screen shows only the `followed` client. */
+export function FlowRow({ phone, index, followed }: PhoneProps & { readonly followed: boolean }) {
+  const { name, place, label } = usePhone(phone);
+  const { client } = phone;
+  const flow = useLazy(loadFlowPhone);
+  return (
+    <section
+      className="phone-row"
+      data-flow=""
+      data-followed={followed ? '' : undefined}
+      data-client={client}
+      aria-label={label}
+    >
+      <ClientBadge client={client} />
+      <div className="row-who">
+        <Owner client={client} name={name} index={index} follows />
+        <small>{place}</small>
+      </div>
+      <div className="row-result">{flow && <flow.FlowResult client={client} />}</div>
+      <PhoneButtons client={client} index={index} name={name} />
+    </section>
+  );
+}
+
+export function PhoneRow({ phone: known, index }: PhoneProps) {
+  const phone = useDisplayedPhone(known);
+  const words = useMessages();
+  const { openPanel } = useActions();
+  const { name, place, style, seconds, ticket, label } = usePhone(phone);
+  const { client, last, outOfDateBy } = phone;
+  const isOld = outOfDateBy !== null && outOfDateBy >= MIN_STALENESS_SHOWN;
+  return (
+    <section
+      className="phone-row"
+      style={style}
+      data-result={ticket?.mark}
+      data-client={client}
+      aria-label={label}
+    >
+      <ClientBadge client={client} />
+      <div className="row-who">
+        <Owner client={client} name={name} index={index} />
+        <small>{place}</small>
+      </div>
+      <div
+        className="row-balance"
+        data-old={isOld || undefined}
+        title={isOld ? words.phone.outOfDate({ behind: outOfDateBy }) : undefined}
+      >
+        <Balance phone={phone} name={name} />
+        <small>
+          <ValueAge toldAt={phone.toldAt} seconds={seconds} short />
+        </small>
+      </div>
+      <div className="row-result">
+        {ticket && last && (
+          <output>
+            <OutcomeMark kind={ticket.mark} />
+            <span>
+              <span>
+                <b>{ticket.head}</b>
+              </span>{' '}
+              <span>{ticket.tail}</span> {ticket.more && <span>{ticket.more.short}</span>}
+            </span>
+            {last.why !== undefined && (
+              <button
+                type="button"
+                className="number"
+                aria-label={`${ticket.head}: ${words.verdict.seeWhy}`}
+                onClick={() => openPanel('operations', [last.id])}
+              />
+            )}
+          </output>
+        )}
+        <BrokenGuarantee phone={phone} />
+      </div>
+      <PhoneButtons client={client} index={index} name={name} />
+    </section>
+  );
+}
+
+function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
+  const { words, screen, app } = useShell();
+  if (!Object.values(phone.session).some(({ verdict }) => verdict === 'violated')) return null;
+  return (
+    <button
+      type="button"
+      className="row-broken"
+      aria-label={words.phone.broken}
+      title={words.phone.broken}
+      onClick={() => {
+        screen.setState({ section: 'promises' });
+        app.actions.openPanel('ladder');
+      }}
+    >
+      <GradeMark grade="partial" />
+    </button>
+  );
+}
+
+/**
+ * Shows the client's name, or a dropdown if there are more clients than fit on screen. With `follows`, picking a client
+ * also shows the progress of its payment.
+ */
+export function Owner(props: {
+  readonly client: string;
+  readonly name: string;
+  readonly index: number;
+  readonly follows?: boolean;
+}) {
+  const words = useMessages();
+  const { screen, app } = useShell();
+  const phones = useApp((state) => state.slice.phones);
+  const shown = useScreen((state) => state);
+  if (phones.length <= (props.follows ? 1 : 2)) return <b>{props.name}</b>;
+  const others = shownPhones(shown, phones).map(({ client }) => client);
+  const choose = (client: string) => {
+    const [first = '', second = ''] = others;
+    if (props.follows)
+      screen.setState({ followed: { client, since: latestOf(app.store.getState().slice)?.id } });
+    if (!others.includes(client))
+      screen.setState({ cards: props.index === 0 ? [client, second] : [first, client] });
+  };
+  return (
+    <span className="row-owner">
+      <b aria-hidden="true">{props.name}</b>
+      <select
+        aria-label={words.phone.whose}
+        value={props.client}
+        onChange={(event) => choose(event.target.value)}
+      >
+        {phones
+          .filter(
+            ({ client }) =>
+              props.follows === true || client === props.client || !others.includes(client),
+          )
+          .map(({ client }) => (
+            <option key={client} value={client}>
+              {personName(words, client)}
+            </option>
+          ))}
+      </select>
+    </span>
+  );
+}

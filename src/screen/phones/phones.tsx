@@ -1,0 +1,107 @@
+import { useEffect } from 'react';
+import { ASHA_AMOUNT } from '../../features/opening/state/opening.ts';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
+import { OutcomeMark } from '../../kit/icons/icons.tsx';
+import { shownPhones } from '../../kit/screen.ts';
+import { followedIn } from '../../wording/use-flows.ts';
+import { TrackPlace } from '../track/track-place.tsx';
+import { TrailPlace, hasFlows } from '../trail/trail-place.tsx';
+import { ValueAge, ClientBadge, Balance, useCards, usePhone } from './phone-parts.tsx';
+import type { PhoneProps } from './phone-parts.tsx';
+import { FlowRow, PhoneRow } from './phone-row.tsx';
+import './phones.css';
+import './phones-narrow.css';
+import './phone-row.css';
+import './phone-cards.css';
+
+export function Phones() {
+  const phones = useApp((state) => state.slice.phones);
+  const opening = useApp((state) => state.openingStep !== null);
+  const screen = useScreen((state) => state);
+  const isFlow = useApp(hasFlows);
+  const cards = useCards();
+  if (isFlow) return <FlowPhones />;
+  const Phone = opening ? PhoneCard : PhoneRow;
+  return (
+    <div className={opening ? 'phones' : cards ? 'phone-rows phone-cards' : 'phone-rows'}>
+      {shownPhones(screen, phones).map((phone, index) => (
+        <Phone key={index} phone={phone} index={index} />
+      ))}
+      {phones.length === 0 && <TrackPlace part="phones" />}
+    </div>
+  );
+}
+
+function FlowPhones() {
+  const { screen } = useShell();
+  const state = useScreen((all) => all);
+  const shown = shownPhones(
+    state,
+    useApp(({ slice }) => slice.phones),
+  );
+  const followed = useApp(({ slice }) => followedIn(slice, state.followed)) ?? shown[0]?.client;
+  const first = shown[0]?.client ?? '';
+  const isShown = shown.some(({ client }) => client === followed);
+  // If the user is watching a payment whose client is not on screen, show that client in the second row.
+  useEffect(() => {
+    if (!isShown && followed !== undefined) screen.setState({ cards: [first, followed] });
+  }, [screen, isShown, first, followed]);
+  return (
+    <div className="phone-rows">
+      {shown.map((phone, index) => (
+        <FlowRow key={index} phone={phone} index={index} followed={phone.client === followed} />
+      ))}
+      <TrailPlace />
+    </div>
+  );
+}
+
+function PhoneCard({ phone, index }: PhoneProps) {
+  const words = useMessages();
+  const actions = useActions();
+  const asked = useApp((state) => state.asked === 'pay' && index === 0);
+  const { name, place, style, seconds, ticket, label } = usePhone(phone);
+  return (
+    <section className="phone" style={style} data-client={phone.client} aria-label={label}>
+      <div className="phone-who">
+        <ClientBadge client={phone.client} />
+        <b>{name}</b>
+        <span className="phone-place">{place}</span>
+      </div>
+      <div className="phone-balance">
+        <Balance phone={phone} name={name} />
+        <ValueAge toldAt={phone.toldAt} seconds={seconds} />
+      </div>
+      <div className="phone-result">
+        {asked && (
+          <button
+            type="button"
+            className="button call only-wide"
+            onClick={() => actions.proceed()}
+            aria-label={words.phone.payLabel({ name, amount: ASHA_AMOUNT })}
+          >
+            {words.buttons.payAmount({ amount: ASHA_AMOUNT })}
+          </button>
+        )}
+        {ticket && (
+          <output className={asked ? 'ticket only-phone' : 'ticket'}>
+            <span className="ticket-stub">
+              <OutcomeMark kind={ticket.mark} />
+            </span>
+            <span className="ticket-words">
+              <b>{ticket.head}</b>
+              <span className="ticket-tail">{ticket.tail}</span>
+            </span>
+            {ticket.more !== null && (
+              <span className="ticket-more">
+                {' '}
+                <span className="only-wide">{ticket.more.full}</span>
+                <span className="only-phone">{ticket.more.short}</span>
+              </span>
+            )}
+          </output>
+        )}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,66 @@
+import { useState } from 'react';
+import { isMet, readingsOfConditions } from '../../engine/internal.ts';
+import { loadControls } from '../../i18n/controls/load.ts';
+import { useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { useScoreboard } from '../../kit/scoreboard.ts';
+import { formatReading, useReadings } from '../../kit/system.ts';
+import { GradeMark } from '../../views/meters/grade-mark.tsx';
+import './scoreboard.css';
+
+/**
+ * Shows a case study's key metrics, normally over the map. In a side-by-side comparison, `of` is the name of the run
+ * that they belong to.
+ */
+export function Scoreboard({ of }: { readonly of?: string }) {
+  const { app, screen } = useShell();
+  const words = useLazy(loadControls);
+  const says = words?.scoreboard;
+  const { rows, readings, labelOf } = useScoreboard(words?.cases);
+  const measured = useReadings(
+    [
+      ...rows.map(({ reading }) => reading),
+      ...readingsOfConditions(rows.flatMap(({ must }) => (must ? [must] : []))),
+    ],
+    readings,
+  );
+  // During a seek, keep showing the last measured figures, dimmed.
+  const [last, setLast] = useState(measured);
+  if (measured && JSON.stringify(measured) !== JSON.stringify(last)) setLast(measured);
+  const values = measured ?? last;
+  if (!says || rows.length === 0) return null;
+  return (
+    <ul
+      className="scoreboard"
+      aria-busy={measured === null}
+      aria-label={of === undefined ? says.label : `${says.label}: ${of}`}
+      data-map-overlay={of === undefined ? '' : undefined}
+    >
+      {rows.map(({ reading, must }) => {
+        const value = values?.[reading] ?? null;
+        const grade = must && value !== null ? (isMet(must, values!) ? 'good' : 'bad') : undefined;
+        const label = labelOf(reading);
+        return (
+          <li key={reading}>
+            <button
+              type="button"
+              data-grade={grade}
+              title={label}
+              onClick={() => {
+                screen.setState({ cases: reading });
+                app.actions.openPanel('cases');
+              }}
+            >
+              <span>{label}</span>{' '}
+              <b>
+                {grade && <GradeMark grade={grade} />}
+                {formatReading(readings[reading]!, value)}
+              </b>
+              {grade && <span className="sr-only">, {says[grade]}</span>}
+            </button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,136 @@
+/**
+ * Renders two overlays on the map: the label of a highlighted violation, and the toast. Most toasts close by themselves
+ * unless hovered or focused.
+ */
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { Notice } from '../../store/state/state.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { useMoment } from '../../views/proof/use-moment.ts';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { noticeText } from '../../wording/notice-text.ts';
+import { positionToast } from './position-toast.ts';
+import { useLazyNotice } from './use-lazy-notice.ts';
+
+/** Reading time in milliseconds: a fixed part plus a part per character. */
+const READING = { least: 5000, letter: 70 } as const;
+
+/** Notices that never close automatically, because they matter and appear nowhere else. */
+const PERSISTENT: ReadonlySet<Notice['key']> = new Set([
+  'hashDiffers',
+  'skipped',
+  'intervention',
+  'systemOmitted',
+  'runFailed',
+  'notFetched',
+]);
+
+/**
+ * True if the notice may close by itself. One with an action button stays open, unless the action is Undo, which the
+ * bottom bar also offers.
+ */
+const canAutoDismiss = ({ action, key }: Notice): boolean =>
+  (action === undefined || action === 'undo') && !PERSISTENT.has(key);
+
+export function Notices() {
+  const words = useMessages();
+  const notice = useApp((state) => state.notice);
+  const late = useLazyNotice(notice);
+  const shown = useMoment();
+  return (
+    <>
+      {shown && <shown.MomentPlate {...shown} />}
+      {notice && late !== undefined && (
+        <NoticeToast notice={notice} text={late ?? noticeText(words, notice)} />
+      )}
+    </>
+  );
+}
+
+function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text: string }) {
+  const words = useMessages();
+  const { dismissNotice } = useActions();
+  const [over, setOver] = useState(false);
+  const [focused, setFocused] = useState(false);
+  const held = over || focused;
+  const place = useRef<HTMLDivElement>(null);
+  // Re-render when cuts, faults or the panel change, so that the toast moves clear of new labels and controls.
+  useApp(useShallow(({ slice, panel }) => [slice.cuts, slice.faults, panel]));
+  useLayoutEffect(() => {
+    // A toast that moved from under the pointer would lose the press on its button.
+    if (place.current && !held) positionToast(place.current);
+  });
+  useEffect(() => {
+    if (held || !canAutoDismiss(notice)) return undefined;
+    const timer = setTimeout(dismissNotice, READING.least + READING.letter * text.length);
+    return () => clearTimeout(timer);
+  }, [notice, text, held, dismissNotice]);
+  return (
+    <div
+      ref={place}
+      className="toast"
+      // A finger leaves before its click is dispatched, so a toast that moved at that moment would lose the tap.
+      onPointerEnter={({ pointerType }) => setOver(pointerType !== 'touch')}
+      onPointerLeave={() => setOver(false)}
+      onFocus={() => setFocused(true)}
+      onBlur={({ currentTarget, relatedTarget }) =>
+        setFocused(relatedTarget instanceof Node && currentTarget.contains(relatedTarget))
+      }
+    >
+      <span>{text}</span>
+      <NoticeAction notice={notice} />
+      <button
+        type="button"
+        className="toast-close"
+        aria-label={words.buttons.dismiss}
+        onClick={dismissNotice}
+      >
+        <ToolIcon kind="close" />
+      </button>
+    </div>
+  );
+}
+
+function NoticeAction({ notice }: { readonly notice: Notice }) {
+  const words = useMessages();
+  const actions = useActions();
+  const canRedo = useApp((state) => state.canRedo);
+  const act = (what: () => void) => () => {
+    what();
+    actions.dismissNotice();
+  };
+  switch (notice.action) {
+    case 'undo':
+      return (
+        <button type="button" className="toast-action" onClick={act(actions.undo)}>
+          {words.bar.undo}
+        </button>
+      );
+    case 'redo':
+      return canRedo ? (
+        <button type="button" className="toast-action" onClick={actions.redo}>
+          {words.bar.redo}
+        </button>
+      ) : null;
+    case 'play':
+      return (
+        <button type="button" className="toast-action" onClick={act(() => actions.play(true))}>
+          {words.bar.play}
+        </button>
+      );
+    case 'start-again':
+      return (
+        <button type="button" className="toast-action" onClick={act(actions.startAgain)}>
+          {words.bar.again}
+        </button>
+      );
+    case 'cut-for-me':
+      return (
+        <button type="button" className="toast-action" onClick={act(actions.proceed)}>
+          {words.buttons.cutForMe}
+        </button>
+      );
+    case undefined:
+      return null;
+  }
+}

@@ -1,0 +1,72 @@
+import { useCallback, useState } from 'react';
+import type { Notice } from '../../store/state/state.ts';
+import { loadEditor } from '../../i18n/editor/load.ts';
+import { loadCompareMessages } from '../../features/compare/text/load.ts';
+import { loadProblems } from '../../i18n/problems/load.ts';
+import { loadShare } from '../../i18n/share/load.ts';
+import { personName } from '../../i18n/names.ts';
+import { useFaultKit } from '../../views/faults/use-fault-kit.ts';
+import { useApp, useMessages } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import type { Load } from '../../kit/lazy.ts';
+
+/** A notice's lazy-loaded text. Undefined while loading; null if loading failed or the notice needs no such text. */
+type LazyText = string | null | undefined;
+
+export function useLazyNotice(notice: Notice | null): LazyText {
+  const interventionText = useInterventionNotice(notice);
+  const ofOpened = useOpened(notice);
+  // The "this shared run is read-only" notice reuses text already loaded for the shared-run banner.
+  const lent = useLazy(notice?.key === 'locked' ? loadShare : null)?.lent;
+  const words = useMessages();
+  // In a side-by-side comparison, the `busy` notice lists the runs in which the client is still waiting.
+  const systems = notice?.key === 'busy' ? String(notice.parameters['systems']) : '';
+  const comparisonText = useLazy(systems ? loadCompareMessages : null);
+  if (notice && systems)
+    return comparisonText?.busy({
+      who: personName(words, String(notice.parameters['client'])),
+      systems: systems.split(' '),
+    });
+  return lent?.refused ?? (interventionText === null ? ofOpened : interventionText);
+}
+
+function useInterventionNotice(notice: Notice | null): LazyText {
+  const words = useMessages();
+  const scenario = useApp((state) => state.scenario);
+  const wanted = notice?.intervention !== undefined;
+  const kit = useFaultKit(wanted);
+  if (!notice || !wanted || kit === 'missing') return null;
+  if (!kit) return undefined;
+  return kit.tools.faultNoticeText(kit.tools.faultTextContext(words, kit.says, scenario), notice);
+}
+
+const OPENED: ReadonlySet<Notice['key']> = new Set([
+  'link',
+  'file',
+  'otherRevision',
+  'skipped',
+  'intervention',
+  'systemOmitted',
+]);
+
+/** Loads the text for notices about an opened file, plus the editor's messages, which name the file's fields. */
+const loadOpened = (async (language) => {
+  const [{ openedText }, text, problems] = await Promise.all([
+    import('../../wording/problem-text.ts'),
+    loadEditor(language),
+    loadProblems(language),
+  ]);
+  return { openedText, says: text, problems };
+}) satisfies Load<unknown>;
+
+function useOpened(notice: Notice | null): LazyText {
+  const words = useMessages();
+  const [missing, setMissing] = useState(false);
+  const wanted = notice !== null && OPENED.has(notice.key);
+  const onMissing = useCallback(() => setMissing(true), []);
+  const kit = useLazy(wanted ? loadOpened : null, onMissing);
+  if (!wanted) return null;
+  if (!kit) return missing ? null : undefined;
+  const { openedText, says: text, problems } = kit;
+  return openedText({ words, says: text, problems }, notice);
+}

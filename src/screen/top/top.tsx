@@ -1,0 +1,74 @@
+import { useRef, useState } from 'react';
+import { DrawnText } from '../../kit/icons/drawn.tsx';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
+import { EarlyPress, LanguageChips } from '../../kit/language-chips.tsx';
+import { useCloseOutside } from '../../kit/use-close-outside.ts';
+import './top.css';
+
+export function SkipButton() {
+  const words = useMessages();
+  const actions = useActions();
+  const { still } = useShell();
+  if (still === true) {
+    return (
+      <EarlyPress className="chip skip" type="checkbox" value="skip">
+        {words.buttons.skip}
+      </EarlyPress>
+    );
+  }
+  return (
+    <button type="button" className="chip skip" onClick={actions.skipOpening}>
+      {words.buttons.skip}
+    </button>
+  );
+}
+
+/** Presenter view has no header, so this shows the language picker and Skip button during the guided intro. */
+export function Top() {
+  const opening = useApp((state) => state.openingStep !== null);
+  const room = useScreen((state) => state.room);
+  if (!opening || !room) return null;
+  return (
+    <div className="top only-wide">
+      <LanguageChips />
+      <SkipButton />
+    </div>
+  );
+}
+
+/** Language buttons on the map in the intro's first step. Shown only on phones, whose header has no room for them. */
+export function LanguageCorner() {
+  const first = useApp((state) => state.openingStep === 'hello');
+  if (!first) return null;
+  return (
+    <div className="corner only-phone" data-map-overlay="">
+      <LanguageChips />
+    </div>
+  );
+}
+
+export function LanguageMenu() {
+  const words = useMessages();
+  const [open, setOpen] = useState(false);
+  const menu = useRef<HTMLDetailsElement>(null);
+  const close = () => setOpen(false);
+  useCloseOutside(menu, open, close);
+  return (
+    <details ref={menu} className="language-menu" open={open}>
+      <summary
+        className="chip"
+        onClick={(event) => {
+          // Toggle manually: a native details element fires `toggle` late, so an early Escape would be missed.
+          event.preventDefault();
+          setOpen(!open);
+        }}
+      >
+        <span>
+          <DrawnText text={words.language.short} />
+        </span>{' '}
+        <span className="sr-only">{words.language.label}</span>
+      </summary>
+      <LanguageChips onChoose={close} />
+    </details>
+  );
+}

@@ -1,0 +1,20 @@
+import type { MapLayout } from '../../map/render/layout.ts';
+import { loadTrack } from './text/load.ts';
+import type { Language } from '../../i18n/load.ts';
+import { useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+
+async function load(language: Language) {
+  const [code, says] = await Promise.all([import('./track.tsx'), loadTrack(language)]);
+  return { ...code, says };
+}
+
+/**
+ * Lazy-loads the UI that tracks a moving client, such as a delivery rider. If `part` is a `MapLayout`, renders the
+ * markers on the map.
+ */
+export function TrackPlace(props: { readonly part: 'close-up' | 'phones' | MapLayout }) {
+  const track = useShell().system?.record.track;
+  const loaded = useLazy(track ? load : null);
+  return track && loaded && <loaded.TrackPart track={track} says={loaded.says} {...props} />;
+}

@@ -1,0 +1,56 @@
+import { useMemo } from 'react';
+import type { Micros, OperationRecord } from '../../engine/index.ts';
+import type { TrackSettings } from '../../engine/internal.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { trackLength, trackPosition } from '../../kit/track-position.ts';
+
+/** A moving client's state at the playhead. Positions are in metres from the start of its route. */
+export interface Journey {
+  readonly length: number;
+  readonly key: string;
+  readonly at: number;
+  /**
+   * What the watching client has read: the last position (`at`) and the furthest so far. Null before its first read, or
+   * if its last read failed.
+   */
+  readonly dot: { readonly at: number; readonly age: Micros; readonly furthest: number } | null;
+  readonly isRefused: boolean;
+  /** Time since the tracked client last wrote its position. Null before its first write, or if its last write failed. */
+  readonly sent: Micros | null;
+}
+
+export function useJourney(track: TrackSettings): Journey {
+  const { scenario } = useShell().system!.record;
+  const clients = useApp((state) => state.scenario.clients);
+  const slice = useApp((state) => state.slice);
+  return useMemo(() => {
+    const { operations, time } = slice;
+    const key = clients.find(({ id }) => id === track.client)?.workload?.keys[0] ?? '';
+    const finished = (client: string, isRead: boolean): OperationRecord[] =>
+      operations.filter(
+        (one) =>
+          clients[one.client]?.id === client &&
+          one.op.key === key &&
+          (one.op.f === 'read') === isRead &&
+          one.outcome !== null,
+      );
+    const at = (ms: number): number => trackPosition(track, scenario, ms);
+    const values = finished(track.watcher, true).map(({ outcome, seen }) =>
+      outcome === 'ok' ? (seen?.data ?? null) : null,
+    );
+    const last = values.at(-1);
+    const furthest = values.reduce<number>((most, value) => Math.max(most, value ?? 0), 0);
+    const write = finished(track.client, false).at(-1);
+    return {
+      length: trackLength(track, scenario),
+      key,
+      at: at(time / 1000),
+      dot:
+        typeof last === 'number'
+          ? { at: at(last), age: Math.max(0, time - last * 1000), furthest: at(furthest) }
+          : null,
+      isRefused: last === null,
+      sent: write?.outcome === 'ok' ? time - write.invokedAt : null,
+    };
+  }, [track, scenario, clients, slice]);
+}

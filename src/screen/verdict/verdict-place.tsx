@@ -1,0 +1,23 @@
+/** Lazy-loads the box that shows the linearizability result. The guided intro's first steps do not need it. */
+import { useCallback } from 'react';
+import { lazyModule } from '../../store/app/lazy-module.ts';
+import { isPrelude } from '../../store/run/first-run.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { useLazyMapPart } from '../../map/components/lazy-parts.tsx';
+import './verdict.css';
+
+export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
+
+export function VerdictPlace() {
+  // Falsy until the linearizability result is needed. Then it is the guided intro's step id, so that a failed load is
+  // retried whenever the step changes.
+  const wanted = useApp(({ openingStep }) => !isPrelude(openingStep) && openingStep);
+  const { store } = useShell().app;
+  // If loading fails, show a notice but leave any open panel open.
+  const reportLoadFailure = useCallback(
+    () => store.setState({ notice: { key: 'notFetched', parameters: {} } }),
+    [store],
+  );
+  const file = useLazyMapPart(verdictBoard, wanted, reportLoadFailure);
+  return file ? <file.VerdictBoard /> : <div className="board" />;
+}

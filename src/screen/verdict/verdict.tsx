@@ -1,0 +1,123 @@
+import { useMemo } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { OperationRecord, Verdict as EngineVerdict } from '../../engine/index.ts';
+import { outcomesOf } from '../../store/run/recounts.ts';
+import { ToolIcon, TrackIcon } from '../../kit/icons/icons.tsx';
+import type { Track } from '../../kit/icons/icons.tsx';
+import { amountAsked, balanceInReply } from '../../wording/phone-text.ts';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import {
+  operationsWithReplies,
+  evidenceContext,
+  clientName,
+  sequentialOrder,
+  plainHeadline,
+  violationText,
+} from '../../wording/evidence.ts';
+import type { EvidenceContext } from '../../wording/evidence.ts';
+
+const STEPS_SHOWN = 3;
+
+export function VerdictBoard() {
+  const words = useMessages();
+  const actions = useActions();
+  const [scenario, slice] = useApp(useShallow((state) => [state.scenario, state.slice]));
+  const { operations, violations, verdict } = slice;
+  const first = violations[0];
+  const evidence = useMemo(
+    () => evidenceContext(words, scenario, operations),
+    [words, scenario, operations],
+  );
+  const outcomes = outcomesOf(operations);
+  const kind = trackOf(verdict, outcomes.answered);
+  const order = kind === 'fits' && sequentialOrder(operations);
+  const text = first && violationText(evidence, first);
+  return (
+    <section className="board" data-verdict={kind} aria-label={words.verdict.label}>
+      <div className="verdict">
+        <TrackIcon kind={kind} />
+        <p className="verdict-line" aria-live="polite">
+          {text?.headline ?? plainHeadline(words, verdict, outcomes)}
+        </p>
+        <p className="verdict-small">
+          {text ? <ViolationDetail detail={text.detail} /> : <Checked operations={operations} />}
+        </p>
+        {first && (
+          <button type="button" className="verdict-why" onClick={() => actions.openPanel('why')}>
+            <span>{words.verdict.seeWhy}</span>
+            <ToolIcon kind="onward" />
+          </button>
+        )}
+      </div>
+      {order && <Linearization all={evidence} order={order} />}
+    </section>
+  );
+}
+
+function trackOf(verdict: EngineVerdict, answers: number): Track {
+  if (verdict === 'violated') return 'contradicts';
+  return verdict === 'unknown' || answers === 0 ? 'unknown' : 'fits';
+}
+
+/** The number of replies checked, as a button that lists them. Renders nothing if there are none. */
+function Checked({ operations }: { readonly operations: readonly OperationRecord[] }) {
+  const words = useMessages();
+  const actions = useActions();
+  const { answered, unknown: pending } = outcomesOf(operations);
+  if (answered === 0 && pending === 0) return null;
+  const ids = operationsWithReplies(operations).map((one) => one.id);
+  return (
+    <>
+      <button type="button" className="number" onClick={() => actions.openPanel('operations', ids)}>
+        {words.verdict.checked({ answers: answered })}
+      </button>
+      {pending > 0 && ` · ${words.verdict.notKnownWhy({ pending })}`}
+    </>
+  );
+}
+
+function ViolationDetail({ detail }: { readonly detail: string }) {
+  const { verdict: messages } = useMessages();
+  const actions = useActions();
+  const [openingStep, { agree, convergedAt, violations }] = useApp(
+    useShallow((state) => [state.openingStep, state.slice]),
+  );
+  const first = violations[0];
+  if (!first || (openingStep !== 'settled' && openingStep !== 'end')) return detail;
+  const agreed =
+    convergedAt === null ? messages.nowAgreeShort : messages.nowAgree({ since: convergedAt });
+  return (
+    <>
+      {agree ? agreed : messages.nowDiffer}{' '}
+      <button type="button" className="number" onClick={() => actions.openPanel('why')}>
+        {messages.thisRun({ contradictions: violations.length, first: first.time })}
+      </button>
+    </>
+  );
+}
+
+function Linearization({
+  all: evidence,
+  order,
+}: {
+  readonly all: EvidenceContext;
+  readonly order: readonly OperationRecord[];
+}) {
+  return (
+    <ol className="story only-wide" aria-label={evidence.words.verdict.story}>
+      {order.slice(-STEPS_SHOWN).map((one) => (
+        <li key={one.id}>{stepText(evidence, one)}</li>
+      ))}
+    </ol>
+  );
+}
+
+function stepText(evidence: EvidenceContext, one: OperationRecord): string {
+  const { steps } = evidence.words.verdict;
+  const name = clientName(evidence, one);
+  const balance = balanceInReply(one) ?? 0;
+  if (one.outcome === 'declined') return steps.declined({ name, left: balance });
+  return one.op.f === 'read'
+    ? steps.saw({ name, sees: balance })
+    : steps.paid({ name, amount: amountAsked(one) });
+}
