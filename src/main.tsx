@@ -1,8 +1,8 @@
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { createBrowserApp } from './store/app/browser.ts';
+import { createBrowserApp } from './app/browser.ts';
 import type { Language } from './engine/internal.ts';
-import type { State } from './store/state/state.ts';
+import type { State } from './app/state/state.ts';
 import { listenForFileDrops } from './features/histories/file-drop-listener.ts';
 import { enterPresenterOnPageDown } from './features/teach/presenter/presenter.ts';
 import { LiveMap } from './screen/map/map-wiring.tsx';

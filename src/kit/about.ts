@@ -2,8 +2,8 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
-import { CHANGES, focusOf } from '../store/run/focus.ts';
-import type { StoredValueKind } from '../store/run/focus.ts';
+import { CHANGES, focusOf } from '../app/run/focus.ts';
+import type { StoredValueKind } from '../app/run/focus.ts';
 import type { Messages } from '../i18n/en.ts';
 import { count } from '../i18n/format.ts';
 import type { ShellContext } from './context.ts';

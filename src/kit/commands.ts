@@ -1,10 +1,10 @@
 /** Single-key shortcuts. The key listener executes them and the Keys panel lists them. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { App } from '../store/state/app.ts';
-import { PANELS } from '../store/state/panels.ts';
-import type { PanelId } from '../store/state/state.ts';
+import type { App } from '../app/state/app.ts';
+import { PANELS } from '../app/state/panels.ts';
+import type { PanelId } from '../app/state/state.ts';
 import { oneWayCutBlock, MODES } from '../engine/index.ts';
-import { currentMode } from '../store/run/main-service.ts';
+import { currentMode } from '../app/run/main-service.ts';
 import { MIDDLE, WHOLE, isWholeMap, panned, zoomedView } from '../map/render/view.ts';
 import type { MapViewTransform } from '../map/render/view.ts';
 import type { PanelMessages } from '../i18n/panels/en.ts';

@@ -1,11 +1,11 @@
 /** Opens a side-by-side comparison of the current run with itself under other modes or settings. */
 import { isSameRunPart } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';
-import { changesTo, comparedChoices, optionInForce } from '../store/run/choices.ts';
-import type { Control, ControlOption } from '../store/run/choices.ts';
-import { tuned } from '../store/run/tuning.ts';
-import type { App } from '../store/state/app.ts';
-import type { State, Switched } from '../store/state/state.ts';
+import { changesTo, comparedChoices, optionInForce } from '../app/run/choices.ts';
+import type { Control, ControlOption } from '../app/run/choices.ts';
+import { tuned } from '../app/run/tuning.ts';
+import type { App } from '../app/state/app.ts';
+import type { State, Switched } from '../app/state/state.ts';
 import { BREAKPOINTS } from './breakpoints.ts';
 import { whenLoaded } from './when-loaded.ts';
 import { mayHaveSystem } from './with-system.ts';

@@ -6,10 +6,10 @@ import {
   optionForMode,
   optionInForce,
   slidersOf,
-} from '../store/run/choices.ts';
-import type { Chosen, Control, ControlOption } from '../store/run/choices.ts';
-import { currentMode } from '../store/run/main-service.ts';
-import type { App } from '../store/state/app.ts';
+} from '../app/run/choices.ts';
+import type { Chosen, Control, ControlOption } from '../app/run/choices.ts';
+import { currentMode } from '../app/run/main-service.ts';
+import type { App } from '../app/state/app.ts';
 import { useApp, useShell } from './context.ts';
 import type { ShellContext } from './context.ts';
 import { takeKeys } from './keys.ts';

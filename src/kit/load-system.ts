@@ -11,7 +11,7 @@ import {
 } from '../engine/internal.ts';
 import type { SystemText } from '../engine/internal.ts';
 import { loadGallery } from '../i18n/gallery/load.ts';
-import type { Notice } from '../store/state/state.ts';
+import type { Notice } from '../app/state/state.ts';
 import type { ShellContext } from './context.ts';
 
 /** When invalid parts of a case study are left out, the warning names at most this many of them. */

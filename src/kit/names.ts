@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { OPENING_SCENARIO } from '../store/run/first-run.ts';
+import { OPENING_SCENARIO } from '../app/run/first-run.ts';
 import type * as Names from './system-names.ts';
 import type { ShellContext } from './context.ts';
 

@@ -1,7 +1,7 @@
 import type { Scenario } from '../engine/index.ts';
-import { CHANGES, focusOf } from '../store/run/focus.ts';
-import type { StoredValueKind } from '../store/run/focus.ts';
-import type { App } from '../store/state/app.ts';
+import { CHANGES, focusOf } from '../app/run/focus.ts';
+import type { StoredValueKind } from '../app/run/focus.ts';
+import type { App } from '../app/state/app.ts';
 import { shownPhones } from './screen.ts';
 import type { Screen } from './screen.ts';
 

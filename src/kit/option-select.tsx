@@ -1,4 +1,4 @@
-import type { Control } from '../store/run/choices.ts';
+import type { Control } from '../app/run/choices.ts';
 import { useShell } from './context.ts';
 import { choose, labelOf, useOptionInForce } from './controls.ts';
 

@@ -1,8 +1,8 @@
 /** Default scoreboard metrics for the displayed data type, used if the case study defines none. */
 import type { Readings, ScoreboardRow } from '../engine/internal.ts';
-import { viewIn } from '../store/run/choices.ts';
-import { focusOf } from '../store/run/focus.ts';
-import type { Focus } from '../store/run/focus.ts';
+import { viewIn } from '../app/run/choices.ts';
+import { focusOf } from '../app/run/focus.ts';
+import type { Focus } from '../app/run/focus.ts';
 import type { ControlMessages } from '../i18n/controls/en.ts';
 import { useApp, useShell } from './context.ts';
 import { systemMessage } from './controls.ts';

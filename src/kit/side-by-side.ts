@@ -1,4 +1,4 @@
-import type { App } from '../store/state/app.ts';
+import type { App } from '../app/state/app.ts';
 import type { ShellContext } from './context.ts';
 
 export function toggleSideBySide(app: App, system?: ShellContext['system']): void {

@@ -1,5 +1,5 @@
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
-import type { App } from '../store/state/app.ts';
+import type { App } from '../app/state/app.ts';
 import { useApp, useShell } from './context.ts';
 
 export function useSystems(): readonly App[] {

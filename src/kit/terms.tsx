@@ -1,8 +1,8 @@
 /** Makes the first occurrence of each glossary term on a screen a link to its entry. */
 import { Fragment, cloneElement, createElement, isValidElement, useEffect, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { PAGES } from '../store/state/destinations.ts';
-import type { State } from '../store/state/state.ts';
+import { PAGES } from '../app/state/destinations.ts';
+import type { State } from '../app/state/state.ts';
 import { findTerms } from '../i18n/glossary/terms.ts';
 import type { Term } from '../i18n/glossary/terms.ts';
 import { useApp, useShell } from './context.ts';

@@ -1,4 +1,4 @@
-import { playgroundOf } from '../store/state/destinations.ts';
+import { playgroundOf } from '../app/state/destinations.ts';
 import { useApp, useShell } from './context.ts';
 import { useRunName } from './controls.ts';
 

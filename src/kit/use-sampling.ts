@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { createSampling } from '../store/jobs/sampling.ts';
-import type { Sample, Sampling } from '../store/jobs/sampling.ts';
+import { createSampling } from '../app/jobs/sampling.ts';
+import type { Sample, Sampling } from '../app/jobs/sampling.ts';
 
 /** Caches the latest measurements for each `name` given to `useSampling`, so a reopened panel shows them at once. */
 const latest = new Map<string, { readonly key: string; readonly sampling: Sampling }>();

@@ -1,5 +1,5 @@
 import { isSameRunPart } from '../engine/internal.ts';
-import type { App } from '../store/state/app.ts';
+import type { App } from '../app/state/app.ts';
 
 /** Calls `then` once the worker has loaded the current run's scenario, unless the scenario is replaced first. */
 export function whenLoaded({ store, actions }: App, then: () => void): void {

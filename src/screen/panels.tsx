@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ComponentType } from 'react';
-import { isPage } from '../store/state/destinations.ts';
-import { panelOf } from '../store/state/panels.ts';
-import type { PanelId } from '../store/state/state.ts';
+import { isPage } from '../app/state/destinations.ts';
+import { panelOf } from '../app/state/panels.ts';
+import type { PanelId } from '../app/state/state.ts';
 import type { Language } from '../i18n/load.ts';
 import { loadMoment } from '../views/proof/use-moment.ts';
 import { closerPlates, drawnPlates, opened } from '../map/components/lazy-parts.tsx';

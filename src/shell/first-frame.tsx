@@ -1,10 +1,10 @@
 /** Prerenders the guided intro's first frame at build time, using the app's own components. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { createStore } from 'zustand/vanilla';
-import type { App } from '../store/state/app.ts';
-import { initialState } from '../store/run/initial.ts';
-import { NOTHING_SAVED, NO_STORAGE } from '../store/persistence/saved.ts';
-import type { Actions, State } from '../store/state/state.ts';
+import type { App } from '../app/state/app.ts';
+import { initialState } from '../app/run/initial.ts';
+import { NOTHING_SAVED, NO_STORAGE } from '../app/persistence/saved.ts';
+import type { Actions, State } from '../app/state/state.ts';
 import { en } from '../i18n/en.ts';
 import { mapModel } from '../screen/map/map-model.ts';
 import { MapStage } from '../map/components/map-stage.tsx';
@@ -12,7 +12,7 @@ import { AppShell } from './app-shell.tsx';
 import type { ShellContext } from '../kit/context.ts';
 import { createScreen } from '../kit/screen.ts';
 import { sharePaths } from './shared-paths.ts';
-import { createWorkLibrary } from '../store/my-work/library.ts';
+import { createWorkLibrary } from '../app/my-work/library.ts';
 
 /**
  * The sizes at which the map is prerendered, for viewports of 1280x720, 1440x900, 390x844 and 360x640. shell.css shows

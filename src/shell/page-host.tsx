@@ -1,4 +1,4 @@
-import type { State } from '../store/state/state.ts';
+import type { State } from '../app/state/state.ts';
 import { useApp } from '../kit/context.ts';
 import { LazyPanel } from '../kit/panel/lazy-panel.tsx';
 import { loadOf } from '../screen/panels.tsx';

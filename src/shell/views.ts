@@ -1,6 +1,6 @@
 /** Maps each panel to its component. A few are bundled with this file; the rest load on demand. */
 import type { ComponentType } from 'react';
-import type { PanelId } from '../store/state/state.ts';
+import type { PanelId } from '../app/state/state.ts';
 import { loadPanels } from '../i18n/panels/load.ts';
 import { loadProof } from '../i18n/proof/load.ts';
 import { loadShare } from '../i18n/share/load.ts';
@@ -10,7 +10,7 @@ import { ManualPanel } from '../features/settings/manual.tsx';
 import { SettingsPanel } from '../features/settings/settings.tsx';
 import { ToolsPage } from '../features/tools/tools-page.tsx';
 import { asPage } from '../kit/page.tsx';
-import { isPage } from '../store/state/destinations.ts';
+import { isPage } from '../app/state/destinations.ts';
 import { SharePanel } from '../features/share/share.tsx';
 import { SpeedPanel } from '../features/playground/speed/speed.tsx';
 import { withPanelWords } from '../views/panel-words.tsx';

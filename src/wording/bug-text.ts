@@ -1,6 +1,6 @@
 import type { RaftEvidence, Scenario } from '../engine/index.ts';
-import { enabledBugs } from '../store/run/fault-status.ts';
-import type { InjectedBugName } from '../store/run/bugs.ts';
+import { enabledBugs } from '../app/run/fault-status.ts';
+import type { InjectedBugName } from '../app/run/bugs.ts';
 import type { Messages } from '../i18n/en.ts';
 import { loadBugMessages } from '../i18n/bugs/load.ts';
 import type { BugMessages } from '../i18n/bugs/en.ts';

@@ -5,9 +5,9 @@ import { agreesOnBlocks } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';
 import { cutName, placeName } from '../i18n/names.ts';
-import { focusOf } from '../store/run/focus.ts';
-import { currentMode, isVoted } from '../store/run/main-service.ts';
-import type { Group, State } from '../store/state/state.ts';
+import { focusOf } from '../app/run/focus.ts';
+import { currentMode, isVoted } from '../app/run/main-service.ts';
+import type { Group, State } from '../app/state/state.ts';
 import { hasVoterMajority } from '../worker/shared/groups.ts';
 import { sideName } from './sides.ts';
 

@@ -2,8 +2,8 @@
 import type { Mode, OperationRecord, Scenario } from '../engine/index.ts';
 import { levelsOf } from '../worker/shared/groups.ts';
 import type { QuorumNeed } from '../worker/shared/groups.ts';
-import { isTuned } from '../store/run/main-service.ts';
-import type { OperationFact, OpeningFacts, State } from '../store/state/state.ts';
+import { isTuned } from '../app/run/main-service.ts';
+import type { OperationFact, OpeningFacts, State } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
 import { inGroupName, personName, placeName } from '../i18n/names.ts';
 import { amountAsked } from './phone-text.ts';

@@ -1,7 +1,7 @@
 import { SECOND } from '../engine/internal.ts';
 import type { OutcomeSecond, Outcomes } from '../engine/internal.ts';
 import type { Availability, Micros } from '../engine/index.ts';
-import type { Metrics } from '../store/state/state.ts';
+import type { Metrics } from '../app/state/state.ts';
 import { availabilityGrade, sumAvailability } from './figures.ts';
 
 /** How many whole seconds count as "now". */

@@ -1,5 +1,5 @@
 import type { ClientSettings, OperationRecord } from '../engine/index.ts';
-import type { State } from '../store/state/state.ts';
+import type { State } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
 import { homeName, placeName } from '../i18n/names.ts';
 import { livesAsDrawn } from './map-choice.ts';

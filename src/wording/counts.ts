@@ -1,6 +1,6 @@
 import type { OperationRecord } from '../engine/index.ts';
-import { requestsSinceCut } from '../store/run/meter-counts.ts';
-import type { State } from '../store/state/state.ts';
+import { requestsSinceCut } from '../app/run/meter-counts.ts';
+import type { State } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
 import { placeName } from '../i18n/names.ts';
 import type { MarkKind } from '../kit/icons/icons.tsx';

@@ -1,6 +1,6 @@
 import type { Availability, Scenario } from '../engine/index.ts';
-import { focusOf, focusOptions } from '../store/run/focus.ts';
-import type { Metrics, ShownSide } from '../store/state/state.ts';
+import { focusOf, focusOptions } from '../app/run/focus.ts';
+import type { Metrics, ShownSide } from '../app/state/state.ts';
 import { count } from '../i18n/format.ts';
 import type { DashboardMessages } from '../i18n/dashboard/en.ts';
 

@@ -1,9 +1,9 @@
 import type { Key, Micros, Scenario } from '../engine/index.ts';
 import type { SystemText, Trail, TrailCall } from '../engine/internal.ts';
-import { anyBroken } from '../store/run/fault-status.ts';
-import { focusOf } from '../store/run/focus.ts';
-import type { FlightFrame } from '../store/state/app.ts';
-import type { RunSummary } from '../store/state/state.ts';
+import { anyBroken } from '../app/run/fault-status.ts';
+import { focusOf } from '../app/run/focus.ts';
+import type { FlightFrame } from '../app/state/app.ts';
+import type { RunSummary } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
 import { rupees } from '../i18n/format.ts';
 import type { FlowMessages } from '../i18n/flows/en.ts';

@@ -1,6 +1,6 @@
 import type { Intervention } from '../engine/index.ts';
-import { settingOf } from '../store/run/fault-settings.ts';
-import type { Notice, UntimedIntervention } from '../store/state/state.ts';
+import { settingOf } from '../app/run/fault-settings.ts';
+import type { Notice, UntimedIntervention } from '../app/state/state.ts';
 import { list } from '../i18n/format.ts';
 import { personName } from '../i18n/names.ts';
 import { messageInterventionText } from './message-intervention-text.ts';

@@ -1,5 +1,5 @@
 import type { Intervention, MessageName } from '../engine/index.ts';
-import type { UntimedIntervention } from '../store/state/state.ts';
+import type { UntimedIntervention } from '../app/state/state.ts';
 import { personName } from '../i18n/names.ts';
 import type { FaultTextContext } from './fault-text-context.ts';
 

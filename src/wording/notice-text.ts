@@ -1,5 +1,5 @@
 import type { Mode } from '../engine/index.ts';
-import type { Notice } from '../store/state/state.ts';
+import type { Notice } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';
 import { fibreName, inGroupName, personName, placeName } from '../i18n/names.ts';

@@ -2,8 +2,8 @@
 import { raftTiming, serialLevelIn } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
 import { personName } from '../i18n/names.ts';
-import { focusOf } from '../store/run/focus.ts';
-import { currentMode, isVoted } from '../store/run/main-service.ts';
+import { focusOf } from '../app/run/focus.ts';
+import { currentMode, isVoted } from '../app/run/main-service.ts';
 import { levelsOf, mainService } from '../worker/shared/groups.ts';
 import { outcomesIn } from '../worker/shared/metrics.ts';
 import { hasPlainWallets } from './caption-facts.ts';

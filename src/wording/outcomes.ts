@@ -3,7 +3,7 @@ import type { Availability, Scenario } from '../engine/index.ts';
 import type { JudgedRequest, OutcomeVerdict, Outcomes } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
 import { personName } from '../i18n/names.ts';
-import { focusOf } from '../store/run/focus.ts';
+import { focusOf } from '../app/run/focus.ts';
 import type { Metrics } from '../worker/shared/metrics.ts';
 import { evidenceContext, violationText } from './evidence.ts';
 import { availabilityGrade, isOverdrawn } from './figures.ts';

@@ -1,6 +1,6 @@
 import type { InterventionCause } from '../engine/internal.ts';
 import type { Scenario, Problem } from '../engine/index.ts';
-import type { Notice } from '../store/state/state.ts';
+import type { Notice } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
 import { count, exactSeconds } from '../i18n/format.ts';
 import type { EditorMessages } from '../i18n/editor/en.ts';

@@ -1,4 +1,4 @@
-import { focusOf } from '../store/run/focus.ts';
+import { focusOf } from '../app/run/focus.ts';
 import type { RaftNote } from '../engine/index.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 

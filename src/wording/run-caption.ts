@@ -4,8 +4,8 @@ import { upperFirst } from '../i18n/datatypes/record.ts';
 import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';
 import { placeName } from '../i18n/names.ts';
-import { currentMode, isVoted } from '../store/run/main-service.ts';
-import { isPlayground } from '../store/state/destinations.ts';
+import { currentMode, isVoted } from '../app/run/main-service.ts';
+import { isPlayground } from '../app/state/destinations.ts';
 import { enabledBugs, mainService, votesOf } from '../worker/shared/groups.ts';
 import {
   cutOffName,

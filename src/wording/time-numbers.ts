@@ -1,5 +1,5 @@
 import type { Run } from '../engine/index.ts';
-import { tunableValues } from '../store/run/numbers.ts';
+import { tunableValues } from '../app/run/numbers.ts';
 import { capital } from './fault-text-context.ts';
 import type { TimelineTextContext } from './time-phrases.ts';
 

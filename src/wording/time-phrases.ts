@@ -1,8 +1,8 @@
 import type { LogEvent, Intervention, Run } from '../engine/index.ts';
-import { runDifference, modeOfRun } from '../store/run/branch-tree.ts';
-import type { BranchNode } from '../store/run/branch-tree.ts';
-import { isTuned } from '../store/run/main-service.ts';
-import type { Stepped } from '../store/state/state.ts';
+import { runDifference, modeOfRun } from '../app/run/branch-tree.ts';
+import type { BranchNode } from '../app/run/branch-tree.ts';
+import { isTuned } from '../app/run/main-service.ts';
+import type { Stepped } from '../app/state/state.ts';
 import { exactMoment, list } from '../i18n/format.ts';
 import type { TimeMessages } from '../i18n/timeline/en.ts';
 import { cutName, fibreName, personName } from '../i18n/names.ts';

@@ -1,8 +1,8 @@
 /** Lazy-loads text that only some runs need: multi-step payments, summed values, queues, several services. */
 import { useMemo } from 'react';
 import type { Trail, Language } from '../engine/internal.ts';
-import { focusOf } from '../store/run/focus.ts';
-import type { RunSummary, State } from '../store/state/state.ts';
+import { focusOf } from '../app/run/focus.ts';
+import type { RunSummary, State } from '../app/state/state.ts';
 import { loadFlowWords } from '../i18n/flows/load.ts';
 import { useApp, useScreen, useShell } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';

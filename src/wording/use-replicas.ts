@@ -4,7 +4,7 @@
  */
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { App, ReplicaFrame } from '../store/state/app.ts';
+import type { App, ReplicaFrame } from '../app/state/app.ts';
 
 const NONE: readonly ReplicaFrame[] = [];
 

@@ -1,7 +1,7 @@
 /** Adapts the editor's labels to a key's data type, such as a counter rather than a wallet. */
 import type { Scenario } from '../engine/index.ts';
-import { valueKindOfKey } from '../store/run/focus.ts';
-import type { StoredValueKind } from '../store/run/focus.ts';
+import { valueKindOfKey } from '../app/run/focus.ts';
+import type { StoredValueKind } from '../app/run/focus.ts';
 import type { EditorMessages } from '../i18n/editor/en.ts';
 
 function valueKindAt({ services, clients, timeline }: Scenario, path: string): StoredValueKind {

@@ -5,9 +5,9 @@ import { UsageError } from '../../src/cli/usage.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
 import type { Scenario } from '../../src/engine/index.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
-import { runFileText } from '../../src/store/persistence/documents.ts';
+import { runFileText } from '../../src/app/persistence/documents.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';
-import { smallDraft } from '../../src/store/editor/draft.ts';
+import { smallDraft } from '../../src/app/editor/draft.ts';
 import { command } from './command.ts';
 import { scratchFolder } from './scratch.ts';
 

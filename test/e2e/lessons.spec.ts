@@ -1,6 +1,6 @@
 import type { Page, Route } from '@playwright/test';
 import { LESSONS } from '../../src/engine/index.ts';
-import { fragmentOf } from '../../src/store/lesson/links.ts';
+import { fragmentOf } from '../../src/app/lesson/links.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import solutions from '../lesson/solutions.json' with { type: 'json' };
 import { axeViolations, expectAccessible } from './steps/axe.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { mumbai, MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
-import { OPENING_LEADER } from '../../src/store/run/first-run.ts';
+import { OPENING_LEADER } from '../../src/app/run/first-run.ts';
 import { en } from '../../src/i18n/en.ts';
 import { hiLatn } from '../../src/i18n/hi-latn.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';

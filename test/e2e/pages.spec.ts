@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { PAGES } from '../../src/store/state/destinations.ts';
-import type { PagePanel } from '../../src/store/state/destinations.ts';
+import { PAGES } from '../../src/app/state/destinations.ts';
+import type { PagePanel } from '../../src/app/state/destinations.ts';
 import { released } from '../released/fixture.ts';
 import { axeViolations } from './steps/axe.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';

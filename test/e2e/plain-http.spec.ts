@@ -1,7 +1,7 @@
 /** Tests the page over plain HTTP, common in classrooms, where secure-context APIs are unavailable. */
 import { fileURLToPath } from 'node:url';
 import { preview } from 'vite';
-import { TITLE_MAX } from '../../src/store/persistence/sharing.ts';
+import { TITLE_MAX } from '../../src/app/persistence/sharing.ts';
 import { readShareLink } from './run-by-link.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';

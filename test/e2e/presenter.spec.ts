@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { stopsOf } from '../../src/store/lesson/talks.ts';
+import { stopsOf } from '../../src/app/lesson/talks.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';

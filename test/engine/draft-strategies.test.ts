@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { builtIn, writtenScenario } from '../../src/engine/index.ts';
 import type { Scenario, Setting } from '../../src/engine/index.ts';
 import { merging as played } from '../../src/engine/systems/merging/scenario.ts';
-import { builtInDraft, runOfDraft, problemsOf } from '../../src/store/editor/draft.ts';
-import { LISTS, renameEntity, removeEntity } from '../../src/store/editor/edits.ts';
-import { syncStrategyPaths } from '../../src/store/editor/strategies.ts';
+import { builtInDraft, runOfDraft, problemsOf } from '../../src/app/editor/draft.ts';
+import { LISTS, renameEntity, removeEntity } from '../../src/app/editor/edits.ts';
+import { syncStrategyPaths } from '../../src/app/editor/strategies.ts';
 import {
   withHosts,
   withServiceName,

@@ -16,8 +16,8 @@ import { decompress, fromBase64Url, toBase64Url } from '../../src/formats/link/b
 import { DICTIONARY_1 } from '../../src/formats/link/dictionary.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
 import type { LinkProblem } from '../../src/formats/link/link.ts';
-import { openFragment, openText } from '../../src/store/persistence/documents.ts';
-import type { OpenResult } from '../../src/store/persistence/documents.ts';
+import { openFragment, openText } from '../../src/app/persistence/documents.ts';
+import type { OpenResult } from '../../src/app/persistence/documents.ts';
 import { RICH } from '../links/rich.ts';
 import { NOTATIONS, historyArbitrary, read } from '../history-io/history-files.ts';
 import { corruptData, corruptText } from './corrupt.ts';

@@ -5,7 +5,7 @@ import type { LogEvent, Happening, Intervention, Mode, Run } from '../../src/eng
 import { DYNAMO_NOTES } from '../../src/engine/protocol/dynamo/notes.ts';
 import { CALL_NOTES, RAFT_NOTES } from '../../src/engine/protocol/raft/messages.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { compareDefaults } from '../../src/store/run/as-shipped.ts';
+import { compareDefaults } from '../../src/app/run/as-shipped.ts';
 import { FEED_KINDS, feedKindOf } from '../../src/wording/kinds.ts';
 import type { TextContext } from '../../src/wording/parts.ts';
 import { placesOf } from '../../src/wording/places.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lesson } from '../../src/engine/index.ts';
-import { readLessonText } from '../../src/store/lesson/links.ts';
+import { readLessonText } from '../../src/app/lesson/links.ts';
 
 export const PAGE = readFileSync(
   join(import.meta.dirname, '../../src/engine/lesson/README.md'),

@@ -9,7 +9,7 @@ import {
 } from '../../src/engine/index.ts';
 import type { FigureData, FigureBox, Lesson, LessonStep } from '../../src/engine/index.ts';
 import { FIGURES } from '../../src/engine/lesson/types.ts';
-import { builtInLesson } from '../../src/store/lesson/talks.ts';
+import { builtInLesson } from '../../src/app/lesson/talks.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 
 const SEEDS = process.env['PROVE'] ? [7, 1, 2, 3, 4] : [7];

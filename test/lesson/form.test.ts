@@ -11,7 +11,7 @@ import {
 } from '../../src/engine/index.ts';
 import type { Condition, Intervention, Lesson, Run } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
-import { fragmentOf, readLessonText } from '../../src/store/lesson/links.ts';
+import { fragmentOf, readLessonText } from '../../src/app/lesson/links.ts';
 import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
 import { EXAMPLE, PAGE, lessonOf } from './example.ts';
 

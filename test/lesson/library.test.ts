@@ -14,7 +14,7 @@ import {
 } from '../../src/engine/index.ts';
 import type { Lesson } from '../../src/engine/index.ts';
 import { LINK_LANGUAGES, decodeLink } from '../../src/formats/link/link.ts';
-import { SHEET, TALKS, builtInLesson, minutesOf, stopsOf } from '../../src/store/lesson/talks.ts';
+import { SHEET, TALKS, builtInLesson, minutesOf, stopsOf } from '../../src/app/lesson/talks.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 
 import solutions from './solutions.json' with { type: 'json' };

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN, LIMITS, resolveScenario } from '../../src/engine/index.ts';
 import { parseScenario, scenarioProblems } from '../../src/engine/scenario/schema.ts';
-import { openText } from '../../src/store/persistence/documents.ts';
+import { openText } from '../../src/app/persistence/documents.ts';
 import { refusalText } from '../../src/wording/problem-text.ts';
 import { en as says } from '../../src/i18n/editor/en.ts';
 import { en } from '../../src/i18n/en.ts';

@@ -9,7 +9,7 @@ import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { compress, toBase64Url } from '../../src/formats/link/bytes.ts';
 import { DICTIONARY_1 } from '../../src/formats/link/dictionary.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
-import { openSavedRun } from '../../src/store/persistence/documents.ts';
+import { openSavedRun } from '../../src/app/persistence/documents.ts';
 import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
 import { revisionText } from '../../src/i18n/revisions.ts';
 import { en } from '../../src/i18n/revisions/en.ts';

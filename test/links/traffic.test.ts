@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
-import { crowdSize, levelOfSize } from '../../src/store/run/traffic.ts';
+import { crowdSize, levelOfSize } from '../../src/app/run/traffic.ts';
 import { runOf, simulated, valueOf } from '../engine/runs.ts';
 
 /** Made by a release whose background clients had only wallets of their own. Each has a cut and a payment. */

@@ -15,10 +15,10 @@ import {
   runOfDraft,
   smallDraft,
   defaultLink,
-} from '../../src/store/editor/draft.ts';
-import { cutSides, newCut, syncCutSides, withSideName } from '../../src/store/editor/cuts.ts';
-import { LISTS, renameEntity, withValue, removeEntity } from '../../src/store/editor/edits.ts';
-import type { EntityKind } from '../../src/store/editor/edits.ts';
+} from '../../src/app/editor/draft.ts';
+import { cutSides, newCut, syncCutSides, withSideName } from '../../src/app/editor/cuts.ts';
+import { LISTS, renameEntity, withValue, removeEntity } from '../../src/app/editor/edits.ts';
+import type { EntityKind } from '../../src/app/editor/edits.ts';
 import { withName } from '../../src/features/editor/state/names.ts';
 import { LATENCY_KINDS, latencyAs } from '../../src/features/editor/state/latency.ts';
 import {
@@ -29,7 +29,7 @@ import {
   withoutService,
   withoutWallet,
 } from '../../src/features/editor/state/services.ts';
-import { syncStrategyPaths } from '../../src/store/editor/strategies.ts';
+import { syncStrategyPaths } from '../../src/app/editor/strategies.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';

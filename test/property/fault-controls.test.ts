@@ -10,7 +10,7 @@ import { faultTextContext } from '../../src/wording/fault-text-context.ts';
 import type { FaultTextContext } from '../../src/wording/fault-text-context.ts';
 import { allFrom, allTo, bothWays, describeHostPairs } from '../../src/wording/host-pairs.ts';
 import type { DirectedHostPair } from '../../src/wording/host-pairs.ts';
-import { setIntervention, settingOf } from '../../src/store/run/fault-settings.ts';
+import { setIntervention, settingOf } from '../../src/app/run/fault-settings.ts';
 import { distance } from '../../src/map/render/geometry.ts';
 import { layOut } from '../../src/map/render/layout.ts';
 import { fibresUnder } from '../../src/map/render/fault-marks.ts';

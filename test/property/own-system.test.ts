@@ -13,11 +13,11 @@ import { firstRun } from '../../src/formats/scenario/run-file.ts';
 import { systemText } from '../../src/formats/scenario/system-file.ts';
 import { gridRun } from '../../src/features/systems/grid/grid-runs.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
-import { draftLink, draftFromRun, draftText, reducedIn } from '../../src/store/editor/draft.ts';
-import { removeEntity } from '../../src/store/editor/edits.ts';
+import { draftLink, draftFromRun, draftText, reducedIn } from '../../src/app/editor/draft.ts';
+import { removeEntity } from '../../src/app/editor/edits.ts';
 import { withName } from '../../src/features/editor/state/names.ts';
-import { openFragment, openText, runFileText } from '../../src/store/persistence/documents.ts';
-import type { OpenResult } from '../../src/store/persistence/documents.ts';
+import { openFragment, openText, runFileText } from '../../src/app/persistence/documents.ts';
+import type { OpenResult } from '../../src/app/persistence/documents.ts';
 import { simulated } from '../engine/runs.ts';
 import { byTier, oneIn } from '../tiers.ts';
 

@@ -2,8 +2,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { STANDING, slowMotionFactor, lastChange, nextPace } from '../../src/store/run/pace.ts';
-import type { Pace, PaceInput } from '../../src/store/run/pace.ts';
+import { STANDING, slowMotionFactor, lastChange, nextPace } from '../../src/app/run/pace.ts';
+import type { Pace, PaceInput } from '../../src/app/run/pace.ts';
 import type { Outlook } from '../../src/worker/shared/messages.ts';
 import { forAll } from '../for-all.ts';
 

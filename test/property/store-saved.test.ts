@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { NOTHING_SAVED, readSaved, writeSaved } from '../../src/store/persistence/saved.ts';
-import type { Saved } from '../../src/store/persistence/saved.ts';
-import type { Storage } from '../../src/store/state/storage.ts';
+import { NOTHING_SAVED, readSaved, writeSaved } from '../../src/app/persistence/saved.ts';
+import type { Saved } from '../../src/app/persistence/saved.ts';
+import type { Storage } from '../../src/app/state/storage.ts';
 import { forAll } from '../for-all.ts';
 
 function memory(text: string | null): Storage & { text: string | null } {

@@ -6,7 +6,7 @@ import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { systemText } from '../../src/formats/scenario/system-file.ts';
 import { decodeDecision } from '../../src/formats/link/decision.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
-import { readLessonText } from '../../src/store/lesson/links.ts';
+import { readLessonText } from '../../src/app/lesson/links.ts';
 import { released } from './fixture.ts';
 
 test('a released system file opens whole, and runs with the trace hash that it had', () => {

@@ -5,7 +5,7 @@ import { decodeLink } from '../../src/formats/link/link.ts';
 import { editorOf } from '../../src/features/editor/state/editing.ts';
 import { draft as decisionDraft } from '../../src/features/decide/jobs.ts';
 import { demoOf, readDemo } from '../../src/features/learn/state/draft-storage.ts';
-import { Finished } from '../../src/store/lesson/finished.ts';
+import { Finished } from '../../src/app/lesson/finished.ts';
 import { isShown, openAppHarness } from '../worker/app-harness.ts';
 import { released } from './fixture.ts';
 

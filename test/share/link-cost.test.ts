@@ -9,7 +9,7 @@ import type { Run, Scenario } from '../../src/engine/index.ts';
 import { BRANCHES_MAX, COMPARED_MAX } from '../../src/formats/link/others.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
-import { branchTree } from '../../src/store/run/branch-tree.ts';
+import { branchTree } from '../../src/app/run/branch-tree.ts';
 
 vi.mock('valibot', async (original) => {
   const valibot = await original<typeof v>();

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
-import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
-import { initialState } from '../../src/store/run/initial.ts';
+import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
+import { initialState } from '../../src/app/run/initial.ts';
 import { displayValueText } from '../../src/kit/value-text.ts';
 import { mapModel } from '../../src/screen/map/map-model.ts';
 import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
-import { initialState } from '../../src/store/run/initial.ts';
+import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
+import { initialState } from '../../src/app/run/initial.ts';
 import { pressBoth } from '../../src/kit/offered.ts';
 import { createScreen } from '../../src/kit/screen.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';

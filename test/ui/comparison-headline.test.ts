@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
-import { initialSummary } from '../../src/store/run/initial.ts';
+import { initialSummary } from '../../src/app/run/initial.ts';
 import { headlineOf } from '../../src/features/compare/headline.ts';
 import { loadCompareMessages } from '../../src/features/compare/text/load.ts';
 import { loadWords } from '../../src/i18n/load.ts';

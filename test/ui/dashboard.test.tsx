@@ -5,7 +5,7 @@ import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { builtIn, createSimulation } from '../../src/engine/index.ts';
 import type { Availability, Intervention, Mode, Run } from '../../src/engine/index.ts';
-import { Alternatives } from '../../src/store/compare/alternatives.ts';
+import { Alternatives } from '../../src/app/compare/alternatives.ts';
 import {
   availabilitySteps,
   divergenceSteps,

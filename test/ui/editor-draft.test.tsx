@@ -1,17 +1,17 @@
 import { act } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import type { Scenario } from '../../src/engine/index.ts';
-import { unfinishedDraft } from '../../src/store/editor/draft.ts';
+import { unfinishedDraft } from '../../src/app/editor/draft.ts';
 import { editorOf } from '../../src/features/editor/state/editing.ts';
-import type { Storage } from '../../src/store/state/storage.ts';
+import type { Storage } from '../../src/app/state/storage.ts';
 import { en } from '../../src/i18n/editor/en.ts';
 import { RICH } from '../links/rich.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 import { draftIn, openEditorPanel, renderEditor, unfold } from './editor-harness.tsx';
 import { renderApp } from './render-app.tsx';
 import { change, click, get } from './user.ts';
-import { NO_STORAGE } from '../../src/store/persistence/saved.ts';
-import { createWorkLibrary } from '../../src/store/my-work/library.ts';
+import { NO_STORAGE } from '../../src/app/persistence/saved.ts';
+import { createWorkLibrary } from '../../src/app/my-work/library.ts';
 
 it('reopening the scenario editor shows the settings and faults that the user added while the scenario ran', async () => {
   const { house, panel, field, draft } = await renderEditor();

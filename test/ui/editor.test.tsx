@@ -1,8 +1,8 @@
 import { act, fireEvent, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { BUILT_IN, needsLog } from '../../src/engine/index.ts';
-import { removeEntity } from '../../src/store/editor/edits.ts';
-import { problemsOf } from '../../src/store/editor/draft.ts';
+import { removeEntity } from '../../src/app/editor/edits.ts';
+import { problemsOf } from '../../src/app/editor/draft.ts';
 import {
   EDITOR_INTERVENTION_KINDS,
   defaultIntervention,

@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { tunableOf } from '../../src/store/run/tunable.ts';
+import { tunableOf } from '../../src/app/run/tunable.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { change, find, get } from './user.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { SYSTEMS, modelReportOfRun, scenesOf, walkLesson } from '../../src/engine/index.ts';
 import type { Happening, RaftInspection, Simulation } from '../../src/engine/index.ts';
-import { playerOf } from '../../src/store/lesson/player.ts';
-import { enabledBugs } from '../../src/store/run/fault-status.ts';
-import { secondsToMicros } from '../../src/store/run/small-runs.ts';
+import { playerOf } from '../../src/app/lesson/player.ts';
+import { enabledBugs } from '../../src/app/run/fault-status.ts';
+import { secondsToMicros } from '../../src/app/run/small-runs.ts';
 import { createScreen } from '../../src/kit/screen.ts';
 import { ENTRIES } from '../../src/features/learn/glossary/entries.ts';
 import { openExample } from '../../src/features/learn/glossary/examples.ts';

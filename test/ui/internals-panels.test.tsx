@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import type { State } from '../../src/store/state/state.ts';
+import type { State } from '../../src/app/state/state.ts';
 import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { change, click, find, get, press, textsByRole, textsOf } from './user.ts';

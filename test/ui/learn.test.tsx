@@ -1,9 +1,9 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../src/engine/index.ts';
-import { Finished } from '../../src/store/lesson/finished.ts';
-import { CLOSED } from '../../src/store/lesson/progress.ts';
-import { BEGINNER_PATH, builtInLesson } from '../../src/store/lesson/talks.ts';
+import { Finished } from '../../src/app/lesson/finished.ts';
+import { CLOSED } from '../../src/app/lesson/progress.ts';
+import { BEGINNER_PATH, builtInLesson } from '../../src/app/lesson/talks.ts';
 import { renderLessonApp } from './render-lesson.ts';
 import { click, find } from './user.ts';
 

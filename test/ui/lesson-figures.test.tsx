@@ -1,6 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { builtInLesson } from '../../src/store/lesson/talks.ts';
+import { builtInLesson } from '../../src/app/lesson/talks.ts';
 import { renderLessonApp } from './render-lesson.ts';
 import { click, textsOf } from './user.ts';
 

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
 import { LINK_LANGUAGES, encodeLink } from '../../src/formats/link/link.ts';
 import { demoOf, readDemo } from '../../src/features/learn/state/draft-storage.ts';
-import { fragmentOf } from '../../src/store/lesson/links.ts';
-import { builtInLesson, stopsOf } from '../../src/store/lesson/talks.ts';
-import { BUILT_IN_NAMES } from '../../src/store/run/systems.ts';
+import { fragmentOf } from '../../src/app/lesson/links.ts';
+import { builtInLesson, stopsOf } from '../../src/app/lesson/talks.ts';
+import { BUILT_IN_NAMES } from '../../src/app/run/systems.ts';
 import { INTERVIEW_DEMOS } from '../../src/features/learn/interview-page.tsx';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 

@@ -4,7 +4,7 @@ import { createScreen } from '../../src/kit/screen.ts';
 import { LiveMap } from '../../src/screen/map/map-wiring.tsx';
 import { AppShell } from '../../src/shell/app-shell.tsx';
 import { loadWords } from '../../src/i18n/load.ts';
-import type { FlightFrame } from '../../src/store/state/app.ts';
+import type { FlightFrame } from '../../src/app/state/app.ts';
 import { openAppHarness } from '../worker/app-harness.ts';
 import type { AppHarness } from '../worker/app-harness.ts';
 import { renderApp } from './render-app.tsx';

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Language } from '../../src/engine/internal.ts';
-import type { OpeningStepId, State } from '../../src/store/state/state.ts';
+import type { OpeningStepId, State } from '../../src/app/state/state.ts';
 import { captionText } from '../../src/wording/caption-text.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';

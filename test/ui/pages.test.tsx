@@ -6,7 +6,7 @@ import { PICTURES } from '../../src/features/systems/pictures.tsx';
 import { en as editorText } from '../../src/i18n/editor/en.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { editorOf } from '../../src/features/editor/state/editing.ts';
-import { BEGINNER_PATH } from '../../src/store/lesson/talks.ts';
+import { BEGINNER_PATH } from '../../src/app/lesson/talks.ts';
 import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { renderLessonApp } from './render-lesson.ts';

@@ -1,6 +1,6 @@
 import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { PANELS } from '../../src/store/state/panels.ts';
+import { PANELS } from '../../src/app/state/panels.ts';
 import { PANEL_KEYS } from '../../src/kit/commands.ts';
 import { loadPanelComponent } from '../../src/shell/views.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';

@@ -3,9 +3,9 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { amountOf, mumbai } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
-import { isPresetInForce, presetChanges, presetsFor } from '../../src/store/run/presets.ts';
-import { tunableOf } from '../../src/store/run/tunable.ts';
-import { tuned } from '../../src/store/run/tuning.ts';
+import { isPresetInForce, presetChanges, presetsFor } from '../../src/app/run/presets.ts';
+import { tunableOf } from '../../src/app/run/tunable.ts';
+import { tuned } from '../../src/app/run/tuning.ts';
 import { blockage, outage, partition } from '../engine/runs.ts';
 import { ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';
 

@@ -2,10 +2,10 @@
 import { act, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { en as comparison } from '../../src/features/compare/text/en.ts';
-import { BEGINNER_PATH, NUMBERED } from '../../src/store/lesson/talks.ts';
-import { isPage, pageIn } from '../../src/store/state/destinations.ts';
-import { panelOf, successorOf } from '../../src/store/state/panels.ts';
-import type { PanelId } from '../../src/store/state/panels.ts';
+import { BEGINNER_PATH, NUMBERED } from '../../src/app/lesson/talks.ts';
+import { isPage, pageIn } from '../../src/app/state/destinations.ts';
+import { panelOf, successorOf } from '../../src/app/state/panels.ts';
+import type { PanelId } from '../../src/app/state/panels.ts';
 import { renderFreePlay } from './render-app.tsx';
 import { renderLessonApp } from './render-lesson.ts';
 import { click, find, press } from './user.ts';

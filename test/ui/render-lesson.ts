@@ -1,7 +1,7 @@
 import { act, fireEvent } from '@testing-library/react';
 import { vi } from 'vitest';
 import type { Lesson } from '../../src/engine/index.ts';
-import { playerOf } from '../../src/store/lesson/player.ts';
+import { playerOf } from '../../src/app/lesson/player.ts';
 import type { Language } from '../../src/engine/internal.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import { examinerHere } from '../lesson/examiner.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode } from '../../src/engine/index.ts';
-import { countAhead } from '../../src/store/run/meter-counts.ts';
-import { userOperations, outcomesOf } from '../../src/store/run/recounts.ts';
+import { countAhead } from '../../src/app/run/meter-counts.ts';
+import { userOperations, outcomesOf } from '../../src/app/run/recounts.ts';
 import { answeredRows } from '../../src/wording/counts.ts';
 import { operationsWithReplies } from '../../src/wording/evidence.ts';
 import { en } from '../../src/i18n/en.ts';

@@ -5,7 +5,7 @@ import type { Scenario } from '../../src/engine/index.ts';
 import type { Language } from '../../src/engine/internal.ts';
 import { firstRun } from '../../src/formats/scenario/run-file.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
-import { openText } from '../../src/store/persistence/documents.ts';
+import { openText } from '../../src/app/persistence/documents.ts';
 import { renderApp } from './render-app.tsx';
 
 const tries = [{ id: 'visit', from: 0, host: 'atlantis', steps: [{ after: 0 }] }];

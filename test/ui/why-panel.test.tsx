@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Intervention, Mode } from '../../src/engine/index.ts';
-import type { RunSummary } from '../../src/store/state/state.ts';
+import type { RunSummary } from '../../src/app/state/state.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { CUT, DOUBLE_SPEND, ISLAND, check, ms, pay, runOf } from './runs.ts';

@@ -1,13 +1,13 @@
 /** Runs the real store, worker code and engine in one process, with a test-driven clock. */
 import { onTestFinished } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
-import type { App } from '../../src/store/state/app.ts';
-import { TRAFFIC_KEY } from '../../src/store/persistence/saved.ts';
-import { createApp } from '../../src/store/app/create-app.ts';
-import * as workshop from '../../src/store/app/lazy-features.ts';
-import type { AppPorts } from '../../src/store/app/ports.ts';
-import type { ListableStorage } from '../../src/store/state/storage.ts';
-import type { State } from '../../src/store/state/state.ts';
+import type { App } from '../../src/app/state/app.ts';
+import { TRAFFIC_KEY } from '../../src/app/persistence/saved.ts';
+import { createApp } from '../../src/app/create-app.ts';
+import * as workshop from '../../src/app/lazy-features.ts';
+import type { AppPorts } from '../../src/app/ports.ts';
+import type { ListableStorage } from '../../src/app/state/storage.ts';
+import type { State } from '../../src/app/state/state.ts';
 import type { OpenChannel } from '../../src/worker/client/channel.ts';
 import type { FromWorker, ToWorker } from '../../src/worker/shared/messages.ts';
 import { openMailbox } from '../../src/worker/run/mailbox.ts';

@@ -4,10 +4,10 @@ import { renderHook } from '@testing-library/react';
 import { createElement } from 'react';
 import type { ReactNode } from 'react';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { isPage, pageBehind } from '../../src/store/state/destinations.ts';
-import type { PagePanel } from '../../src/store/state/destinations.ts';
-import type { PanelId } from '../../src/store/state/panels.ts';
-import type { AppPorts } from '../../src/store/app/ports.ts';
+import { isPage, pageBehind } from '../../src/app/state/destinations.ts';
+import type { PagePanel } from '../../src/app/state/destinations.ts';
+import type { PanelId } from '../../src/app/state/panels.ts';
+import type { AppPorts } from '../../src/app/ports.ts';
 import type { ShellContext } from '../../src/kit/context.ts';
 
 /** Fake app state. `shown` stands for the run and time that are saved in the URL. */
@@ -24,8 +24,8 @@ function change(next: Partial<typeof page>): void {
 }
 const OPENING = 'opening';
 
-vi.mock('../../src/store/app/lazy-module.ts', () => ({ lazyModule: () => ({ now: () => ({}) }) }));
-vi.mock('../../src/store/app/create-app.ts', () => ({
+vi.mock('../../src/app/lazy-module.ts', () => ({ lazyModule: () => ({ now: () => ({}) }) }));
+vi.mock('../../src/app/create-app.ts', () => ({
   createApp: ({ address }: AppPorts) => ({
     // Starts a new entry in the browser's history, as the real app does when the user opens another case study.
     turn: () => address.turn?.(),
@@ -90,7 +90,7 @@ async function load() {
   for (const one of forget) one();
   [forget, listeners] = [[], []];
   vi.resetModules();
-  const { createBrowserApp } = await import('../../src/store/app/browser.ts');
+  const { createBrowserApp } = await import('../../src/app/browser.ts');
   const { useBack } = await import('../../src/kit/panel/use-back.ts');
   const { Shell } = await import('../../src/kit/context.ts');
   const { PanelStackContext } = await import('../../src/kit/panel/panel-stack.ts');

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { decodeLink } from '../../src/formats/link/link.ts';
-import type { State } from '../../src/store/state/state.ts';
+import type { State } from '../../src/app/state/state.ts';
 import { ISLAND, simulated } from '../engine/runs.ts';
 import { openAppHarness, freePlay, isShown } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';

@@ -3,10 +3,10 @@ import { ENGINE_REVISION, resolveScenario, writtenScenario } from '../../src/eng
 import type { Mode, Run, Setting } from '../../src/engine/index.ts';
 import { BUILT_IN_SYSTEMS, borrowedSystem } from '../../src/engine/internal.ts';
 import type { SystemRecord } from '../../src/engine/internal.ts';
-import { changesTo, choicesInView, optionInForce, slidersOf } from '../../src/store/run/choices.ts';
-import type { Chosen, Control } from '../../src/store/run/choices.ts';
-import { focusOf, withFocus } from '../../src/store/run/focus.ts';
-import { tuned } from '../../src/store/run/tuning.ts';
+import { changesTo, choicesInView, optionInForce, slidersOf } from '../../src/app/run/choices.ts';
+import type { Chosen, Control } from '../../src/app/run/choices.ts';
+import { focusOf, withFocus } from '../../src/app/run/focus.ts';
+import { tuned } from '../../src/app/run/tuning.ts';
 import { byTier } from '../tiers.ts';
 
 type View = SystemRecord['scenario']['shown'];

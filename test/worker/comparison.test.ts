@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run } from '../../src/engine/index.ts';
-import type { UntimedIntervention } from '../../src/store/state/state.ts';
+import type { UntimedIntervention } from '../../src/app/state/state.ts';
 import { ISLAND, simulated, SECOND } from '../engine/runs.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';

@@ -4,7 +4,7 @@ import { differencesSince, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { EngineDifference, Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
-import { openText } from '../../src/store/persistence/documents.ts';
+import { openText } from '../../src/app/persistence/documents.ts';
 import { revisionText } from '../../src/i18n/revisions.ts';
 import { en } from '../../src/i18n/revisions/en.ts';
 import { check, ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';

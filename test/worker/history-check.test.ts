@@ -1,10 +1,10 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { judgeRecord } from '../../src/formats/history/check.ts';
 import { runText } from '../../src/formats/history/run-histories.ts';
-import { createHistoryCheck } from '../../src/store/jobs/history-check.ts';
-import type { HistoryCheck, HistoryCheckState } from '../../src/store/jobs/history-check.ts';
-import { runFile, sendOperations } from '../../src/store/jobs/run-file.ts';
-import type { WrittenFormat } from '../../src/store/jobs/run-file.ts';
+import { createHistoryCheck } from '../../src/app/jobs/history-check.ts';
+import type { HistoryCheck, HistoryCheckState } from '../../src/app/jobs/history-check.ts';
+import { runFile, sendOperations } from '../../src/app/jobs/run-file.ts';
+import type { WrittenFormat } from '../../src/app/jobs/run-file.ts';
 import type { ToJudge } from '../../src/worker/check/messages.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { read } from '../history-io/history-files.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { blankRun, initialState } from '../../src/store/run/initial.ts';
-import { Autosave } from '../../src/store/app/autosave.ts';
-import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
-import type { Storage } from '../../src/store/state/storage.ts';
-import * as workshop from '../../src/store/app/lazy-features.ts';
+import { blankRun, initialState } from '../../src/app/run/initial.ts';
+import { Autosave } from '../../src/app/autosave.ts';
+import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
+import type { Storage } from '../../src/app/state/storage.ts';
+import * as workshop from '../../src/app/lazy-features.ts';
 
 function storageOf(room = Infinity): Storage {
   const kept = new Map<string, string>();

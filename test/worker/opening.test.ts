@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { OPENING_LEADER, OPENING_SEED } from '../../src/store/run/first-run.ts';
-import type { OpeningStepId, OpeningFacts, State } from '../../src/store/state/state.ts';
+import { OPENING_LEADER, OPENING_SEED } from '../../src/app/run/first-run.ts';
+import type { OpeningStepId, OpeningFacts, State } from '../../src/app/state/state.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 import { simulated } from '../engine/runs.ts';

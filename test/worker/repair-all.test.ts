@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { openFragment } from '../../src/store/persistence/documents.ts';
-import { setIntervention } from '../../src/store/run/fault-settings.ts';
-import type { UntimedIntervention } from '../../src/store/state/state.ts';
+import { openFragment } from '../../src/app/persistence/documents.ts';
+import { setIntervention } from '../../src/app/run/fault-settings.ts';
+import type { UntimedIntervention } from '../../src/app/state/state.ts';
 import { repairInterventions } from '../../src/worker/shared/repair-all.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';

@@ -10,7 +10,7 @@ import type {
   Simulation,
 } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { initialSummary } from '../../src/store/run/initial.ts';
+import { initialSummary } from '../../src/app/run/initial.ts';
 import { NUMBERS, Packer, Unpacker } from '../../src/worker/shared/packed.ts';
 import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.ts';
 import type { SliceDelta } from '../../src/worker/shared/slice-delta.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import * as workshop from '../../src/store/app/lazy-features.ts';
-import type { LazyFeatures } from '../../src/store/app/lazy-features.ts';
+import * as workshop from '../../src/app/lazy-features.ts';
+import type { LazyFeatures } from '../../src/app/lazy-features.ts';
 import { ISLAND } from '../engine/runs.ts';
 import { openAppHarness, freePlay } from './app-harness.ts';
 

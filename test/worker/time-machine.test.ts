@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';
-import { runDifference, branchTree, modeOfRun } from '../../src/store/run/branch-tree.ts';
-import type { State } from '../../src/store/state/state.ts';
+import { runDifference, branchTree, modeOfRun } from '../../src/app/run/branch-tree.ts';
+import type { State } from '../../src/app/state/state.ts';
 import { ISLAND, simulated } from '../engine/runs.ts';
 import { runWith } from './opening-run.ts';
 import { openAppHarness } from './app-harness.ts';

@@ -1,6 +1,6 @@
 import type { Run } from '../../engine/index.ts';
-import { divergenceTime } from '../../store/run/branch-tree.ts';
-import type { State } from '../../store/state/state.ts';
+import { divergenceTime } from '../../app/run/branch-tree.ts';
+import type { State } from '../../app/state/state.ts';
 import type { ComparedDifferences, CompareMessages } from './text/en.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { loadCatalogues, useCreateTimelineText } from '../../wording/time-kit.ts';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { isAsShipped } from '../../engine/index.ts';
-import { overridden, currentMode } from '../../store/run/main-service.ts';
-import type { Phone } from '../../store/state/state.ts';
+import { overridden, currentMode } from '../../app/run/main-service.ts';
+import type { Phone } from '../../app/state/state.ts';
 import type { CompareMessages } from './text/en.ts';
 import { personInitial, personName } from '../../i18n/names.ts';
 import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';

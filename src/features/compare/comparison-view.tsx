@@ -1,7 +1,7 @@
 /** Shows several runs side by side with a shared playhead. A phone shows one at a time. */
 import { useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { App } from '../../store/state/app.ts';
+import type { App } from '../../app/state/app.ts';
 import type { CompareMessages } from './text/en.ts';
 import { PanelHost } from '../../screen/panels.tsx';
 import { Shell, useApp, useShell } from '../../kit/context.ts';

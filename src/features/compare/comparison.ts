@@ -1,10 +1,10 @@
 import type { Availability, Micros } from '../../engine/index.ts';
 import { latestPartition } from '../../engine/index.ts';
-import { enabledBugs } from '../../store/run/fault-status.ts';
-import { focusOf } from '../../store/run/focus.ts';
+import { enabledBugs } from '../../app/run/fault-status.ts';
+import { focusOf } from '../../app/run/focus.ts';
 import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
-import type { State } from '../../store/state/state.ts';
+import type { State } from '../../app/state/state.ts';
 import { shortTime } from '../../i18n/format.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { outcomeGrade, gradedVerdict } from '../../wording/outcomes.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { optionInForce } from '../../store/run/choices.ts';
-import type { App } from '../../store/state/app.ts';
+import { optionInForce } from '../../app/run/choices.ts';
+import type { App } from '../../app/state/app.ts';
 import type { ComparedDifferences, CompareMessages } from './text/en.ts';
 import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import { runUnder } from '../../kit/compare-modes.ts';

@@ -1,4 +1,4 @@
-import type { State } from '../../store/state/state.ts';
+import type { State } from '../../app/state/state.ts';
 import { shortTime } from '../../i18n/format.ts';
 import type { CompareMessages } from './text/en.ts';
 import type { ShellContext } from '../../kit/context.ts';

@@ -1,6 +1,6 @@
 import type { Mode, Scenario } from '../../engine/index.ts';
 import { levelsOf } from '../../worker/shared/groups.ts';
-import { isVoted, currentMode } from '../../store/run/main-service.ts';
+import { isVoted, currentMode } from '../../app/run/main-service.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { useRunName } from '../../kit/controls.ts';

@@ -2,7 +2,7 @@ import { use } from 'react';
 import type { ReactNode } from 'react';
 import type { Availability } from '../../engine/index.ts';
 import { ANOMALY_OUTCOMES } from '../../engine/internal.ts';
-import { focusOf } from '../../store/run/focus.ts';
+import { focusOf } from '../../app/run/focus.ts';
 import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import type { Metrics, ShownOutcomes } from '../../worker/shared/metrics.ts';
 import { availabilityNotes } from '../../formats/report/outcomes.ts';

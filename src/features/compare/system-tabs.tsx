@@ -1,4 +1,4 @@
-import type { App } from '../../store/state/app.ts';
+import type { App } from '../../app/state/app.ts';
 import type { CompareMessages } from './text/en.ts';
 import { Shell, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';

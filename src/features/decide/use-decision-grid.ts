@@ -6,8 +6,8 @@ import type { MeasuredGrid } from '../../formats/report/decision/text.ts';
 import { encodeDecision, resolveDecision } from './state/decision-draft.ts';
 import type { Draft } from './state/decision-draft.ts';
 import { decisionStorageOf } from './state/decision-storage.ts';
-import type { App } from '../../store/state/app.ts';
-import { PAGES } from '../../store/state/destinations.ts';
+import type { App } from '../../app/state/app.ts';
+import { PAGES } from '../../app/state/destinations.ts';
 import { useExtraSite } from './extra-site.tsx';
 import { draft, gridRuns } from './jobs.ts';
 

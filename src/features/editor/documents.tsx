@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import { draftText, readDraft, reducedIn } from '../../store/editor/draft.ts';
+import { draftText, readDraft, reducedIn } from '../../app/editor/draft.ts';
 import { saveFile } from '../../kit/save-file.ts';
 import { useEditor } from './context.ts';
 import { refusalText } from '../../wording/problem-text.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 import { FileButton } from '../../kit/inputs.tsx';
-import { scenarioContent } from '../../store/my-work/scenario-content.ts';
+import { scenarioContent } from '../../app/my-work/scenario-content.ts';
 import { useShell } from '../../kit/context.ts';
 
 const fileName = (name: unknown): string =>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
-import { withValue } from '../../store/editor/edits.ts';
+import { withValue } from '../../app/editor/edits.ts';
 import { namePath, isSameEntity } from './state/names.ts';
 import type { DraftEntity } from './state/names.ts';
 import { placeName } from '../../i18n/names.ts';

@@ -1,7 +1,7 @@
 import { needsLog, setPath, modePreset } from '../../engine/index.ts';
 import { datatypeActions } from './state/services.ts';
 import type { Intervention, Scenario } from '../../engine/index.ts';
-import { CHANGES, valueKindOfKey } from '../../store/run/focus.ts';
+import { CHANGES, valueKindOfKey } from '../../app/run/focus.ts';
 
 export const EDITOR_INTERVENTION_KINDS = [
   'cut',

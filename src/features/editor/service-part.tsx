@@ -1,9 +1,9 @@
 import type { ServiceSettings } from '../../engine/index.ts';
-import { freshId, withValue } from '../../store/editor/edits.ts';
+import { freshId, withValue } from '../../app/editor/edits.ts';
 import { withHosts, withoutService, withoutWallet } from './state/services.ts';
 import { CONSISTENCY_LEVEL_NAMES } from '../../engine/index.ts';
 import { SERVICE_MODES } from '../../engine/internal.ts';
-import { hasLevels } from '../../store/run/main-service.ts';
+import { hasLevels } from '../../app/run/main-service.ts';
 import { useMessages } from '../../kit/context.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import type { Option } from '../../kit/inputs.tsx';

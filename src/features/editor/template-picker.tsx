@@ -5,8 +5,8 @@ import {
   citiesDraft,
   draftFromRun,
   smallDraft,
-} from '../../store/editor/draft.ts';
-import { BUILT_IN_NAMES } from '../../store/run/systems.ts';
+} from '../../app/editor/draft.ts';
+import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
 import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { loadTexts } from '../../kit/load-system.ts';

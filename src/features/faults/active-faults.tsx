@@ -1,6 +1,6 @@
 import { messageText } from '../../wording/message-intervention-text.ts';
-import { setIntervention } from '../../store/run/fault-settings.ts';
-import type { UntimedIntervention } from '../../store/state/state.ts';
+import { setIntervention } from '../../app/run/fault-settings.ts';
+import type { UntimedIntervention } from '../../app/state/state.ts';
 import { fibreName, personName } from '../../i18n/names.ts';
 import { capital } from '../../wording/fault-text-context.ts';
 import type { FaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';

@@ -1,5 +1,5 @@
 import { oneWayCutBlock, LIMITS } from '../../engine/index.ts';
-import { crossingNow, losingNow, setIntervention } from '../../store/run/fault-settings.ts';
+import { crossingNow, losingNow, setIntervention } from '../../app/run/fault-settings.ts';
 import { duration } from '../../i18n/format.ts';
 import { amount, share } from '../../i18n/faults/amounts.ts';
 import { cutName, fibreName, placeName } from '../../i18n/names.ts';

@@ -1,7 +1,7 @@
 /** Lists the messages in flight, for keyboard and screen-reader users. */
 import { useState } from 'react';
-import { inFlightMessages } from '../../store/run/in-flight.ts';
-import type { Frame } from '../../store/state/app.ts';
+import { inFlightMessages } from '../../app/run/in-flight.ts';
+import type { Frame } from '../../app/state/app.ts';
 import { useShell } from '../../kit/context.ts';
 import { LinkButton, ToggleButton } from '../../kit/buttons.tsx';
 import { RadioTiles } from './radio-tiles.tsx';

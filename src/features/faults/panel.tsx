@@ -14,7 +14,7 @@ import { PhoneFaultsSection } from './phone-section.tsx';
 import { useFaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
 import { useFaultKit } from '../../views/faults/use-fault-kit.ts';
 import { StormFaultsSection } from './storm-section.tsx';
-import { currentMode, isVoted } from '../../store/run/main-service.ts';
+import { currentMode, isVoted } from '../../app/run/main-service.ts';
 import '../../kit/panel/inside.css';
 import './faults-panel.css';
 

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { SECOND } from '../../engine/internal.ts';
 import { LIMITS, modePreset } from '../../engine/index.ts';
-import { focusOf } from '../../store/run/focus.ts';
-import { setIntervention } from '../../store/run/fault-settings.ts';
+import { focusOf } from '../../app/run/focus.ts';
+import { setIntervention } from '../../app/run/fault-settings.ts';
 import { amount } from '../../i18n/faults/amounts.ts';
 import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import { LinkButton, QuietButton } from '../../kit/buttons.tsx';

@@ -1,7 +1,7 @@
 /** The page's counterparts of `check --consistency-models`, `--init` and a confirming `--model`. */
 import { useState } from 'react';
 import { ISOLATION_MODELS } from '../../engine/internal.ts';
-import type { JudgedHistory } from '../../store/jobs/history-check.ts';
+import type { JudgedHistory } from '../../app/jobs/history-check.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 import { Select } from '../../kit/inputs.tsx';
 import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';

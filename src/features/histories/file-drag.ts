@@ -1,5 +1,5 @@
-import type { App } from '../../store/state/app.ts';
-import { openDroppedFile } from '../../store/jobs/history-check.ts';
+import type { App } from '../../app/state/app.ts';
+import { openDroppedFile } from '../../app/jobs/history-check.ts';
 
 const { dataset } = document.documentElement;
 

@@ -1,5 +1,5 @@
 /** Intercepts files dragged onto the page, which the browser would otherwise navigate to. */
-import type { App } from '../../store/state/app.ts';
+import type { App } from '../../app/state/app.ts';
 
 export function listenForFileDrops(app: App): void {
   const take = (event: DragEvent): void => {

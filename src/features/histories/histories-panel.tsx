@@ -1,6 +1,6 @@
 /** The "Check a history" panel: checks an imported file without affecting the current run. */
 import { useStore } from 'zustand';
-import { openDroppedFile } from '../../store/jobs/history-check.ts';
+import { openDroppedFile } from '../../app/jobs/history-check.ts';
 import { useShell } from '../../kit/context.ts';
 import { linkTerms } from '../../kit/terms.tsx';
 import { LinkButton, QuietButton } from '../../kit/buttons.tsx';

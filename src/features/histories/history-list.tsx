@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import type { HistoryFinding, JudgedHistory } from '../../store/jobs/history-check.ts';
+import type { HistoryFinding, JudgedHistory } from '../../app/jobs/history-check.ts';
 import { recordProblemText } from '../../i18n/history-io/problem-text.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { LinkButton, RowButton } from '../../kit/buttons.tsx';

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import type { JudgedHistory, JudgedRecord } from '../../store/jobs/history-check.ts';
+import type { JudgedHistory, JudgedRecord } from '../../app/jobs/history-check.ts';
 import type { JudgeMessages } from '../../i18n/consistency/en.ts';
 import {
   isEventualModelName,

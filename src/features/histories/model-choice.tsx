@@ -1,6 +1,6 @@
 /** Lets the user override the data model, which was guessed from the history's operations. */
 import { useStore } from 'zustand';
-import type { JudgedHistory } from '../../store/jobs/history-check.ts';
+import type { JudgedHistory } from '../../app/jobs/history-check.ts';
 import { Select } from '../../kit/inputs.tsx';
 import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
 

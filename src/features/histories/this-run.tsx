@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { runFile } from '../../store/jobs/run-file.ts';
+import { runFile } from '../../app/jobs/run-file.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';

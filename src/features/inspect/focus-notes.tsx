@@ -1,5 +1,5 @@
 /** Notes that say which of a scenario's services or kinds of data a panel's figures cover. */
-import { focusOf, focusOptions } from '../../store/run/focus.ts';
+import { focusOf, focusOptions } from '../../app/run/focus.ts';
 import { FOCUS_LABELS } from '../../i18n/datatypes/focus-labels.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 

@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { Run } from '../../engine/index.ts';
 import type { JudgedRequest } from '../../engine/internal.ts';
-import { perApp } from '../../store/state/per-app.ts';
+import { perApp } from '../../app/state/per-app.ts';
 import type { InspectView } from './tab.ts';
 
 interface InspectState {

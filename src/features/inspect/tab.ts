@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import type { InspectMessages } from './text/en.ts';
-import type { PanelId, State } from '../../store/state/state.ts';
+import type { PanelId, State } from '../../app/state/state.ts';
 import type { ShellContext } from '../../kit/context.ts';
 import type { Load } from '../../kit/lazy.ts';
 

@@ -10,8 +10,8 @@ import type {
 } from '../../engine/index.ts';
 import { openTrial } from '../../worker/batch/client.ts';
 import type { OpenTrial } from '../../worker/batch/client.ts';
-import { perApp } from '../../store/state/per-app.ts';
-import { startTrial } from '../../store/jobs/trial.ts';
+import { perApp } from '../../app/state/per-app.ts';
+import { startTrial } from '../../app/jobs/trial.ts';
 import type { FromTrial } from '../../worker/batch/messages.ts';
 
 export const CUSTOM_EXPERIMENT = 'own';

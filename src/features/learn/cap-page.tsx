@@ -1,5 +1,5 @@
 import { PageSection } from '../../kit/page.tsx';
-import { BUILT_IN_NAMES } from '../../store/run/systems.ts';
+import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
 import { CapLetters } from '../../views/lessons/definitions.tsx';

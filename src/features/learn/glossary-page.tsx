@@ -1,6 +1,6 @@
 /** All glossary entries, collapsible and filterable. `?glossary=quorum` expands that entry. */
 import { useEffect, useRef, useState } from 'react';
-import { PAGES } from '../../store/state/destinations.ts';
+import { PAGES } from '../../app/state/destinations.ts';
 import { GLOSSARY_TERMS, findTerms } from '../../i18n/glossary/terms.ts';
 import type { Term } from '../../i18n/glossary/terms.ts';
 import { loadGlossary } from '../../i18n/glossary/load.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { builtInLesson } from '../../store/lesson/talks.ts';
-import { BUILT_IN_NAMES } from '../../store/run/systems.ts';
+import { builtInLesson } from '../../app/lesson/talks.ts';
+import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
 import type { LearnMessages } from '../../views/lessons/text/all-en.ts';
 import { useShell } from '../../kit/context.ts';
 import { LearnPage } from './learn-page.tsx';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Page } from '../../kit/page.tsx';
-import { LEARN_PAGES, PAGES } from '../../store/state/destinations.ts';
+import { LEARN_PAGES, PAGES } from '../../app/state/destinations.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { NavigationLink } from '../../screen/navigation/link.tsx';
 import '../../views/lessons/learn.css';

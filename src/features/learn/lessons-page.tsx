@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { Lesson, Problem } from '../../engine/index.ts';
-import { textOfFile } from '../../store/persistence/documents.ts';
-import { readLessonText } from '../../store/lesson/links.ts';
-import { BEGINNER_PATH, NUMBERED } from '../../store/lesson/talks.ts';
+import { textOfFile } from '../../app/persistence/documents.ts';
+import { readLessonText } from '../../app/lesson/links.ts';
+import { BEGINNER_PATH, NUMBERED } from '../../app/lesson/talks.ts';
 import { loadProblems } from '../../i18n/problems/load.ts';
 import { problemText } from '../../i18n/problems.ts';
 import { useActions, useShell } from '../../kit/context.ts';

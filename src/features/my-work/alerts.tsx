@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { loadWork } from './text/load.ts';
 import { Banner } from '../../kit/banner.tsx';
-import type { WorkItem } from '../../store/state/work.ts';
+import type { WorkItem } from '../../app/state/work.ts';
 import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { exportItem, nameOf } from './export.ts';

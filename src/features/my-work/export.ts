@@ -1,6 +1,6 @@
 import type { WorkMessages } from './text/en.ts';
-import { draftText, problemsOf, unfinishedDraft } from '../../store/editor/draft.ts';
-import type { WorkItem } from '../../store/state/work.ts';
+import { draftText, problemsOf, unfinishedDraft } from '../../app/editor/draft.ts';
+import type { WorkItem } from '../../app/state/work.ts';
 import { saveFile } from '../../kit/save-file.ts';
 
 export function nameOf(text: WorkMessages, item: WorkItem): string {

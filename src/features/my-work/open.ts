@@ -1,16 +1,16 @@
 /** Takes each kind of work to the form that edits it. */
 import { ENGINE_REVISION } from '../../engine/index.ts';
-import { smallDraft, unfinishedDraft } from '../../store/editor/draft.ts';
+import { smallDraft, unfinishedDraft } from '../../app/editor/draft.ts';
 import { editItem, editorOf } from '../editor/state/editing.ts';
 import { decisionStorageOf, readDecisionContent } from '../decide/state/decision-storage.ts';
 import { operateOf } from '../operate/state.ts';
 import { openDemo, readDemo } from '../learn/state/draft-storage.ts';
-import { openText, textOfFile } from '../../store/persistence/documents.ts';
-import type { App } from '../../store/state/app.ts';
-import type { PanelId } from '../../store/state/panels.ts';
-import type { WorkContent, WorkItem, WorkKind } from '../../store/state/work.ts';
-import { scenarioContent } from '../../store/my-work/scenario-content.ts';
-import { readTargets } from '../../store/my-work/targets.ts';
+import { openText, textOfFile } from '../../app/persistence/documents.ts';
+import type { App } from '../../app/state/app.ts';
+import type { PanelId } from '../../app/state/panels.ts';
+import type { WorkContent, WorkItem, WorkKind } from '../../app/state/work.ts';
+import { scenarioContent } from '../../app/my-work/scenario-content.ts';
+import { readTargets } from '../../app/my-work/targets.ts';
 import { draft as decisionDraft } from '../decide/jobs.ts';
 
 export type OpenProblem = 'unreadable' | 'noRun';

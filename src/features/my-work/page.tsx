@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { loadWork } from './text/load.ts';
-import type { WorkItem, WorkLibrary } from '../../store/state/work.ts';
+import type { WorkItem, WorkLibrary } from '../../app/state/work.ts';
 import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { WorkMessages } from './text/en.ts';
-import type { WorkItem } from '../../store/state/work.ts';
+import type { WorkItem } from '../../app/state/work.ts';
 import { Button, LinkButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
 import { exportItem, nameOf } from './export.ts';

@@ -7,8 +7,8 @@ import { BREAK_RUNS, GOALS, TARGETS, THRESHOLDS, alternativesTo } from '../../en
 import type { Rerun, BatteryPlan, BreakProgress, Incident } from '../../engine/internal.ts';
 import type { TaskPool, Targets, Thresholds } from '../../engine/internal.ts';
 import { openWatcher, startTasks } from '../../worker/batch/client.ts';
-import type { App } from '../../store/state/app.ts';
-import { autosaveTargets } from '../../store/my-work/targets.ts';
+import type { App } from '../../app/state/app.ts';
+import { autosaveTargets } from '../../app/my-work/targets.ts';
 
 export { linkTo } from '../../formats/link/link-to.ts';
 

@@ -1,4 +1,4 @@
-import { PLAYGROUNDS, playgroundOf } from '../../store/state/destinations.ts';
+import { PLAYGROUNDS, playgroundOf } from '../../app/state/destinations.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { NavigationLink } from '../../screen/navigation/link.tsx';
 import '../../screen/navigation/navigation.css';

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { bugSearchOf } from './state/bug-search.ts';
-import type { InjectedBugName } from '../../store/run/bugs.ts';
+import type { InjectedBugName } from '../../app/run/bugs.ts';
 import type { BugMessages } from '../../i18n/bugs/en.ts';
 import { evidenceText } from '../../wording/bug-text.ts';
 import { useShell } from '../../kit/context.ts';

@@ -1,7 +1,7 @@
 import { Fragment, useId, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { enableBugChanges, injectedBugGroups, paxosSetupFor } from '../../store/run/bugs.ts';
-import type { InjectedBugGroup, InjectedBugName } from '../../store/run/bugs.ts';
+import { enableBugChanges, injectedBugGroups, paxosSetupFor } from '../../app/run/bugs.ts';
+import type { InjectedBugGroup, InjectedBugName } from '../../app/run/bugs.ts';
 import { list } from '../../i18n/format.ts';
 import { loadBugMessages } from '../../i18n/bugs/load.ts';
 import type { BugMessages } from '../../i18n/bugs/en.ts';

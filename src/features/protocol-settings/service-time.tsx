@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Run } from '../../engine/index.ts';
-import { mainServiceOf } from '../../store/run/main-service.ts';
+import { mainServiceOf } from '../../app/run/main-service.ts';
 import type { CityMessages } from './text/en.ts';
 import { loadCity } from './text/load.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';

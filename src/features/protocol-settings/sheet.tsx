@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { loadTunable } from './quorums/text/load.ts';
 import { Tabs } from '../../kit/tabs.tsx';
-import { slidersOf } from '../../store/run/choices.ts';
+import { slidersOf } from '../../app/run/choices.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { Panel } from '../../kit/panel/panel.tsx';

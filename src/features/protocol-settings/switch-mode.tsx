@@ -2,7 +2,7 @@
 import type { Mode } from '../../engine/index.ts';
 import { fitsPolicy, serialLevelIn } from '../../engine/internal.ts';
 import { MODES } from '../../engine/index.ts';
-import { mainServiceOf, currentMode } from '../../store/run/main-service.ts';
+import { mainServiceOf, currentMode } from '../../app/run/main-service.ts';
 import { MODE_SWITCH_TEXT } from '../../i18n/protocols/mode-switch.ts';
 import { loadFaultMessages } from '../../i18n/faults/load.ts';
 import { ModeIcon } from '../../kit/icons/icons.tsx';

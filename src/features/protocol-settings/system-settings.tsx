@@ -1,6 +1,6 @@
 import { useId, useMemo } from 'react';
-import { slidersOf } from '../../store/run/choices.ts';
-import type { Control } from '../../store/run/choices.ts';
+import { slidersOf } from '../../app/run/choices.ts';
+import type { Control } from '../../app/run/choices.ts';
 import { loadControls } from '../../i18n/controls/load.ts';
 import type { ControlMessages } from '../../i18n/controls/en.ts';
 import { compareOptions } from '../../kit/compare-modes.ts';

@@ -1,8 +1,8 @@
 /** Compares the simulator's defaults with etcd's and Cassandra's, and offers to switch to the real defaults. */
 import { useMemo } from 'react';
-import { compareDefaults, shippedChange } from '../../store/run/as-shipped.ts';
+import { compareDefaults, shippedChange } from '../../app/run/as-shipped.ts';
 import type { Original } from '../../engine/index.ts';
-import type { DefaultsComparison } from '../../store/run/as-shipped.ts';
+import type { DefaultsComparison } from '../../app/run/as-shipped.ts';
 import { isAsShipped } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
 import { list } from '../../i18n/format.ts';

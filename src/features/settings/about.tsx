@@ -1,9 +1,9 @@
 import { useShallow } from 'zustand/shallow';
 import type { Intervention } from '../../engine/index.ts';
-import { enabledBugs } from '../../store/run/fault-status.ts';
-import { needsFaultNotice } from '../../store/run/intervention-notices.ts';
-import type { VisibleInterventionKind } from '../../store/run/intervention-notices.ts';
-import { currentMode } from '../../store/run/main-service.ts';
+import { enabledBugs } from '../../app/run/fault-status.ts';
+import { needsFaultNotice } from '../../app/run/intervention-notices.ts';
+import type { VisibleInterventionKind } from '../../app/run/intervention-notices.ts';
+import { currentMode } from '../../app/run/main-service.ts';
 import { OPENING_SCENARIO, OPENING_SEED } from '../opening/state/opening.ts';
 import type { Messages } from '../../i18n/en.ts';
 import type { PanelMessages } from '../../i18n/panels/en.ts';

@@ -1,5 +1,5 @@
 /** Lists the keyboard shortcuts. Single-key ones can be disabled, as they may clash with speech input or the browser. */
-import type { PanelId } from '../../store/state/state.ts';
+import type { PanelId } from '../../app/state/state.ts';
 import { cutName } from '../../i18n/names.ts';
 import { KEY_COMMANDS, PANEL_KEYS } from '../../kit/commands.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';

@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/shallow';
-import type { Theme } from '../../store/state/state.ts';
+import type { Theme } from '../../app/state/state.ts';
 import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import { LanguageChips } from '../../kit/language-chips.tsx';
 import { RowButton } from '../../kit/buttons.tsx';

@@ -1,8 +1,8 @@
 import type { Load } from '../../kit/lazy.ts';
-import { runFileText } from '../../store/persistence/documents.ts';
-import type { App } from '../../store/state/app.ts';
-import { PAGES } from '../../store/state/destinations.ts';
-import type { PagePanel } from '../../store/state/destinations.ts';
+import { runFileText } from '../../app/persistence/documents.ts';
+import type { App } from '../../app/state/app.ts';
+import { PAGES } from '../../app/state/destinations.ts';
+import type { PagePanel } from '../../app/state/destinations.ts';
 
 /** What the user has put on a page, as a link and a file. */
 export interface PageContent {
@@ -40,7 +40,7 @@ const READERS: Partial<Record<PagePanel, Load<Reader>>> = {
   },
   editor: async () => {
     const { editorOf, editorProblems } = await import('../editor/state/editing.ts');
-    const { draftLink, draftText } = await import('../../store/editor/draft.ts');
+    const { draftLink, draftText } = await import('../../app/editor/draft.ts');
     return (app) => {
       const editing = editorOf(app).store.getState();
       const file = { name: 'scenario.json', text: draftText(editing.draft) };

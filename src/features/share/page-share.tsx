@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ShareMessages } from '../../i18n/share/en.ts';
-import type { PagePanel } from '../../store/state/destinations.ts';
+import type { PagePanel } from '../../app/state/destinations.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';

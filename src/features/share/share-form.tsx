@@ -1,6 +1,6 @@
-import { otherBranches } from '../../store/run/branch-tree.ts';
-import type { ShareLinkOptions } from '../../store/state/state.ts';
-import { EARLIER, TITLE_MAX } from '../../store/persistence/sharing.ts';
+import { otherBranches } from '../../app/run/branch-tree.ts';
+import type { ShareLinkOptions } from '../../app/state/state.ts';
+import { EARLIER, TITLE_MAX } from '../../app/persistence/sharing.ts';
 import type { ShareMessages } from '../../i18n/share/en.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { Checkbox, Radio } from '../../kit/inputs.tsx';

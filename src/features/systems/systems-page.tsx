@@ -4,7 +4,7 @@ import type { Topic } from '../../engine/internal.ts';
 import { loadGallery } from '../../i18n/gallery/load.ts';
 import type { GalleryMessages } from '../../i18n/gallery/en.ts';
 import { CardButton, Page, PageSection } from '../../kit/page.tsx';
-import { SCRIPTED } from '../../store/run/systems.ts';
+import { SCRIPTED } from '../../app/run/systems.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { loadTexts } from '../../kit/load-system.ts';

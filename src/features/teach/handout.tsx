@@ -1,12 +1,12 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Lesson, StepResult } from '../../engine/index.ts';
-import { shortFragmentOf } from '../../store/persistence/short-address.ts';
+import { shortFragmentOf } from '../../app/persistence/short-address.ts';
 import { readingsIn, scenesOf } from '../../engine/index.ts';
-import { fragmentOf } from '../../store/lesson/links.ts';
-import { gradeLessons } from '../../store/lesson/questions.ts';
-import { minutesOf, talkRows } from '../../store/lesson/talks.ts';
-import type { Stop } from '../../store/lesson/talks.ts';
+import { fragmentOf } from '../../app/lesson/links.ts';
+import { gradeLessons } from '../../app/lesson/questions.ts';
+import { minutesOf, talkRows } from '../../app/lesson/talks.ts';
+import type { Stop } from '../../app/lesson/talks.ts';
 import {
   betQuestionText,
   optionText,

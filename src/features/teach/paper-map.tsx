@@ -1,6 +1,6 @@
 /** A printable map of a lesson's replicas and links. Links that end up cut are dashed. */
 import type { Scene } from '../../engine/index.ts';
-import { scenarioOf } from '../../store/lesson/form.ts';
+import { scenarioOf } from '../../app/lesson/form.ts';
 import { personName, placeName } from '../../i18n/names.ts';
 import type { LessonTextProps } from '../../views/lessons/kit.ts';
 

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { Lesson } from '../../engine/index.ts';
 import { CardButton, Page, PageSection } from '../../kit/page.tsx';
 import { useRunTitle } from '../../kit/use-run-title.ts';
-import { TALKS, stopsOf } from '../../store/lesson/talks.ts';
+import { TALKS, stopsOf } from '../../app/lesson/talks.ts';
 import { Button, QuietButton } from '../../kit/buttons.tsx';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { Radio } from '../../kit/inputs.tsx';

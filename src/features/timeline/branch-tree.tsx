@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { FormEvent } from 'react';
 import type { Micros } from '../../engine/index.ts';
-import type { BranchNode } from '../../store/run/branch-tree.ts';
+import type { BranchNode } from '../../app/run/branch-tree.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 import { useTimelineText } from '../../wording/time-kit.ts';
 import { branchDisplayNames } from '../../wording/time-phrases.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { Comparison, OperationDifference } from '../../store/state/state.ts';
-import type { BranchNode } from '../../store/run/branch-tree.ts';
+import type { Comparison, OperationDifference } from '../../app/state/state.ts';
+import type { BranchNode } from '../../app/run/branch-tree.ts';
 import { exactMoment } from '../../i18n/format.ts';
 import { personName } from '../../i18n/names.ts';
 import { amountAsked } from '../../wording/phone-text.ts';

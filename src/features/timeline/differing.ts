@@ -1,4 +1,4 @@
-import type { OperationDifference, ComparedOutcome } from '../../store/state/state.ts';
+import type { OperationDifference, ComparedOutcome } from '../../app/state/state.ts';
 
 /**
  * A payment's outcome in the other run, relative to this run:

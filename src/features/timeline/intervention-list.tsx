@@ -2,8 +2,8 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Intervention, Micros, Run } from '../../engine/index.ts';
-import { runDifference, divergenceTime } from '../../store/run/branch-tree.ts';
-import type { State } from '../../store/state/state.ts';
+import { runDifference, divergenceTime } from '../../app/run/branch-tree.ts';
+import type { State } from '../../app/state/state.ts';
 import { duration, exactMoment } from '../../i18n/format.ts';
 import { capital } from '../../wording/fault-text-context.ts';
 import { useActions, useApp } from '../../kit/context.ts';

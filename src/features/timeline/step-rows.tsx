@@ -1,4 +1,4 @@
-import type { StepKind } from '../../store/state/state.ts';
+import type { StepKind } from '../../app/state/state.ts';
 import { count } from '../../i18n/format.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useActions } from '../../kit/context.ts';

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { branchTree } from '../../store/run/branch-tree.ts';
-import { currentMode } from '../../store/run/main-service.ts';
+import { branchTree } from '../../app/run/branch-tree.ts';
+import { currentMode } from '../../app/run/main-service.ts';
 import { exactMoment, moment, wholeSeconds } from '../../i18n/format.ts';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { TimelineCounts, State, StepKind } from '../../store/state/state.ts';
+import type { TimelineCounts, State, StepKind } from '../../app/state/state.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 import type { Scale } from '../../views/timeline/scale.ts';
 

@@ -1,5 +1,5 @@
 import { Page } from '../../kit/page.tsx';
-import { TOOL_PAGES } from '../../store/state/destinations.ts';
+import { TOOL_PAGES } from '../../app/state/destinations.ts';
 import { useMessages } from '../../kit/context.ts';
 import { DescribedLink } from '../../screen/navigation/destinations.tsx';
 

@@ -1,7 +1,7 @@
 /** The stack of panels that led to the open one, used by its Back button. */
 import { createContext } from 'react';
-import { panelOf } from '../../store/state/panels.ts';
-import type { PanelId } from '../../store/state/state.ts';
+import { panelOf } from '../../app/state/panels.ts';
+import type { PanelId } from '../../app/state/state.ts';
 
 export interface PanelStack {
   /** The panels that led to the current one, oldest first. */

@@ -1,6 +1,6 @@
 import { createContext, createElement, use, useEffect, useRef, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
-import { isModeless, isOfOneRun, panelOf } from '../../store/state/panels.ts';
+import { isModeless, isOfOneRun, panelOf } from '../../app/state/panels.ts';
 import { loadCompareMessages } from '../../features/compare/text/load.ts';
 import { ToolIcon } from '../icons/icons.tsx';
 import { Replaying } from '../replaying.tsx';

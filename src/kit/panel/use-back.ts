@@ -1,6 +1,6 @@
 import { use, useEffect } from 'react';
-import { isPage } from '../../store/state/destinations.ts';
-import { successorOf } from '../../store/state/panels.ts';
+import { isPage } from '../../app/state/destinations.ts';
+import { successorOf } from '../../app/state/panels.ts';
 import { enterOverlay, leaveOverlay } from '../back.ts';
 import { useShell } from '../context.ts';
 import { PanelStackContext } from './panel-stack.ts';

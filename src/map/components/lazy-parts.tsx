@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { ComponentProps } from 'react';
-import { lazyModule } from '../../store/app/lazy-module.ts';
-import type { LazyModule } from '../../store/app/lazy-module.ts';
+import { lazyModule } from '../../app/lazy-module.ts';
+import type { LazyModule } from '../../app/lazy-module.ts';
 
 /** The map's menus and popups, loaded when the user first touches the map or opens one of them. */
 export const opened = lazyModule(() => import('./map-popups.tsx'));

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { lazyModule } from '../../store/app/lazy-module.ts';
+import { lazyModule } from '../../app/lazy-module.ts';
 import type { MapLayout } from '../render/layout.ts';
 import type { MapModel } from '../render/map-model.ts';
 import { PickedButton } from './picked-button.tsx';

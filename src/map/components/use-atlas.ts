@@ -5,7 +5,7 @@ import type { Scenario } from '../../engine/index.ts';
 import type { MapAtlas } from '../atlas/mumbai.ts';
 import type { SignModel } from '../render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';
-import { lazyModule } from '../../store/app/lazy-module.ts';
+import { lazyModule } from '../../app/lazy-module.ts';
 import { isAcrossIndia, isAroundMumbai, isDrawnTopology } from '../../wording/map-choice.ts';
 import { keepTrying } from '../../kit/retry.ts';
 

@@ -1,12 +1,12 @@
 import { createElement } from 'react';
 import type { ComponentType } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { anyBroken, hostsDown } from '../../store/run/fault-status.ts';
-import type { App } from '../../store/state/app.ts';
+import { anyBroken, hostsDown } from '../../app/run/fault-status.ts';
+import type { App } from '../../app/state/app.ts';
 import { ASHA_AMOUNT } from '../../features/opening/state/opening-steps.ts';
-import { isHopByHop } from '../../store/run/watched.ts';
-import { panelOf } from '../../store/state/panels.ts';
-import type { State } from '../../store/state/state.ts';
+import { isHopByHop } from '../../app/run/watched.ts';
+import { panelOf } from '../../app/state/panels.ts';
+import type { State } from '../../app/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { factor } from '../../i18n/format.ts';
 import { ModeIcon, ToolIcon } from '../../kit/icons/icons.tsx';

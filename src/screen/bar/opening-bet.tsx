@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { ASHA_AMOUNT } from '../../features/opening/state/opening-steps.ts';
-import type { State } from '../../store/state/state.ts';
+import type { State } from '../../app/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';
 import { useApp, useMessages } from '../../kit/context.ts';

@@ -5,8 +5,8 @@ import {
   crowdSize,
   hasScriptedClients,
   levelOfSize,
-} from '../../store/run/traffic.ts';
-import type { TrafficLevel } from '../../store/state/state.ts';
+} from '../../app/run/traffic.ts';
+import type { TrafficLevel } from '../../app/state/state.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import './traffic.css';

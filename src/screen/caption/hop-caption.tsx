@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { LogEvent } from '../../engine/index.ts';
-import type { State } from '../../store/state/state.ts';
+import type { State } from '../../app/state/state.ts';
 import { loadInside } from '../../i18n/inspector/load.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import { placesOf } from '../../wording/places.ts';

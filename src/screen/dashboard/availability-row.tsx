@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import type { Availability, Scenario } from '../../engine/index.ts';
-import { focusOf, focusOptions } from '../../store/run/focus.ts';
+import { focusOf, focusOptions } from '../../app/run/focus.ts';
 import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useMessages, useShell } from '../../kit/context.ts';

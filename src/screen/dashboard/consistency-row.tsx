@@ -1,7 +1,7 @@
 import { Fragment } from 'react';
 import type { ReactNode } from 'react';
-import { focusOf } from '../../store/run/focus.ts';
-import { hasScriptedClients } from '../../store/run/traffic.ts';
+import { focusOf } from '../../app/run/focus.ts';
+import { hasScriptedClients } from '../../app/run/traffic.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { count } from '../../i18n/format.ts';
 import { useApp, useMessages } from '../../kit/context.ts';

@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/shallow';
 import type { Micros, Scenario } from '../../engine/index.ts';
 import { SECOND } from '../../engine/internal.ts';
 import type { DashboardMessages } from '../../i18n/dashboard/en.ts';
-import { currentMode, isVoted } from '../../store/run/main-service.ts';
+import { currentMode, isVoted } from '../../app/run/main-service.ts';
 import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import type { Metrics, ShownOutcomes } from '../../worker/shared/metrics.ts';
 import { useApp } from '../../kit/context.ts';

@@ -1,5 +1,5 @@
 /** Live region that announces partitions and repairs to screen readers, in addition to the caption. */
-import type { State } from '../../store/state/state.ts';
+import type { State } from '../../app/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { placeName } from '../../i18n/names.ts';
 import { cutOffName, strandedText } from '../../wording/caption-facts.ts';

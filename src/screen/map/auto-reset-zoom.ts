@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { App } from '../../store/state/app.ts';
-import type { State } from '../../store/state/state.ts';
+import type { App } from '../../app/state/app.ts';
+import type { State } from '../../app/state/state.ts';
 import { WHOLE } from '../../map/render/view.ts';
 import type { Screen } from '../../kit/screen.ts';
 

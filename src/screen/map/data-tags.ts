@@ -1,7 +1,7 @@
 /** Badges beside the map's replica labels: partial sums, overdrafts, overdue calls, circuit breakers, money in flight. */
 import type { Scenario } from '../../engine/index.ts';
-import { shardsOf, focusOf } from '../../store/run/focus.ts';
-import type { RunSummary } from '../../store/state/state.ts';
+import { shardsOf, focusOf } from '../../app/run/focus.ts';
+import type { RunSummary } from '../../app/state/state.ts';
 import type { SignModel } from '../../map/render/map-model.ts';
 import { count, rupees } from '../../i18n/format.ts';
 import { LONG_QUEUE } from '../../map/components/map-crowd.tsx';

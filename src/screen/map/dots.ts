@@ -3,7 +3,7 @@ import type { OperationRecord, Scenario } from '../../engine/index.ts';
 import type { DotModel } from '../../map/render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { MESSAGE_NAMES } from '../../i18n/message-names.ts';
-import type { FlightFrame, Frame } from '../../store/state/app.ts';
+import type { FlightFrame, Frame } from '../../app/state/app.ts';
 import { amountAsked } from '../../wording/phone-text.ts';
 
 /** At this playback speed and above, heartbeats and background traffic are too fast to follow, and are sampled. */

@@ -1,7 +1,7 @@
 /** Draws lines on the map for client requests made in the last second and for unanswered service calls. */
 import type { Point } from '../../map/render/geometry.ts';
 import type { MapLayout } from '../../map/render/layout.ts';
-import { focusOf } from '../../store/run/focus.ts';
+import { focusOf } from '../../app/run/focus.ts';
 import { useApp } from '../../kit/context.ts';
 
 const line = (from: Point | undefined, to: Point | undefined): string =>

@@ -1,7 +1,7 @@
 /** Supplies a simulation frame to the map's canvas on each animation frame, reading the store without subscribing. */
 import type { OperationRecord } from '../../engine/index.ts';
-import { userOperations } from '../../store/run/recounts.ts';
-import type { App, FlightFrame } from '../../store/state/app.ts';
+import { userOperations } from '../../app/run/recounts.ts';
+import type { App, FlightFrame } from '../../app/state/app.ts';
 import type { Messages } from '../../i18n/en.ts';
 import type { FrameSource } from '../../map/components/use-painter.ts';
 import type { useFlowWords } from '../../wording/use-flows.ts';

@@ -1,10 +1,10 @@
 import type { Scenario } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
-import type { ReplicaFrame } from '../../store/state/app.ts';
-import { focusOf } from '../../store/run/focus.ts';
+import type { ReplicaFrame } from '../../app/state/app.ts';
+import { focusOf } from '../../app/run/focus.ts';
 import { groupsOf, mainService } from '../../worker/shared/groups.ts';
 import { OPENING_LEADER } from '../../features/opening/state/opening.ts';
-import type { OpeningStepId, State } from '../../store/state/state.ts';
+import type { OpeningStepId, State } from '../../app/state/state.ts';
 import type { PreviewGroup } from '../../map/render/groups.ts';
 import type {
   CableModel,

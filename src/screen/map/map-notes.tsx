@@ -1,5 +1,5 @@
 import { useCallback, useRef, useState } from 'react';
-import { focusOf } from '../../store/run/focus.ts';
+import { focusOf } from '../../app/run/focus.ts';
 import { loadLegendWords } from './legend-text/load.ts';
 import type { Language } from '../../i18n/load.ts';
 import { useActions, useApp, useMessages, useShell } from '../../kit/context.ts';

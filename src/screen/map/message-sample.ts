@@ -5,8 +5,8 @@
 import type { Scenario } from '../../engine/index.ts';
 import { RECEIVER_OFFSET } from '../../map/render/fault-marks.ts';
 import type { DotModel } from '../../map/render/map-model.ts';
-import type { FlightFrame, Frame } from '../../store/state/app.ts';
-import type { RunSummary } from '../../store/state/state.ts';
+import type { FlightFrame, Frame } from '../../app/state/app.ts';
+import type { RunSummary } from '../../app/state/state.ts';
 import { isPair } from '../../wording/host-pairs.ts';
 import { SHAPES } from './dots.ts';
 

@@ -2,7 +2,7 @@
 import type { PolicyChange, SystemText } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import type { SignModel } from '../../map/render/map-model.ts';
-import type { State } from '../../store/state/state.ts';
+import type { State } from '../../app/state/state.ts';
 import { policyReplicas, ruleNamer } from '../../views/policy/policy-view.ts';
 import type { DataTag } from './data-tags.ts';
 

@@ -1,7 +1,7 @@
 /** Adapts a host's map label to the service it runs, e.g. to show unfinished payments or an account's owner. */
 import type { Scenario } from '../../engine/index.ts';
-import { shardsOf, focusOf } from '../../store/run/focus.ts';
-import type { RunSummary } from '../../store/state/state.ts';
+import { shardsOf, focusOf } from '../../app/run/focus.ts';
+import type { RunSummary } from '../../app/state/state.ts';
 import { connectedComponents } from '../../map/render/groups.ts';
 import type { ChipModel, SignModel } from '../../map/render/map-model.ts';
 import { termsOf } from '../../i18n/datatypes/page/terms.ts';

@@ -1,5 +1,5 @@
 /** Serialises the parts of a run summary that the map shows. Summaries that serialise alike render the same map. */
-import type { RunSummary } from '../../store/state/state.ts';
+import type { RunSummary } from '../../app/state/state.ts';
 
 const mapKeyOf = ({
   cuts,

@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { App } from '../../store/state/app.ts';
-import type { State } from '../../store/state/state.ts';
+import type { App } from '../../app/state/app.ts';
+import type { State } from '../../app/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { fibreName } from '../../i18n/names.ts';
 import type { MapStageProps } from '../../map/components/map-stage.tsx';

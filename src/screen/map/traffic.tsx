@@ -2,10 +2,10 @@
 import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { OperationRecord, Scenario } from '../../engine/index.ts';
-import { isAbout, focusOf, focusOptions } from '../../store/run/focus.ts';
+import { isAbout, focusOf, focusOptions } from '../../app/run/focus.ts';
 import { isServed, trafficOf } from '../../engine/internal.ts';
-import { RunningCount } from '../../store/run/running-count.ts';
-import type { State } from '../../store/state/state.ts';
+import { RunningCount } from '../../app/run/running-count.ts';
+import type { State } from '../../app/state/state.ts';
 import { crowdSpots } from '../../map/render/crowd.ts';
 import type { ClientOutcome } from '../../map/render/crowd.ts';
 import { lerpPoint, squareAround } from '../../map/render/geometry.ts';

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
-import type { State } from '../../store/state/state.ts';
-import type { ReplicaFrame } from '../../store/state/app.ts';
+import type { State } from '../../app/state/state.ts';
+import type { ReplicaFrame } from '../../app/state/app.ts';
 import { useFaultKit } from '../../views/faults/use-fault-kit.ts';
 import type { FaultKit } from '../../views/faults/use-fault-kit.ts';
 import { dotsOf } from './dots.ts';

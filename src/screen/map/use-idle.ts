@@ -1,7 +1,7 @@
 import { useShallow } from 'zustand/shallow';
 import type { Details } from '../../map/render/collapsed.ts';
 import type { MapModel } from '../../map/render/map-model.ts';
-import { isPlayground } from '../../store/state/destinations.ts';
+import { isPlayground } from '../../app/state/destinations.ts';
 import { useApp, useScreen } from '../../kit/context.ts';
 import { shownPhones } from '../../kit/screen.ts';
 

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'react';
 import type { RefObject } from 'react';
-import type { OpeningStepId } from '../../store/state/state.ts';
+import type { OpeningStepId } from '../../app/state/state.ts';
 import type { Rect } from '../../map/render/geometry.ts';
 import { kindFor } from '../../map/render/layout.ts';
 import { fontScaleOf } from '../../map/components/use-viewport-size.ts';

@@ -1,7 +1,7 @@
 import { useId, useMemo, useState } from 'react';
 import type { SystemRecord } from '../../engine/internal.ts';
-import { choicesInView, slidersOf, viewIn } from '../../store/run/choices.ts';
-import type { Control } from '../../store/run/choices.ts';
+import { choicesInView, slidersOf, viewIn } from '../../app/run/choices.ts';
+import type { Control } from '../../app/run/choices.ts';
 import { loadControls } from '../../i18n/controls/load.ts';
 import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import {

@@ -1,4 +1,4 @@
-import { focusOf, focusOptions } from '../../store/run/focus.ts';
+import { focusOf, focusOptions } from '../../app/run/focus.ts';
 import { FOCUS_LABELS } from '../../i18n/datatypes/focus-labels.ts';
 import { list } from '../../i18n/format.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';

@@ -1,7 +1,7 @@
 import { createElement, useId } from 'react';
 import type { ComponentType } from 'react';
 import type { Mode } from '../../engine/index.ts';
-import { focusOptions } from '../../store/run/focus.ts';
+import { focusOptions } from '../../app/run/focus.ts';
 import { MODES } from '../../engine/index.ts';
 import {
   OPENING_SECOND_MODE,
@@ -10,13 +10,13 @@ import {
   isVoted,
   isTuned,
   currentMode,
-} from '../../store/run/main-service.ts';
+} from '../../app/run/main-service.ts';
 import { upperFirst } from '../../i18n/datatypes/record.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import type { Load } from '../../kit/lazy.ts';
 import { levelsInForce } from '../../wording/caption-text.ts';
-import type { PanelId } from '../../store/state/panels.ts';
+import type { PanelId } from '../../app/state/panels.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import './mode.css';
 

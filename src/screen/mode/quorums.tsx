@@ -1,6 +1,6 @@
 import { isSerial } from '../../engine/internal.ts';
-import { enabledBugs } from '../../store/run/fault-status.ts';
-import type { Tunable } from '../../store/run/tunable.ts';
+import { enabledBugs } from '../../app/run/fault-status.ts';
+import type { Tunable } from '../../app/run/tunable.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';

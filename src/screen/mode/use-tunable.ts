@@ -1,8 +1,8 @@
 /** State and setters for the quorum panel. Changing a setting replays the run with the same interventions. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { presetChanges } from '../../store/run/presets.ts';
-import type { QuorumPreset } from '../../store/run/presets.ts';
+import { presetChanges } from '../../app/run/presets.ts';
+import type { QuorumPreset } from '../../app/run/presets.ts';
 import {
   changeOf,
   levelChanges,
@@ -10,9 +10,9 @@ import {
   clientTimeoutChanges,
   resetOf,
   tunableOf,
-} from '../../store/run/tunable.ts';
-import type { ModeValues, Tunable } from '../../store/run/tunable.ts';
-import type { ModeField } from '../../store/run/tuning.ts';
+} from '../../app/run/tunable.ts';
+import type { ModeValues, Tunable } from '../../app/run/tunable.ts';
+import type { ModeField } from '../../app/run/tuning.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 
 export interface Tuner {

@@ -1,5 +1,5 @@
-import { PAGES, PLAYGROUNDS, TOOL_PAGES } from '../../store/state/destinations.ts';
-import type { PagePanel } from '../../store/state/destinations.ts';
+import { PAGES, PLAYGROUNDS, TOOL_PAGES } from '../../app/state/destinations.ts';
+import type { PagePanel } from '../../app/state/destinations.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { Dropdown } from '../../kit/dropdown.tsx';

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
-import { LEARN_PAGES, playgroundOf } from '../../store/state/destinations.ts';
-import type { PagePanel } from '../../store/state/destinations.ts';
+import { LEARN_PAGES, playgroundOf } from '../../app/state/destinations.ts';
+import type { PagePanel } from '../../app/state/destinations.ts';
 import { useApp, useScreen, useMessages } from '../../kit/context.ts';
 
 type Destination = 'playground' | 'learn' | 'systems' | 'teach' | 'tools';

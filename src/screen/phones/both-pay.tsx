@@ -1,4 +1,4 @@
-import { playgroundOf } from '../../store/state/destinations.ts';
+import { playgroundOf } from '../../app/state/destinations.ts';
 import { ToolButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';

@@ -1,7 +1,7 @@
 import { useId, useRef } from 'react';
 import type { SubmitEvent, ToggleEvent } from 'react';
 import type { DisplayValue } from '../../engine/index.ts';
-import { isWaiting } from '../../store/run/focus.ts';
+import { isWaiting } from '../../app/run/focus.ts';
 import { OWN_ACTS } from '../../i18n/datatypes/own-acts.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
 import { ticketText } from '../../wording/phone-text.ts';

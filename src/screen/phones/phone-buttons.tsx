@@ -1,7 +1,7 @@
 import { createElement, memo } from 'react';
 import type { ComponentType } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { CHANGES, focusOf } from '../../store/run/focus.ts';
+import { CHANGES, focusOf } from '../../app/run/focus.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import type { Load } from '../../kit/lazy.ts';

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { Phone as PhoneState, State } from '../../store/state/state.ts';
+import type { Phone as PhoneState, State } from '../../app/state/state.ts';
 import { personInitial, personName } from '../../i18n/names.ts';
 import { useApp, useShell, useMessages } from '../../kit/context.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';

@@ -1,4 +1,4 @@
-import type { Phone } from '../../store/state/state.ts';
+import type { Phone } from '../../app/state/state.ts';
 import { personName } from '../../i18n/names.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { OutcomeMark } from '../../kit/icons/icons.tsx';

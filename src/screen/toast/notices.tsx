@@ -4,7 +4,7 @@
  */
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { Notice } from '../../store/state/state.ts';
+import type { Notice } from '../../app/state/state.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useMoment } from '../../views/proof/use-moment.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';

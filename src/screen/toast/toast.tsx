@@ -1,6 +1,6 @@
 /** The live region for notices. It is always mounted, so that screen readers announce content added later. */
-import { lazyModule } from '../../store/app/lazy-module.ts';
-import { isPrelude } from '../../store/run/first-run.ts';
+import { lazyModule } from '../../app/lazy-module.ts';
+import { isPrelude } from '../../app/run/first-run.ts';
 import { useApp, useMessages } from '../../kit/context.ts';
 import { useLazyMapPart } from '../../map/components/lazy-parts.tsx';
 import './toast.css';

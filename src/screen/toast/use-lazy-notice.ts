@@ -1,5 +1,5 @@
 import { useCallback, useState } from 'react';
-import type { Notice } from '../../store/state/state.ts';
+import type { Notice } from '../../app/state/state.ts';
 import { loadEditor } from '../../i18n/editor/load.ts';
 import { loadCompareMessages } from '../../features/compare/text/load.ts';
 import { loadProblems } from '../../i18n/problems/load.ts';

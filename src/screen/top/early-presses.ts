@@ -3,7 +3,7 @@
  * the content security policy, so both controls are native inputs whose state is read here.
  */
 import type { Language } from '../../engine/internal.ts';
-import type { Actions } from '../../store/state/state.ts';
+import type { Actions } from '../../app/state/state.ts';
 import { LANGUAGE_CHOICES } from '../../i18n/load.ts';
 
 /** Makes the prerendered language and Skip controls work, including presses made before the script loaded. */

@@ -1,5 +1,5 @@
-import { focusOf } from '../../store/run/focus.ts';
-import type { State } from '../../store/state/state.ts';
+import { focusOf } from '../../app/run/focus.ts';
+import type { State } from '../../app/state/state.ts';
 import { useApp } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 

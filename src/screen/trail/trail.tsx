@@ -1,6 +1,6 @@
 /** Shows the selected payment's calls between services, and the load from any background traffic. */
 import type { FlowTable, Trail } from '../../engine/internal.ts';
-import { focusOf } from '../../store/run/focus.ts';
+import { focusOf } from '../../app/run/focus.ts';
 import { count } from '../../i18n/format.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';

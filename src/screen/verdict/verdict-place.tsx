@@ -1,7 +1,7 @@
 /** Lazy-loads the box that shows the linearizability result. The guided intro's first steps do not need it. */
 import { useCallback } from 'react';
-import { lazyModule } from '../../store/app/lazy-module.ts';
-import { isPrelude } from '../../store/run/first-run.ts';
+import { lazyModule } from '../../app/lazy-module.ts';
+import { isPrelude } from '../../app/run/first-run.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { useLazyMapPart } from '../../map/components/lazy-parts.tsx';
 import './verdict.css';

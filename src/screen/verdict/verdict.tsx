@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { OperationRecord, Verdict as EngineVerdict } from '../../engine/index.ts';
-import { outcomesOf } from '../../store/run/recounts.ts';
+import { outcomesOf } from '../../app/run/recounts.ts';
 import { ToolIcon, TrackIcon } from '../../kit/icons/icons.tsx';
 import type { Track } from '../../kit/icons/icons.tsx';
 import { amountAsked, balanceInReply } from '../../wording/phone-text.ts';

@@ -1,7 +1,7 @@
 /** The page's single keyboard listener. Single-key shortcuts are ignored while typing or if disabled. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { App } from '../../store/state/app.ts';
-import type { State } from '../../store/state/state.ts';
+import type { App } from '../../app/state/app.ts';
+import type { State } from '../../app/state/state.ts';
 import { PANEL_KEYS, runShortcut } from '../../kit/commands.ts';
 import type { Screen } from '../../kit/screen.ts';
 import { watchPointerFocus } from './pointer-focus.ts';

@@ -1,5 +1,5 @@
 /** Plays sound effects for a cut link (with vibration if supported), a partition and a repair. */
-import type { App } from '../../store/state/app.ts';
+import type { App } from '../../app/state/app.ts';
 import type { Sound } from './sound.ts';
 
 /** Sound is off by default, so its module is lazy-loaded. A failed load is ignored. */

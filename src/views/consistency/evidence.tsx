@@ -1,5 +1,5 @@
 import type { OperationRecord } from '../../engine/index.ts';
-import type { ExplainedModelResult } from '../../store/jobs/consistency-models.ts';
+import type { ExplainedModelResult } from '../../app/jobs/consistency-models.ts';
 import { letter } from '../../i18n/history-io/explanation-text.ts';
 import { OperationTable } from '../operations/operations.tsx';
 import { useHistoryCheck } from './history-check-context.ts';

@@ -1,5 +1,5 @@
 import { createContext, use } from 'react';
-import type { HistoryCheck } from '../../store/jobs/history-check.ts';
+import type { HistoryCheck } from '../../app/jobs/history-check.ts';
 import type { JudgeMessages } from '../../i18n/consistency/en.ts';
 import type { RecordMessages } from '../../i18n/history-io/en.ts';
 

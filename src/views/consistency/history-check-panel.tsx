@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { historyCheckOf } from '../../store/jobs/history-check.ts';
+import { historyCheckOf } from '../../app/jobs/history-check.ts';
 import { loadJudge } from '../../i18n/consistency/load.ts';
 import { loadRecords } from '../../i18n/history-io/load.ts';
 import type { JudgeMessages } from '../../i18n/consistency/en.ts';

@@ -1,5 +1,5 @@
 import type { OperationRecord } from '../../engine/index.ts';
-import type { InvariantReport } from '../../store/jobs/consistency-models.ts';
+import type { InvariantReport } from '../../app/jobs/consistency-models.ts';
 import type { JudgeMessages } from '../../i18n/consistency/en.ts';
 import { OperationTable } from '../operations/operations.tsx';
 import { useHistoryCheck } from './history-check-context.ts';

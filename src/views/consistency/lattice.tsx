@@ -1,7 +1,7 @@
 /** Diagram of which consistency model implies which. Decorative: the adjacent list has the same results. */
 import { CONSISTENCY_MODELS, WEAKER } from '../../engine/index.ts';
 import type { ConsistencyModel } from '../../engine/index.ts';
-import type { ExplainedModelReport } from '../../store/jobs/consistency-models.ts';
+import type { ExplainedModelReport } from '../../app/jobs/consistency-models.ts';
 import { useHistoryCheck } from './history-check-context.ts';
 import { StandingShape } from './marks.tsx';
 import { modelStatusOf } from './model-status.ts';

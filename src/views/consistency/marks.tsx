@@ -1,5 +1,5 @@
 /** Icons for check results. Each has its own shape, so colour is never the only cue. */
-import type { HistoryFinding } from '../../store/jobs/history-check.ts';
+import type { HistoryFinding } from '../../app/jobs/history-check.ts';
 import { MarkShape, TrackIcon } from '../../kit/icons/icons.tsx';
 import type { ModelStatus } from './model-status.ts';
 

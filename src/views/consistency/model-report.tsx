@@ -4,7 +4,7 @@
  */
 import type { Micros, OperationRecord } from '../../engine/index.ts';
 import { CONSISTENCY_MODELS, UNDER_CUT } from '../../engine/index.ts';
-import type { ExplainedModelReport } from '../../store/jobs/consistency-models.ts';
+import type { ExplainedModelReport } from '../../app/jobs/consistency-models.ts';
 import type { JudgeMessages } from '../../i18n/consistency/en.ts';
 import { useHistoryCheck } from './history-check-context.ts';
 import { ViolationEvidence } from './evidence.tsx';

@@ -1,5 +1,5 @@
 /** Picks a consistency model's status. A model that no operation tested is `vacuous` rather than `held`. */
-import type { ExplainedModelResult } from '../../store/jobs/consistency-models.ts';
+import type { ExplainedModelResult } from '../../app/jobs/consistency-models.ts';
 import type { JudgeMessages } from '../../i18n/consistency/en.ts';
 
 export type ModelStatus = 'held' | 'broken' | 'vacuous' | 'unknown';

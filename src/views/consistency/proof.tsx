@@ -1,4 +1,4 @@
-import type { Explanation } from '../../store/jobs/history-check.ts';
+import type { Explanation } from '../../app/jobs/history-check.ts';
 import { operationSentences, reasonSentences } from '../../i18n/history-io/explanation-text.ts';
 import { useHistoryCheck } from './history-check-context.ts';
 

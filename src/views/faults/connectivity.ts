@@ -1,4 +1,4 @@
-import type { RunSummary } from '../../store/state/state.ts';
+import type { RunSummary } from '../../app/state/state.ts';
 import type { LinkState } from '../../i18n/faults/shapes.ts';
 import type { HostNow } from './use-fault-panel-context.ts';
 import { isPair } from '../../wording/host-pairs.ts';

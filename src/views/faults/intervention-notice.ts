@@ -1,4 +1,4 @@
-import type { Notice } from '../../store/state/state.ts';
+import type { Notice } from '../../app/state/state.ts';
 import { interventionNoticeText as noticeOfDeed } from '../../wording/intervention-text.ts';
 import { messageText } from '../../wording/message-intervention-text.ts';
 import type { FaultTextContext } from '../../wording/fault-text-context.ts';

@@ -1,5 +1,5 @@
-import type { State } from '../../store/state/state.ts';
-import type { ReplicaFrame, App, Frame } from '../../store/state/app.ts';
+import type { State } from '../../app/state/state.ts';
+import type { ReplicaFrame, App, Frame } from '../../app/state/app.ts';
 import type { FaultMessages } from '../../i18n/faults/en.ts';
 import type { Messages } from '../../i18n/en.ts';
 import type { DotModel } from '../../map/render/map-model.ts';

@@ -1,5 +1,5 @@
 import { oneWayCutBlock } from '../../engine/index.ts';
-import type { RunSummary } from '../../store/state/state.ts';
+import type { RunSummary } from '../../app/state/state.ts';
 import { cutUnit, pointOnCable } from '../../map/render/cable-curve.ts';
 import type { CableCurve } from '../../map/render/cable-curve.ts';
 import { pathOf } from '../../map/render/geometry.ts';

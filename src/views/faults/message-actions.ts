@@ -1,6 +1,6 @@
 import type { Micros } from '../../engine/index.ts';
-import { messageOf, messageIntervention } from '../../store/run/in-flight.ts';
-import type { App, FlightFrame, Frame } from '../../store/state/app.ts';
+import { messageOf, messageIntervention } from '../../app/run/in-flight.ts';
+import type { App, FlightFrame, Frame } from '../../app/state/app.ts';
 import type { OperationRecord } from '../../engine/index.ts';
 import type { MapAction } from '../../map/components/picked-button.tsx';
 import { messageText } from '../../wording/message-intervention-text.ts';

@@ -1,6 +1,6 @@
 /** While the run is paused, lets the user tap a message on the map and apply a fault to it, such as a drop. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { App, FlightFrame, Frame } from '../../store/state/app.ts';
+import type { App, FlightFrame, Frame } from '../../app/state/app.ts';
 import { distance, holds, squareAround } from '../../map/render/geometry.ts';
 import type { Point } from '../../map/render/geometry.ts';
 import type { MapLayout } from '../../map/render/layout.ts';

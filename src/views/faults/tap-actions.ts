@@ -1,7 +1,7 @@
 /** The faults that the user can inject by tapping a replica or cable on the map. Their severity is fixed. */
 import { SECOND } from '../../engine/internal.ts';
-import { setIntervention } from '../../store/run/fault-settings.ts';
-import type { RunSummary, UntimedIntervention } from '../../store/state/state.ts';
+import { setIntervention } from '../../app/run/fault-settings.ts';
+import type { RunSummary, UntimedIntervention } from '../../app/state/state.ts';
 import { fibreName, personName } from '../../i18n/names.ts';
 import type { FaultSelection } from '../../kit/screen.ts';
 import type { MapAction } from '../../map/components/picked-button.tsx';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { HostFault } from '../../engine/index.ts';
-import type { State, UntimedIntervention } from '../../store/state/state.ts';
-import type { ReplicaFrame } from '../../store/state/app.ts';
+import type { State, UntimedIntervention } from '../../app/state/state.ts';
+import type { ReplicaFrame } from '../../app/state/app.ts';
 import type { FaultMessages } from '../../i18n/faults/en.ts';
 import { placesOf } from '../../wording/places.ts';
 import { useReplicas } from '../../wording/use-replicas.ts';

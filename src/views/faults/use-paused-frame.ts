@@ -1,6 +1,6 @@
 /** A hook that returns the frame on screen while playback is paused, or null while it is playing. */
 import { useSyncExternalStore } from 'react';
-import type { Frame } from '../../store/state/app.ts';
+import type { Frame } from '../../app/state/app.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 
 export function usePausedFrame(): Frame | null {

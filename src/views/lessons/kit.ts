@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { playerOf } from '../../store/lesson/player.ts';
-import type { Player } from '../../store/lesson/player.ts';
-import type { LessonProgress } from '../../store/lesson/progress.ts';
+import { playerOf } from '../../app/lesson/player.ts';
+import type { Player } from '../../app/lesson/player.ts';
+import type { LessonProgress } from '../../app/lesson/progress.ts';
 import { loadLearn } from './text/load.ts';
 import { useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';

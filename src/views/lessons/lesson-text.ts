@@ -10,7 +10,7 @@ import type {
   Scenario,
 } from '../../engine/index.ts';
 import { LESSON_READINGS, isNamed, readingOf } from '../../engine/index.ts';
-import { builtInLesson } from '../../store/lesson/talks.ts';
+import { builtInLesson } from '../../app/lesson/talks.ts';
 import type { Language } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { count, duration, list } from '../../i18n/format.ts';

@@ -1,5 +1,5 @@
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import type { RunSummary } from '../../store/state/state.ts';
+import type { RunSummary } from '../../app/state/state.ts';
 
 const REPAIR_KINDS = ['heal', 'restart', 'unblock', 'release', 'resume'] as const;
 

@@ -1,6 +1,6 @@
 /** What the screen and the exported metrics both cover. */
 import type { Scenario, SessionStatus } from '../../engine/index.ts';
-import { focusOf, focusOptions } from '../../store/run/focus.ts';
+import { focusOf, focusOptions } from '../../app/run/focus.ts';
 
 export const DISPLAYED_GUARANTEES = [
   'read-your-writes',

@@ -3,7 +3,7 @@
  * operations.
  */
 import { useRef } from 'react';
-import type { State } from '../../store/state/state.ts';
+import type { State } from '../../app/state/state.ts';
 import { useApp } from '../../kit/context.ts';
 
 type RunView = Pick<State, 'scenario' | 'slice' | 'run'>;

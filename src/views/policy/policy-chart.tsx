@@ -5,7 +5,7 @@ import { SECOND } from '../../engine/internal.ts';
 import { loadPolicyMessages } from '../../i18n/policy/load.ts';
 import { wholeSeconds } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
-import { focusOf } from '../../store/run/focus.ts';
+import { focusOf } from '../../app/run/focus.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { AS_IMAGE } from '../../map/components/roles.ts';

@@ -3,9 +3,9 @@ import { resolveServiceInMode } from '../../engine/index.ts';
 import type { Micros } from '../../engine/index.ts';
 import { SECOND, activeRules, isServed } from '../../engine/internal.ts';
 import type { PolicyChange, RuleInForce, SystemText } from '../../engine/internal.ts';
-import { focusOf } from '../../store/run/focus.ts';
-import { currentMode, isVoted } from '../../store/run/main-service.ts';
-import type { State } from '../../store/state/state.ts';
+import { focusOf } from '../../app/run/focus.ts';
+import { currentMode, isVoted } from '../../app/run/main-service.ts';
+import type { State } from '../../app/state/state.ts';
 import { ruleLevels } from '../../wording/policy-sentence.ts';
 import { slotsOf } from '../../wording/slots.ts';
 

@@ -1,6 +1,6 @@
 /** Highlights a violation's cause on the map: the cut links, the replicas and the undelivered message. */
 import { useEffect, useMemo, useRef } from 'react';
-import type { App } from '../../store/state/app.ts';
+import type { App } from '../../app/state/app.ts';
 import { pointOnCable } from '../../map/render/cable-curve.ts';
 import {
   centreOf,

@@ -1,7 +1,7 @@
 /** Closes the panel and jumps to the moment that caused a violation. Playback later resumes where it left off. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { FoundViolation } from '../../engine/index.ts';
-import type { App } from '../../store/state/app.ts';
+import type { App } from '../../app/state/app.ts';
 import { WHOLE } from '../../map/render/view.ts';
 import type { Screen } from '../../kit/screen.ts';
 

@@ -1,4 +1,4 @@
-import type { ViolationMoment } from '../../store/state/state.ts';
+import type { ViolationMoment } from '../../app/state/state.ts';
 import { loadProof } from '../../i18n/proof/load.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { useApp } from '../../kit/context.ts';

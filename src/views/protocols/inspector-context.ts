@@ -1,4 +1,4 @@
-import type { ServiceInspection } from '../../store/state/state.ts';
+import type { ServiceInspection } from '../../app/state/state.ts';
 import type { TextContext } from '../../wording/parts.ts';
 
 export interface InspectorContext {

@@ -1,7 +1,7 @@
 /** Chooses a scripted demo's caption. A step's caption appears only after the step has taken effect. */
 import type { Try } from '../../engine/internal.ts';
-import { anyBroken } from '../../store/run/fault-status.ts';
-import type { State } from '../../store/state/state.ts';
+import { anyBroken } from '../../app/run/fault-status.ts';
+import type { State } from '../../app/state/state.ts';
 
 type Steps = Try['steps'];
 

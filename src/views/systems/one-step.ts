@@ -1,7 +1,7 @@
 /** Merges the changes that a scripted demo makes into one undo step. The user's own interventions stay separate. */
 import type { Action } from '../../engine/internal.ts';
-import type { App } from '../../store/state/app.ts';
-import type { State } from '../../store/state/state.ts';
+import type { App } from '../../app/state/app.ts';
+import type { State } from '../../app/state/state.ts';
 
 const isOf = (deeds: readonly Action[], act: State['run']['interventions'][number]): boolean =>
   deeds.some((deed) =>

@@ -1,4 +1,4 @@
-import type { App } from '../../store/state/app.ts';
+import type { App } from '../../app/state/app.ts';
 
 export function openSystem({ store, actions }: App, name: string): void {
   const { run, openingStep, lesson } = store.getState();

@@ -1,8 +1,8 @@
 /** Plays a scripted demo on a fresh run, acting as a user would. Undo or opening another run ends the demo. */
 import { isSameRunPart, otherRun } from '../../engine/internal.ts';
 import type { Action, Try } from '../../engine/internal.ts';
-import type { App } from '../../store/state/app.ts';
-import type { State } from '../../store/state/state.ts';
+import type { App } from '../../app/state/app.ts';
+import type { State } from '../../app/state/state.ts';
 import type { ShellContext } from '../../kit/context.ts';
 import { transfersOf } from '../../kit/offered.ts';
 import { whenLoaded } from '../../kit/when-loaded.ts';

@@ -1,6 +1,6 @@
 import { endingOf, readingsForEndings } from '../../engine/internal.ts';
 import type { SystemText, Try } from '../../engine/internal.ts';
-import { focusOf } from '../../store/run/focus.ts';
+import { focusOf } from '../../app/run/focus.ts';
 import { loadGallery } from '../../i18n/gallery/load.ts';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';

@@ -4,8 +4,8 @@
  */
 import { useEffect } from 'react';
 import type { Intervention, Micros } from '../../engine/index.ts';
-import { runDifference, divergenceTime } from '../../store/run/branch-tree.ts';
-import type { State } from '../../store/state/state.ts';
+import { runDifference, divergenceTime } from '../../app/run/branch-tree.ts';
+import type { State } from '../../app/state/state.ts';
 import { useShell } from '../../kit/context.ts';
 import { interventionPhrases } from '../../wording/time-phrases.ts';
 import type { TimelineTextContext } from '../../wording/time-phrases.ts';

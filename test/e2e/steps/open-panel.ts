@@ -1,7 +1,7 @@
 /** Calls a store action through React's fiber tree, so that tests can open any panel at any screen size. */
 import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
-import type { PanelId } from '../../../src/store/state/panels.ts';
+import type { PanelId } from '../../../src/app/state/panels.ts';
 import { dialog } from './elements.ts';
 
 function call([action, argument]: readonly [string, unknown]): boolean {

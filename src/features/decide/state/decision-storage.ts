@@ -3,9 +3,9 @@ import { createStore } from 'zustand/vanilla';
 import { DEFAULT_DECISION } from '../../../engine/internal.ts';
 import type { DecisionFile } from '../../../engine/internal.ts';
 import { decisionText, readDecisionFile } from '../../../formats/scenario/decision-file.ts';
-import { perApp } from '../../../store/state/per-app.ts';
-import type { WorkContent, WorkItem } from '../../../store/state/work.ts';
-import { resumedItem, setResumed } from '../../../store/my-work/resume.ts';
+import { perApp } from '../../../app/state/per-app.ts';
+import type { WorkContent, WorkItem } from '../../../app/state/work.ts';
+import { resumedItem, setResumed } from '../../../app/my-work/resume.ts';
 import type { Draft, createDraft } from './decision-draft.ts';
 
 export interface RemovedSite {

@@ -2,19 +2,19 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario, Problem } from '../../../engine/index.ts';
-import type { App } from '../../../store/state/app.ts';
-import { syncCutSides } from '../../../store/editor/cuts.ts';
-import { isRunOf, itemForRun } from '../../../store/editor/draft-storage.ts';
+import type { App } from '../../../app/state/app.ts';
+import { syncCutSides } from '../../../app/editor/cuts.ts';
+import { isRunOf, itemForRun } from '../../../app/editor/draft-storage.ts';
 import { isSameEntity, applyValidNames, invalidNameProblem } from './names.ts';
 import type { DraftRevision, DraftEntity } from './names.ts';
-import { syncStrategyPaths } from '../../../store/editor/strategies.ts';
+import { syncStrategyPaths } from '../../../app/editor/strategies.ts';
 import { LISTED, stillUnfolded, unfolding } from './unfolded.ts';
 import type { Listed, Unfolded, Unfolding } from './unfolded.ts';
-import { draftFromRun, problemsOf, smallDraft, unfinishedDraft } from '../../../store/editor/draft.ts';
-import { isPlayground } from '../../../store/state/destinations.ts';
-import type { WorkDocument, WorkItem } from '../../../store/state/work.ts';
-import { scenarioContent } from '../../../store/my-work/scenario-content.ts';
-import { resumedItem, setResumed } from '../../../store/my-work/resume.ts';
+import { draftFromRun, problemsOf, smallDraft, unfinishedDraft } from '../../../app/editor/draft.ts';
+import { isPlayground } from '../../../app/state/destinations.ts';
+import type { WorkDocument, WorkItem } from '../../../app/state/work.ts';
+import { scenarioContent } from '../../../app/my-work/scenario-content.ts';
+import { resumedItem, setResumed } from '../../../app/my-work/resume.ts';
 
 const UNDO_MAX = 200;
 

@@ -8,11 +8,11 @@ import type {
   ServiceSettings,
   Workload,
 } from '../../../engine/index.ts';
-import { follower } from '../../../store/editor/edits.ts';
+import { follower } from '../../../app/editor/edits.ts';
 import { keepersOf, limitsNaming, withCalls, withPayees } from './addresses.ts';
-import { renameHostsInService } from '../../../store/editor/service-hosts.ts';
-import { fitStrategiesToHosts } from '../../../store/editor/strategy-hosts.ts';
-import { longestPrefix, renameInStrategies, renameKeyInStrategies } from '../../../store/editor/strategies.ts';
+import { renameHostsInService } from '../../../app/editor/service-hosts.ts';
+import { fitStrategiesToHosts } from '../../../app/editor/strategy-hosts.ts';
+import { longestPrefix, renameInStrategies, renameKeyInStrategies } from '../../../app/editor/strategies.ts';
 
 export type DraftActionForm = ReturnType<typeof keyActForms>[number];
 type DatatypeAction = Extract<

@@ -1,7 +1,7 @@
 import { Fragment } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
-import { markedIds } from '../../../store/run/marked.ts';
-import type { RunSummary } from '../../../store/state/state.ts';
+import { markedIds } from '../../../app/run/marked.ts';
+import type { RunSummary } from '../../../app/state/state.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
 import { windowName } from '../../../wording/outcomes.ts';

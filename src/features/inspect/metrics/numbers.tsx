@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
-import type { RunSummary } from '../../../store/state/state.ts';
+import type { RunSummary } from '../../../app/state/state.ts';
 import { count, duration } from '../../../i18n/format.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
-import { focusOptions } from '../../../store/run/focus.ts';
+import { focusOptions } from '../../../app/run/focus.ts';
 import { useApp } from '../../../kit/context.ts';
 import { RowTable } from '../../../kit/facts.tsx';
 import { operationsWithReplies } from '../../../wording/evidence.ts';
 import { AllServices } from '../focus-notes.tsx';
 import { OperationsLink } from '../../../views/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
-import { markedIds } from '../../../store/run/marked.ts';
+import { markedIds } from '../../../app/run/marked.ts';
 import { idsOf } from '../../../views/meters/ids.ts';
 
 export interface MetricsSectionProps {

@@ -1,5 +1,5 @@
 import type { Run, Scenario } from '../../../engine/index.ts';
-import type { RunSummary } from '../../../store/state/state.ts';
+import type { RunSummary } from '../../../app/state/state.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';

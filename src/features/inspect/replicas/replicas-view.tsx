@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { InspectedReplica } from '../../../store/state/state.ts';
+import type { InspectedReplica } from '../../../app/state/state.ts';
 import type { TextContext } from '../../../wording/parts.ts';
 import { placesOf } from '../../../wording/places.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../engine/index.ts';
 import type { Trail } from '../../../engine/internal.ts';
-import { enabledBugs } from '../../../store/run/fault-status.ts';
+import { enabledBugs } from '../../../app/run/fault-status.ts';
 import { count, moment } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useApp } from '../../../kit/context.ts';

@@ -5,7 +5,7 @@ import type {
   LostWrite,
   OperationRecord,
 } from '../../../engine/index.ts';
-import { focusOf } from '../../../store/run/focus.ts';
+import { focusOf } from '../../../app/run/focus.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
 import { loadProof } from '../../../i18n/proof/load.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';

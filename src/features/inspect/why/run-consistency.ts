@@ -10,10 +10,10 @@ import type {
 import { openJudge } from '../../../worker/check/client.ts';
 import type { OpenJudge } from '../../../worker/check/client.ts';
 import type { HistoryReport } from '../../../worker/check/messages.ts';
-import type { App } from '../../../store/state/app.ts';
-import { CheckerSlot } from '../../../store/jobs/checker-slot.ts';
-import { mainServiceOf, currentMode } from '../../../store/run/main-service.ts';
-import { sendOperations } from '../../../store/jobs/run-file.ts';
+import type { App } from '../../../app/state/app.ts';
+import { CheckerSlot } from '../../../app/jobs/checker-slot.ts';
+import { mainServiceOf, currentMode } from '../../../app/run/main-service.ts';
+import { sendOperations } from '../../../app/jobs/run-file.ts';
 
 /** The pause between checks is `REST_TIMES` x the last check's duration, and at least `REST_MS`. */
 const REST_MS = 1000;

@@ -1,5 +1,5 @@
-import { focusOf } from '../../../store/run/focus.ts';
-import type { State } from '../../../store/state/state.ts';
+import { focusOf } from '../../../app/run/focus.ts';
+import type { State } from '../../../app/state/state.ts';
 import type { InspectTab } from '../tab.ts';
 
 /** Only registers and CRDTs have a checker. For other data the evidence is the scoreboard's cases. */

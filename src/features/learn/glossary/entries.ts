@@ -1,6 +1,6 @@
 /** Language-independent glossary data: each term's name, source and example run. */
 import type { Intervention } from '../../../engine/index.ts';
-import { mumbaiRun, pay, read, secondsToMicros } from '../../../store/run/small-runs.ts';
+import { mumbaiRun, pay, read, secondsToMicros } from '../../../app/run/small-runs.ts';
 import type { Term } from '../../../i18n/glossary/terms.ts';
 import type { Example } from './examples.ts';
 

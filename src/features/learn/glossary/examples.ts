@@ -1,8 +1,8 @@
 import { builtInSystem } from '../../../engine/internal.ts';
-import { playerOf } from '../../../store/lesson/player.ts';
-import { builtInLesson } from '../../../store/lesson/talks.ts';
-import { openSmallRun } from '../../../store/run/small-runs.ts';
-import type { SmallRun } from '../../../store/run/small-runs.ts';
+import { playerOf } from '../../../app/lesson/player.ts';
+import { builtInLesson } from '../../../app/lesson/talks.ts';
+import { openSmallRun } from '../../../app/run/small-runs.ts';
+import type { SmallRun } from '../../../app/run/small-runs.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { show } from '../../../views/systems/show.ts';
 

@@ -1,5 +1,5 @@
 import { readingsIn } from '../../../engine/index.ts';
-import { builtInLesson } from '../../../store/lesson/talks.ts';
+import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { useShell } from '../../../kit/context.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { usePlayer } from '../../../views/lessons/kit.ts';

@@ -2,7 +2,7 @@ import { Fragment } from 'react';
 import type { BoxRow, FigureData, FigureBox, QuorumRow } from '../../../engine/index.ts';
 import { count, duration, exactMoment, rupees } from '../../../i18n/format.ts';
 import { personName, shortPlaceName } from '../../../i18n/names.ts';
-import { builtInLesson } from '../../../store/lesson/talks.ts';
+import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { signText } from '../../../kit/value-text.ts';
 import { linkTerms } from '../../../kit/terms.tsx';

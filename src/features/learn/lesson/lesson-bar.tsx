@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
-import type { Player } from '../../../store/lesson/player.ts';
-import { isDone, stepOf } from '../../../store/lesson/progress.ts';
-import type { LessonProgress } from '../../../store/lesson/progress.ts';
-import { builtInLesson, closingPanel, stopsOf } from '../../../store/lesson/talks.ts';
-import { anyBroken } from '../../../store/run/fault-status.ts';
+import type { Player } from '../../../app/lesson/player.ts';
+import { isDone, stepOf } from '../../../app/lesson/progress.ts';
+import type { LessonProgress } from '../../../app/lesson/progress.ts';
+import { builtInLesson, closingPanel, stopsOf } from '../../../app/lesson/talks.ts';
+import { anyBroken } from '../../../app/run/fault-status.ts';
 import { useActions, useApp } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useSubject } from '../../../kit/use-subject.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import type { Lesson, LessonStep } from '../../../engine/index.ts';
-import type { LessonProgress } from '../../../store/lesson/progress.ts';
+import type { LessonProgress } from '../../../app/lesson/progress.ts';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 
 export interface StepProps extends LessonTextProps {

@@ -1,6 +1,6 @@
 /** Shows an exercise's URL as a QR code, so that the audience can do the exercise on their phones. */
 import { useMemo } from 'react';
-import { fragmentOf } from '../../../store/lesson/links.ts';
+import { fragmentOf } from '../../../app/lesson/links.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import { useProgress } from '../../../views/lessons/kit.ts';

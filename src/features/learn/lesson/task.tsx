@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Condition, Dimension } from '../../../engine/index.ts';
 import { settingCombinations, isMet, readingsIn } from '../../../engine/index.ts';
-import { isSpaceTried } from '../../../store/lesson/progress.ts';
+import { isSpaceTried } from '../../../app/lesson/progress.ts';
 import { useActions, useApp } from '../../../kit/context.ts';
 import { usePlayer } from '../../../views/lessons/kit.ts';
 import { Tick } from '../sheets/tick.tsx';

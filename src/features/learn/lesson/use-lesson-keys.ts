@@ -1,6 +1,6 @@
 /** Lesson shortcuts: Enter presses the main button, a digit picks an answer, and a presentation remote changes step. */
 import { useEffect } from 'react';
-import { stepOf } from '../../../store/lesson/progress.ts';
+import { stepOf } from '../../../app/lesson/progress.ts';
 import { useShell } from '../../../kit/context.ts';
 import { usePlayer } from '../../../views/lessons/kit.ts';
 

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import type { SettingsOutcome } from '../../../engine/index.ts';
 import { isMet } from '../../../engine/index.ts';
-import { isSpaceTried, stepOf } from '../../../store/lesson/progress.ts';
+import { isSpaceTried, stepOf } from '../../../app/lesson/progress.ts';
 import { useActions } from '../../../kit/context.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
 import { readingName, readingText, lessonTextOf, wantedText } from '../../../views/lessons/lesson-text.ts';

@@ -2,8 +2,8 @@
 import type { LessonIntervention } from '../../../engine/index.ts';
 import { SHORTEST_END, interventionGroups } from '../state/maker.ts';
 import type { LessonSourceRun } from '../state/maker.ts';
-import { focusOf } from '../../../store/run/focus.ts';
-import { RUN_END } from '../../../store/run/pacing.ts';
+import { focusOf } from '../../../app/run/focus.ts';
+import { RUN_END } from '../../../app/run/pacing.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { offeredAmount, isReadOnlyClient } from '../../../kit/offered.ts';
 import { lessonActionText } from '../../../views/lessons/lesson-text.ts';

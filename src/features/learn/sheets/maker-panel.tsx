@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, LessonDraft } from '../../../engine/index.ts';
 import { LESSON_LIMITS } from '../../../engine/index.ts';
-import { fragmentOf } from '../../../store/lesson/links.ts';
+import { fragmentOf } from '../../../app/lesson/links.ts';
 import { interventionGroups, makeLesson, subjectsOf } from '../state/maker.ts';
 import type {
   InterventionGroup,

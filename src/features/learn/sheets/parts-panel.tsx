@@ -1,5 +1,5 @@
 import { Fragment } from 'react';
-import { fragmentOf } from '../../../store/lesson/links.ts';
+import { fragmentOf } from '../../../app/lesson/links.ts';
 import { useActions, useApp } from '../../../kit/context.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
 import { stepText, titleOf } from '../../../views/lessons/lesson-text.ts';

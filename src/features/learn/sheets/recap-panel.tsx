@@ -1,4 +1,4 @@
-import { BEGINNER_PATH, NUMBERED } from '../../../store/lesson/talks.ts';
+import { BEGINNER_PATH, NUMBERED } from '../../../app/lesson/talks.ts';
 import { useActions } from '../../../kit/context.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
 import { titleOf } from '../../../views/lessons/lesson-text.ts';

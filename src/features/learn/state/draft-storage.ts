@@ -3,11 +3,11 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isLessonDraft, isSameRunPart } from '../../../engine/index.ts';
 import type { LessonDraft, Micros, Run } from '../../../engine/index.ts';
-import { openFragment, openText } from '../../../store/persistence/documents.ts';
-import type { App } from '../../../store/state/app.ts';
-import type { WorkItem } from '../../../store/state/work.ts';
-import { orNull } from '../../../store/my-work/library.ts';
-import { resumedItem, setResumed } from '../../../store/my-work/resume.ts';
+import { openFragment, openText } from '../../../app/persistence/documents.ts';
+import type { App } from '../../../app/state/app.ts';
+import type { WorkItem } from '../../../app/state/work.ts';
+import { orNull } from '../../../app/my-work/library.ts';
+import { resumedItem, setResumed } from '../../../app/my-work/resume.ts';
 
 interface Recording {
   readonly run: Run;

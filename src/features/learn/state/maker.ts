@@ -25,12 +25,12 @@ import type {
   RunMoment,
 } from '../../../engine/index.ts';
 import type { OpenExaminer } from '../../../worker/batch/client.ts';
-import { focusOf } from '../../../store/run/focus.ts';
-import { RUN_END } from '../../../store/run/pacing.ts';
-import { switched } from '../../../store/run/tuning.ts';
+import { focusOf } from '../../../app/run/focus.ts';
+import { RUN_END } from '../../../app/run/pacing.ts';
+import { switched } from '../../../app/run/tuning.ts';
 import type { Language } from '../../../engine/internal.ts';
-import type { State } from '../../../store/state/state.ts';
-import { readingsOf } from '../../../store/lesson/questions.ts';
+import type { State } from '../../../app/state/state.ts';
+import { readingsOf } from '../../../app/lesson/questions.ts';
 
 export type LessonSourceRun = Pick<State, 'run' | 'scenario' | 'playhead'>;
 

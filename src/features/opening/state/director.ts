@@ -1,8 +1,8 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../../engine/index.ts';
-import { UNSHARED_RUN_STATE, blankRun } from '../../../store/run/initial.ts';
-import { leaveMoment } from '../../../store/run/moments.ts';
-import { CURTAIN, OPENING_SCENARIO } from '../../../store/run/first-run.ts';
+import { UNSHARED_RUN_STATE, blankRun } from '../../../app/run/initial.ts';
+import { leaveMoment } from '../../../app/run/moments.ts';
+import { CURTAIN, OPENING_SCENARIO } from '../../../app/run/first-run.ts';
 import {
   REWIND_MS,
   openingPrompt,
@@ -12,9 +12,9 @@ import {
   startOpening,
 } from './opening.ts';
 import type { Opening, OpeningEffect, OpeningEvent } from './opening.ts';
-import type { RunSession } from '../../../store/run/session.ts';
-import type { Limits } from '../../../store/run/session-ports.ts';
-import type { State } from '../../../store/state/state.ts';
+import type { RunSession } from '../../../app/run/session.ts';
+import type { Limits } from '../../../app/run/session-ports.ts';
+import type { State } from '../../../app/state/state.ts';
 
 export class Director {
   private readonly store: StoreApi<State>;

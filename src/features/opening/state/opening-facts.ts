@@ -1,7 +1,7 @@
 /** Extracts what has happened so far in the guided intro's run, so that the narration matches it. */
 import type { OperationRecord, Scenario } from '../../../engine/index.ts';
 import type { RunSummary } from '../../../worker/shared/slice-types.ts';
-import type { OperationFact, OpeningFacts } from '../../../store/state/state.ts';
+import type { OperationFact, OpeningFacts } from '../../../app/state/state.ts';
 
 /** Which half of the guided intro is playing: the run in the first mode, or its replay in the second. */
 export type OpeningPart = 'first-rule' | 'other-rule';

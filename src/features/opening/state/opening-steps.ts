@@ -5,7 +5,7 @@
 import type { Micros } from '../../../engine/index.ts';
 import type { UntimedIntervention } from '../../../worker/shared/messages.ts';
 import type { RunSummary } from '../../../worker/shared/slice-types.ts';
-import type { OpeningPrompt, OpeningStepId, OpeningFacts } from '../../../store/state/state.ts';
+import type { OpeningPrompt, OpeningStepId, OpeningFacts } from '../../../app/state/state.ts';
 
 const FIRST_AMOUNT = 100;
 export const ASHA_AMOUNT = 400;

@@ -5,13 +5,13 @@ import type { UntimedIntervention } from '../../../worker/shared/messages.ts';
 import { NO_FACTS, updateOpeningFacts } from './opening-facts.ts';
 import type { OpeningPart } from './opening-facts.ts';
 import { ASHA_PAYS, IDLE_MS, OPENING_STEPS } from './opening-steps.ts';
-import { CURTAIN } from '../../../store/run/first-run.ts';
+import { CURTAIN } from '../../../app/run/first-run.ts';
 import type { OpeningScriptStep } from './opening-steps.ts';
 import type { RunSummary } from '../../../worker/shared/slice-types.ts';
-import type { OpeningPrompt, Notice, OpeningFacts } from '../../../store/state/state.ts';
+import type { OpeningPrompt, Notice, OpeningFacts } from '../../../app/state/state.ts';
 
 export { ASHA_AMOUNT } from './opening-steps.ts';
-export { CURTAIN, OPENING_LEADER, OPENING_SCENARIO, OPENING_SEED } from '../../../store/run/first-run.ts';
+export { CURTAIN, OPENING_LEADER, OPENING_SCENARIO, OPENING_SEED } from '../../../app/run/first-run.ts';
 export const REWIND_MS = 600;
 
 /** If the result that an intro step describes has not happened yet, the step runs this much longer. */

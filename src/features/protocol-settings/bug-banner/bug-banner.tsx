@@ -1,8 +1,8 @@
 /** A striped frame shown while a run has an injected bug, with the bug's name and a button to remove it. */
 import { useState } from 'react';
-import type { App } from '../../../store/state/app.ts';
-import { enabledBugs } from '../../../store/run/fault-status.ts';
-import { disableBugsChanges } from '../../../store/run/bugs.ts';
+import type { App } from '../../../app/state/app.ts';
+import { enabledBugs } from '../../../app/run/fault-status.ts';
+import { disableBugsChanges } from '../../../app/run/bugs.ts';
 import { loadBugMessages } from '../../../i18n/bugs/load.ts';
 import { useApp } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';

@@ -2,7 +2,7 @@ import { useId } from 'react';
 import type { ReactNode } from 'react';
 import type { Micros } from '../../../engine/index.ts';
 import { isSerial } from '../../../engine/internal.ts';
-import type { ModeField } from '../../../store/run/tuning.ts';
+import type { ModeField } from '../../../app/run/tuning.ts';
 import { Checkbox, Radio } from '../../../kit/inputs.tsx';
 import { OriginNote } from './origin-note.tsx';
 import type { Tuner } from '../../../screen/mode/use-tunable.ts';

@@ -1,6 +1,6 @@
 /** If a setting overrides the mode's default, shows the override's source and the default value. */
-import type { Tunable } from '../../../store/run/tunable.ts';
-import type { ModeField } from '../../../store/run/tuning.ts';
+import type { Tunable } from '../../../app/run/tunable.ts';
+import type { ModeField } from '../../../app/run/tuning.ts';
 import { quorumSettingText } from './tunable-text.ts';
 import { useTunableWords } from '../words.ts';
 

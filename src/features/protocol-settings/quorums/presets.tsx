@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import { isPresetInForce, presetsFor } from '../../../store/run/presets.ts';
+import { isPresetInForce, presetsFor } from '../../../app/run/presets.ts';
 import { ToggleButton } from '../../../kit/buttons.tsx';
 import type { Tuner } from '../../../screen/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';

@@ -1,10 +1,10 @@
 /** Tunable mode's settings: N, R, W and their consequences. A change replays the run. */
 import { hasPolicy, isSerial } from '../../../engine/internal.ts';
-import { focusOf } from '../../../store/run/focus.ts';
-import { hasLevels } from '../../../store/run/main-service.ts';
+import { focusOf } from '../../../app/run/focus.ts';
+import { hasLevels } from '../../../app/run/main-service.ts';
 import type { MouseEvent } from 'react';
 import type { QuorumAnalysis } from '../../../engine/index.ts';
-import { pushRunEntry } from '../../../store/app/browser-history.ts';
+import { pushRunEntry } from '../../../app/routes/browser-history.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { QuietButton } from '../../../kit/buttons.tsx';
 import { QuorumReplicaTiles } from './replicas.tsx';

@@ -4,8 +4,8 @@ import type {
   HostGroupAbility,
   SideAbility,
 } from '../../../engine/index.ts';
-import type { ModeValues } from '../../../store/run/tunable.ts';
-import type { ModeField } from '../../../store/run/tuning.ts';
+import type { ModeValues } from '../../../app/run/tunable.ts';
+import type { ModeField } from '../../../app/run/tuning.ts';
 import type { Can } from '../../../i18n/grammar/en.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import type { TunableMessages } from './text/en.ts';

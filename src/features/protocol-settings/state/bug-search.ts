@@ -7,10 +7,10 @@ import { encodeLink } from '../../../formats/link/link.ts';
 import { openTrial } from '../../../worker/batch/client.ts';
 import type { OpenTrial } from '../../../worker/batch/client.ts';
 import type { BugSearchResult, FromTrial } from '../../../worker/batch/messages.ts';
-import type { App } from '../../../store/state/app.ts';
-import type { InjectedBugName } from '../../../store/run/bugs.ts';
-import { perApp } from '../../../store/state/per-app.ts';
-import { startTrial } from '../../../store/jobs/trial.ts';
+import type { App } from '../../../app/state/app.ts';
+import type { InjectedBugName } from '../../../app/run/bugs.ts';
+import { perApp } from '../../../app/state/per-app.ts';
+import { startTrial } from '../../../app/jobs/trial.ts';
 
 export type { BugSearchResult } from '../../../worker/batch/messages.ts';
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import { runFile } from '../../../store/jobs/run-file.ts';
-import { runFileText } from '../../../store/persistence/documents.ts';
+import { runFile } from '../../../app/jobs/run-file.ts';
+import { runFileText } from '../../../app/persistence/documents.ts';
 import { exactSeconds } from '../../../i18n/format.ts';
 import { loadEnabledBugsText } from '../../../wording/bug-text.ts';
 import { loadMeters } from '../../../i18n/meters/load.ts';

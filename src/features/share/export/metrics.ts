@@ -1,9 +1,9 @@
 /** Exports the metrics as tables. Each row has an id, a value, its denominator, a unit and a localised label. */
 import { REQUEST_OUTCOMES } from '../../../engine/internal.ts';
 import { windowName } from '../../../formats/report/outcomes.ts';
-import { focusOf } from '../../../store/run/focus.ts';
-import { currentMode } from '../../../store/run/main-service.ts';
-import type { State } from '../../../store/state/state.ts';
+import { focusOf } from '../../../app/run/focus.ts';
+import { currentMode } from '../../../app/run/main-service.ts';
+import type { State } from '../../../app/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';

@@ -1,8 +1,8 @@
 /** Exports the map, caption, client values and consistency result as a self-contained image. */
-import { currentMode } from '../../../store/run/main-service.ts';
+import { currentMode } from '../../../app/run/main-service.ts';
 import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import { anomalySum, availabilityNotes } from '../../../formats/report/outcomes.ts';
-import type { State } from '../../../store/state/state.ts';
+import type { State } from '../../../app/state/state.ts';
 import { SvgContext, escaped } from '../../../map/render/svg-context.ts';
 import { textWidth } from '../../../map/render/text-width.ts';
 import type { Messages } from '../../../i18n/en.ts';

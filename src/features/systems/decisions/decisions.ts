@@ -1,7 +1,7 @@
 /** Operator decisions: scripted timeline entries attributed to a fictional person. The user can disable or move them. */
 import { writtenScenario } from '../../../engine/index.ts';
 import type { Micros, Run, Scenario } from '../../../engine/index.ts';
-import type { SettingChange } from '../../../store/state/state.ts';
+import type { SettingChange } from '../../../app/state/state.ts';
 
 export type Decision = Scenario['timeline'][number] & { readonly id: string; readonly by: string };
 

@@ -1,5 +1,5 @@
 import type { SystemRecord, Try } from '../../../engine/internal.ts';
-import { choicesInView, optionInForce } from '../../../store/run/choices.ts';
+import { choicesInView, optionInForce } from '../../../app/run/choices.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
 import { loadGallery } from '../../../i18n/gallery/load.ts';
 import type { GalleryMessages } from '../../../i18n/gallery/en.ts';

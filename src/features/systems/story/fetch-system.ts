@@ -1,6 +1,6 @@
 /** Preloads the case study page's code and messages while the gallery is open, so that a case study opens at once. */
 import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
-import { focusOf } from '../../../store/run/focus.ts';
+import { focusOf } from '../../../app/run/focus.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { preload } from '../../../kit/lazy.ts';
 import { loadFlows } from '../../../wording/use-flows.ts';

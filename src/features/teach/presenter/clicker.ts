@@ -1,5 +1,5 @@
 /** Handles a presentation remote's keys: next, back, blank screen, restart and exit. Some remotes send arrow keys. */
-import type { App } from '../../../store/state/app.ts';
+import type { App } from '../../../app/state/app.ts';
 import { loadPresenterMessages } from './text/load.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { goBack, goOn } from './presenter-navigation.ts';

@@ -2,13 +2,13 @@
  * Decides which demo step comes next in presenter view. The order is: a payment and a partition in each mode, a repair,
  * the guided intro, then the case studies.
  */
-import { anyBroken } from '../../../store/run/fault-status.ts';
+import { anyBroken } from '../../../app/run/fault-status.ts';
 import type { Mode } from '../../../engine/index.ts';
 import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import { MODES } from '../../../engine/index.ts';
-import { OPENING_SECOND_MODE, currentMode } from '../../../store/run/main-service.ts';
-import { focusOf } from '../../../store/run/focus.ts';
-import type { State } from '../../../store/state/state.ts';
+import { OPENING_SECOND_MODE, currentMode } from '../../../app/run/main-service.ts';
+import { focusOf } from '../../../app/run/focus.ts';
+import type { State } from '../../../app/state/state.ts';
 import type { PresenterMessages } from './text/en.ts';
 import { cutName, personName } from '../../../i18n/names.ts';
 import type { Texts } from '../../../kit/load-system.ts';

@@ -3,10 +3,10 @@
  * demo step takes two presses: one announces it, the other performs it.
  */
 import { createStore } from 'zustand/vanilla';
-import { wasCut } from '../../../store/run/fault-status.ts';
-import { isTuned, isVoted, currentMode } from '../../../store/run/main-service.ts';
+import { wasCut } from '../../../app/run/fault-status.ts';
+import { isTuned, isVoted, currentMode } from '../../../app/run/main-service.ts';
 import type { Micros } from '../../../engine/index.ts';
-import type { State } from '../../../store/state/state.ts';
+import type { State } from '../../../app/state/state.ts';
 import type { DailyPrice } from '../../../i18n/price/en.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import type { Screen } from '../../../kit/screen.ts';

@@ -1,7 +1,7 @@
 import { memo, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { LogEvent } from '../../../../engine/index.ts';
-import type { Feed } from '../../../../store/state/state.ts';
+import type { Feed } from '../../../../app/state/state.ts';
 import { count, fineMoment } from '../../../../i18n/format.ts';
 import type { InsideMessages } from '../../../../i18n/inspector/en/index.ts';
 import { useActions, useApp, useMessages } from '../../../../kit/context.ts';

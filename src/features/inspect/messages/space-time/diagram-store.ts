@@ -20,10 +20,10 @@ import type {
   Diagram,
 } from '../../../../worker/space-time/messages.ts';
 import { REACH } from '../../../../worker/space-time/time.ts';
-import type { App } from '../../../../store/state/app.ts';
-import { hasSameScenario } from '../../../../store/compare/sync-run.ts';
-import type { State } from '../../../../store/state/state.ts';
-import { perApp } from '../../../../store/state/per-app.ts';
+import type { App } from '../../../../app/state/app.ts';
+import { hasSameScenario } from '../../../../app/compare/sync-run.ts';
+import type { State } from '../../../../app/state/state.ts';
+import { perApp } from '../../../../app/state/per-app.ts';
 
 export type * from '../../../../worker/space-time/messages.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { Intervention, Micros, Scenario } from '../../../../engine/index.ts';
 import { groupsOf, mainService } from '../../../../worker/shared/groups.ts';
-import { focusOf } from '../../../../store/run/focus.ts';
+import { focusOf } from '../../../../app/run/focus.ts';
 import { slotsOf } from '../../../../wording/slots.ts';
 
 interface Lifeline {

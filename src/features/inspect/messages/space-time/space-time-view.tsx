@@ -13,7 +13,7 @@ import type { DiagramStore } from './diagram-store.ts';
 import { loadInside } from '../../../../i18n/inspector/load.ts';
 import { loadSpaceTime } from './text/load.ts';
 import type { Language } from '../../../../i18n/load.ts';
-import { focusOf } from '../../../../store/run/focus.ts';
+import { focusOf } from '../../../../app/run/focus.ts';
 import { placesOf } from '../../../../wording/places.ts';
 import { slotsOf } from '../../../../wording/slots.ts';
 import { FocusNote } from '../../focus-notes.tsx';

@@ -2,7 +2,7 @@ import type { Micros } from '../../../../engine/index.ts';
 import { openDiagramWorker } from '../../../../worker/space-time/client.ts';
 import type { OpenDiagramWorker, DiagramChannel } from '../../../../worker/space-time/client.ts';
 import type { TraceFormat, TraceNames } from '../../../../worker/space-time/messages.ts';
-import type { App } from '../../../../store/state/app.ts';
+import type { App } from '../../../../app/state/app.ts';
 
 /**
  * Exports the run's trace up to the playhead. A ShiViz trace starts at `from`, and a Perfetto trace at 0. Rejects if

@@ -1,7 +1,7 @@
 /** A table that lists the individual occurrences behind a metric, such as each overdraft. */
 import { useState } from 'react';
 import type { Case, CaseGroup, NamedReading } from '../../../../engine/internal.ts';
-import { focusOf, focusOptions } from '../../../../store/run/focus.ts';
+import { focusOf, focusOptions } from '../../../../app/run/focus.ts';
 import { count, moment, rupees } from '../../../../i18n/format.ts';
 import type { ControlMessages } from '../../../../i18n/controls/en.ts';
 import { personName, placeName } from '../../../../i18n/names.ts';

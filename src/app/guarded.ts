@@ -1,5 +1,5 @@
 /** Enforces read-only share links: the recipient can play the run and compare modes, but cannot change the run. */
-import type { Actions } from '../state/state.ts';
+import type { Actions } from './state/state.ts';
 
 export const CHANGING: ReadonlySet<string> = new Set<keyof Actions>([
   'cut',

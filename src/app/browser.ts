@@ -1,13 +1,13 @@
-import { openWorker } from '../../worker/client/channel.ts';
-import type { App } from '../state/app.ts';
+import { openWorker } from '../worker/client/channel.ts';
+import type { App } from './state/app.ts';
 import { createApp } from './create-app.ts';
 import type { AppPorts } from './ports.ts';
 import { lazyModule } from './lazy-module.ts';
-import { NO_STORAGE } from '../persistence/saved.ts';
-import type { ListableStorage } from '../state/storage.ts';
-import { syncHistoryEntry } from './browser-history.ts';
-import { addressPort, followHistory } from './url-sync.ts';
-import { pageIn, playgroundIn } from '../state/destinations.ts';
+import { NO_STORAGE } from './persistence/saved.ts';
+import type { ListableStorage } from './state/storage.ts';
+import { syncHistoryEntry } from './routes/browser-history.ts';
+import { addressPort, followHistory } from './routes/url-sync.ts';
+import { pageIn, playgroundIn } from './state/destinations.ts';
 
 /** Returns the browser's storage, or a stand-in if it is unavailable. Merely accessing the property can throw. */
 function browserStorage(name: 'localStorage' | 'sessionStorage'): ListableStorage {

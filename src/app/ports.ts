@@ -1,9 +1,9 @@
-import type { OpenChannel } from '../../worker/client/channel.ts';
-import type { Device } from '../compare/power-budget.ts';
+import type { OpenChannel } from '../worker/client/channel.ts';
+import type { Device } from './compare/power-budget.ts';
 import type { LazyModule } from './lazy-module.ts';
-import type { Playground } from '../state/destinations.ts';
-import type { ListableStorage, Storage } from '../state/storage.ts';
-import type { State } from '../state/state.ts';
+import type { Playground } from './state/destinations.ts';
+import type { ListableStorage, Storage } from './state/storage.ts';
+import type { State } from './state/state.ts';
 import type { LazyFeatures } from './lazy-features.ts';
 
 export interface AppPorts {

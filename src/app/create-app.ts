@@ -1,38 +1,38 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { ENGINE_REVISION } from '../../engine/index.ts';
-import type { InterventionRefusal, Run } from '../../engine/index.ts';
-import type { LinkContent } from '../../formats/link/link.ts';
+import { ENGINE_REVISION } from '../engine/index.ts';
+import type { InterventionRefusal, Run } from '../engine/index.ts';
+import type { LinkContent } from '../formats/link/link.ts';
 import { InterventionController } from './interventions.ts';
-import type { App } from '../state/app.ts';
+import type { App } from './state/app.ts';
 import { LinkRestore } from './link-restore.ts';
 import { preferenceActions } from './preferences.ts';
-import { Director } from '../../features/opening/state/director.ts';
-import type { OpenResult } from '../persistence/documents.ts';
+import { Director } from '../features/opening/state/director.ts';
+import type { OpenResult } from './persistence/documents.ts';
 import { firstState, freshStart } from './fresh.ts';
 import { withLockGuard } from './guarded.ts';
-import { followPage } from './follow-page.ts';
+import { followPage } from './routes/follow-page.ts';
 import { wantsWholeRun } from './follow-window.ts';
 import { IdlePause } from './idle-pause.ts';
-import { freshCheckpoint } from '../run/initial.ts';
+import { freshCheckpoint } from './run/initial.ts';
 import { Autosave } from './autosave.ts';
-import type { ComparisonRuns } from '../compare/comparison-runs.ts';
+import type { ComparisonRuns } from './compare/comparison-runs.ts';
 import { FeatureLoader } from './feature-loader.ts';
-import { leaveMoment, stepBy } from '../run/moments.ts';
-import { isHopByHop } from '../run/watched.ts';
-import { OPENING_SCENARIO, OPENING_SEED } from '../run/first-run.ts';
-import { GAP_MS } from '../run/pacing.ts';
+import { leaveMoment, stepBy } from './run/moments.ts';
+import { isHopByHop } from './run/watched.ts';
+import { OPENING_SCENARIO, OPENING_SEED } from './run/first-run.ts';
+import { GAP_MS } from './run/pacing.ts';
 import type { AppPorts } from './ports.ts';
 import { playgroundOpener } from './playground.ts';
 import { Replays } from './replays.ts';
-import { RunSession } from '../run/session.ts';
+import { RunSession } from './run/session.ts';
 import type {
   ShareLinkOptions,
   ShareLinkResult,
   Actions,
   State,
   Switched,
-} from '../state/state.ts';
+} from './state/state.ts';
 import { lazyTimeline } from './lazy-timeline.ts';
 import { chooseTraffic } from './traffic-choice.ts';
 import type { LazyFeatures } from './lazy-features.ts';

@@ -1,16 +1,16 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { Micros, Mode } from '../../engine/index.ts';
-import type { RunChange, UndoStep, RunVersion } from '../state/changes.ts';
-import type { Director } from '../../features/opening/state/director.ts';
-import { UNSHARED_RUN_STATE } from '../run/initial.ts';
-import type { ModePrefetcher } from '../compare/prefetch.ts';
-import type { ComparisonRuns } from '../compare/comparison-runs.ts';
-import { OPENING_SECOND_MODE, currentMode } from '../run/main-service.ts';
-import { CURTAIN } from '../run/first-run.ts';
-import { REWIND_MS } from '../../features/opening/state/opening.ts';
-import type { LoadOptions } from '../run/session-ports.ts';
-import type { RunSession } from '../run/session.ts';
-import type { State, SettingChange as Setting, Switched } from '../state/state.ts';
+import type { Micros, Mode } from '../engine/index.ts';
+import type { RunChange, UndoStep, RunVersion } from './state/changes.ts';
+import type { Director } from '../features/opening/state/director.ts';
+import { UNSHARED_RUN_STATE } from './run/initial.ts';
+import type { ModePrefetcher } from './compare/prefetch.ts';
+import type { ComparisonRuns } from './compare/comparison-runs.ts';
+import { OPENING_SECOND_MODE, currentMode } from './run/main-service.ts';
+import { CURTAIN } from './run/first-run.ts';
+import { REWIND_MS } from '../features/opening/state/opening.ts';
+import type { LoadOptions } from './run/session-ports.ts';
+import type { RunSession } from './run/session.ts';
+import type { State, SettingChange as Setting, Switched } from './state/state.ts';
 import type { LazyFeatures } from './lazy-features.ts';
 
 export interface ReplayPorts {

@@ -1,6 +1,6 @@
 /** Persists preferences, the run and the playhead across reloads, in storage and in the URL. */
-import type { Run } from '../../engine/index.ts';
-import type { LinkContent } from '../../formats/link/link.ts';
+import type { Run } from '../engine/index.ts';
+import type { LinkContent } from '../formats/link/link.ts';
 import type { AppPorts } from './ports.ts';
 import {
   NOTHING_SAVED,
@@ -12,14 +12,14 @@ import {
   mergeSaved,
   writeRunText,
   writeSaved,
-} from '../persistence/saved.ts';
-import type { Saved } from '../persistence/saved.ts';
-import type { Storage } from '../state/storage.ts';
-import type { State } from '../state/state.ts';
+} from './persistence/saved.ts';
+import type { Saved } from './persistence/saved.ts';
+import type { Storage } from './state/storage.ts';
+import type { State } from './state/state.ts';
 import type { LazyFeatures } from './lazy-features.ts';
-import type { WorkLibrary } from '../state/work.ts';
-import { createWorkLibrary } from '../my-work/library.ts';
-import { importReleasedDrafts } from '../my-work/released-drafts.ts';
+import type { WorkLibrary } from './state/work.ts';
+import { createWorkLibrary } from './my-work/library.ts';
+import { importReleasedDrafts } from './my-work/released-drafts.ts';
 
 export class Autosave {
   readonly saved: Saved;

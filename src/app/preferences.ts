@@ -1,4 +1,4 @@
-import type { PreferenceActions, Preferences } from '../state/state.ts';
+import type { PreferenceActions, Preferences } from './state/state.ts';
 
 interface ChoicePorts {
   readonly choose: (choice: Partial<Preferences>) => void;

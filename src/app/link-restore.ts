@@ -1,11 +1,11 @@
 /** After a shared link is opened, waits until its run reaches the saved time, then shows any notice about the link. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Run } from '../../engine/index.ts';
-import type { LinkContent } from '../../formats/link/link.ts';
-import { preferredLanguage } from '../persistence/browser-language.ts';
-import { CURTAIN } from '../run/first-run.ts';
-import type { RunSession } from '../run/session.ts';
-import type { State } from '../state/state.ts';
+import type { Run } from '../engine/index.ts';
+import type { LinkContent } from '../formats/link/link.ts';
+import { preferredLanguage } from './persistence/browser-language.ts';
+import { CURTAIN } from './run/first-run.ts';
+import type { RunSession } from './run/session.ts';
+import type { State } from './state/state.ts';
 import { InterventionNotices } from './intervention-notices.ts';
 import { SkippedRequests } from './skipped-requests.ts';
 import type { LazyFeatures } from './lazy-features.ts';

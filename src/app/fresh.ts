@@ -1,8 +1,8 @@
 /** Initial state of the app, and of a run of a built-in scenario. */
-import { preferredLanguage } from '../persistence/browser-language.ts';
-import { CURTAIN, OPENING_SCENARIO } from '../run/first-run.ts';
-import { initialState } from '../run/initial.ts';
-import type { State } from '../state/state.ts';
+import { preferredLanguage } from './persistence/browser-language.ts';
+import { CURTAIN, OPENING_SCENARIO } from './run/first-run.ts';
+import { initialState } from './run/initial.ts';
+import type { State } from './state/state.ts';
 import type { Autosave } from './autosave.ts';
 import type { AppPorts } from './ports.ts';
 import { playgroundRun } from './traffic-choice.ts';

@@ -1,11 +1,11 @@
-import type { Run } from '../../engine/index.ts';
-import { readTrafficOff, writeTraffic } from '../persistence/saved.ts';
-import { OPENING_SEED } from '../run/first-run.ts';
-import { blankRun } from '../run/initial.ts';
-import { trafficChanges, withLightTraffic } from '../run/traffic.ts';
-import { isPlayground } from '../state/destinations.ts';
-import type { TrafficLevel } from '../state/state.ts';
-import type { Storage } from '../state/storage.ts';
+import type { Run } from '../engine/index.ts';
+import { readTrafficOff, writeTraffic } from './persistence/saved.ts';
+import { OPENING_SEED } from './run/first-run.ts';
+import { blankRun } from './run/initial.ts';
+import { trafficChanges, withLightTraffic } from './run/traffic.ts';
+import { isPlayground } from './state/destinations.ts';
+import type { TrafficLevel } from './state/state.ts';
+import type { Storage } from './state/storage.ts';
 import type { Replays } from './replays.ts';
 
 /** A fresh run of a built-in scenario, with light background traffic unless the user turned it off. */

@@ -1,6 +1,6 @@
 /** Shows a notice when playback passes an intervention that did nothing or went wrong. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { State } from '../state/state.ts';
+import type { State } from './state/state.ts';
 
 export class InterventionNotices {
   private readonly store: StoreApi<State>;

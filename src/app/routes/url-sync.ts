@@ -1,7 +1,7 @@
 import type { App } from '../state/app.ts';
 import { PAGES, PLAYGROUNDS, pageIn } from '../state/destinations.ts';
 import type { PagePanel } from '../state/destinations.ts';
-import type { AppPorts } from './ports.ts';
+import type { AppPorts } from '../ports.ts';
 import { syncHistoryEntry, replaceEntryUrl, pushRunEntry, visitPage } from './browser-history.ts';
 
 const NAMES: ReadonlySet<string> = new Set([

@@ -1,6 +1,6 @@
 /** Shows a notice when playback passes a request that was never sent because its client was busy. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { State } from '../state/state.ts';
+import type { State } from './state/state.ts';
 
 export class SkippedRequests {
   private readonly store: StoreApi<State>;

@@ -1,15 +1,15 @@
 /** Timeline navigation: activity counts, stepping between events, and branches. Lazy-loaded. */
 import type { StoreApi } from 'zustand/vanilla';
-import { isSameRunPart, isSameExceptInterventions } from '../../engine/index.ts';
-import type { Intervention, Micros, Run } from '../../engine/index.ts';
-import type { RunQueryResult, Stepped } from '../../worker/shared/messages.ts';
-import { saveBranch } from '../../worker/shared/branches.ts';
-import type { Branch } from '../../worker/shared/slice-types.ts';
-import { branchTree, divergenceTime } from '../run/branch-tree.ts';
+import { isSameRunPart, isSameExceptInterventions } from '../engine/index.ts';
+import type { Intervention, Micros, Run } from '../engine/index.ts';
+import type { RunQueryResult, Stepped } from '../worker/shared/messages.ts';
+import { saveBranch } from '../worker/shared/branches.ts';
+import type { Branch } from '../worker/shared/slice-types.ts';
+import { branchTree, divergenceTime } from './run/branch-tree.ts';
 import type { Replays } from './replays.ts';
-import type { RunSession } from '../run/session.ts';
-import { WantedReadings } from '../run/wanted-readings.ts';
-import type { State, TimelineResults, TimelineRequest } from '../state/state.ts';
+import type { RunSession } from './run/session.ts';
+import { WantedReadings } from './run/wanted-readings.ts';
+import type { State, TimelineResults, TimelineRequest } from './state/state.ts';
 
 const NOTHING: TimelineResults = {
   marks: null,

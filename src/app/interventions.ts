@@ -1,17 +1,17 @@
 /** Applies the user's interventions to the run in order, and shows a notice for each result. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Change as Asked, InterventionRefusal, Replacement } from '../../engine/index.ts';
-import type { UntimedIntervention } from '../../worker/shared/messages.ts';
-import { lastUndoGroup } from '../../worker/shared/undo-group.ts';
-import { CHANGES, isWaiting, focusOf } from '../run/focus.ts';
-import { stormy } from '../run/fault-status.ts';
-import type { Director } from '../../features/opening/state/director.ts';
-import { nothingNotice } from '../run/intervention-notices.ts';
-import type { ComparisonRuns } from '../compare/comparison-runs.ts';
+import type { Change as Asked, InterventionRefusal, Replacement } from '../engine/index.ts';
+import type { UntimedIntervention } from '../worker/shared/messages.ts';
+import { lastUndoGroup } from '../worker/shared/undo-group.ts';
+import { CHANGES, isWaiting, focusOf } from './run/focus.ts';
+import { stormy } from './run/fault-status.ts';
+import type { Director } from '../features/opening/state/director.ts';
+import { nothingNotice } from './run/intervention-notices.ts';
+import type { ComparisonRuns } from './compare/comparison-runs.ts';
 import type { Replays } from './replays.ts';
-import type { RunSession } from '../run/session.ts';
-import type { State } from '../state/state.ts';
-import type { SubmittedIntervention } from '../run/result-notices.ts';
+import type { RunSession } from './run/session.ts';
+import type { State } from './state/state.ts';
+import type { SubmittedIntervention } from './run/result-notices.ts';
 
 interface Parts {
   readonly store: StoreApi<State>;

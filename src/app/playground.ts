@@ -1,10 +1,10 @@
-import type { Run } from '../../engine/index.ts';
-import { currentMode } from '../run/main-service.ts';
-import { sameTraffic } from '../run/traffic.ts';
-import type { App } from '../state/app.ts';
-import { playgroundOf } from '../state/destinations.ts';
-import type { Playground } from '../state/destinations.ts';
-import type { State } from '../state/state.ts';
+import type { Run } from '../engine/index.ts';
+import { currentMode } from './run/main-service.ts';
+import { sameTraffic } from './run/traffic.ts';
+import type { App } from './state/app.ts';
+import { playgroundOf } from './state/destinations.ts';
+import type { Playground } from './state/destinations.ts';
+import type { State } from './state/state.ts';
 
 /**
  * Returns what carries over when the user switches maps in free play: the mode and the background traffic settings. N,

@@ -1,7 +1,7 @@
 /** The `requestTimeline` action, which lazy-loads the timeline navigation (`TimeMachine`) on first use. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { RunSession } from '../run/session.ts';
-import type { Actions, State } from '../state/state.ts';
+import type { RunSession } from './run/session.ts';
+import type { Actions, State } from './state/state.ts';
 import type { Replays } from './replays.ts';
 import type { TimeMachine } from './time-machine.ts';
 

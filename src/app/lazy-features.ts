@@ -1,0 +1,25 @@
+/** Lazy-loaded features that the guided intro does not need: share links, files, settings and validation. */
+import { LIMITS, resolveScenario } from '../engine/index.ts';
+import type { Run } from '../engine/index.ts';
+
+export {
+  openFragment,
+  openSavedRun,
+  openText,
+  replayNotice,
+  runFileText,
+} from './persistence/documents.ts';
+export { openAndSave } from './editor/draft-storage.ts';
+export { stepBack, stepBackTo, stepForth } from './state/changes.ts';
+export { createPrefetcher } from './compare/prefetch.ts';
+export { ComparisonRuns } from './compare/comparison-runs.ts';
+export { changeUndone, interventionNotice, undoneNotice } from './run/result-notices.ts';
+export { TimeMachine } from './time-machine.ts';
+export { offerOf, playbackStart, withLinkBranches } from './persistence/sharing.ts';
+export { switched, tuned } from './run/tuning.ts';
+
+export function isRunnable(run: Run): boolean {
+  return run.settings.length <= LIMITS.settings && resolveScenario(run).ok;
+}
+
+export type LazyFeatures = typeof import('./lazy-features.ts');
