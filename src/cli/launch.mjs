@@ -10,8 +10,8 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 const cache = join(root, 'node_modules', '.cache', 'cap-local');
-/** The folders of src/ that the CLI imports from. Changes elsewhere do not trigger a rebuild. */
-const FOLDERS = ['engine', 'formats', 'i18n', 'worker', 'cli'];
+/** The folders that the CLI imports from. Changes elsewhere do not trigger a rebuild. */
+const FOLDERS = ['src/engine', 'src/formats', 'src/i18n', 'src/worker', 'src/cli', 'test/bench'];
 const OTHERS = [
   'package-lock.json',
   'test/find-browsers.mjs',
@@ -21,7 +21,7 @@ const OTHERS = [
 
 function sources() {
   const files = FOLDERS.flatMap((folder) =>
-    readdirSync(join(root, 'src', folder), { recursive: true, withFileTypes: true })
+    readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())
       .map((entry) => join(entry.parentPath ?? entry.path, entry.name)),
   );

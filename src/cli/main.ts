@@ -1,4 +1,4 @@
-import { BENCH_USAGE, bench } from './bench/index.ts';
+import { BENCH_USAGE, bench } from '../../test/bench/index.ts';
 import { CLI_COMMANDS, exitOnClosedPipe, isHelp, runCommand } from './commands.ts';
 import type { CliCommand } from './commands.ts';
 import { NPM_RUN } from './usage.ts';

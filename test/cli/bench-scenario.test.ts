@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { freshRun, runToEnd, saturated } from '../../src/cli/bench/saturated.ts';
-import { runUnwatched } from '../../src/cli/bench/unwatched.ts';
+import { freshRun, runToEnd, saturated } from '../bench/saturated.ts';
+import { runUnwatched } from '../bench/unwatched.ts';
 import { parseScenario } from '../../src/engine/index.ts';
 import { Trace } from '../../src/engine/kernel/trace.ts';
 

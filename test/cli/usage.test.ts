@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { bench } from '../../src/cli/bench/index.ts';
+import { bench } from '../bench/index.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { BENCH_GOALS } from '../../src/cli/bench/rows.ts';
+import { BENCH_GOALS } from '../bench/rows.ts';
 import { en } from '../../src/i18n/en.ts';
 import { expect, test } from './steps/test.ts';
 

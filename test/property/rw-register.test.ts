@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { historyOf, JUDGED_MODELS } from '../../src/cli/bench/workloads.ts';
+import { historyOf, JUDGED_MODELS } from '../bench/workloads.ts';
 import { judgePromised } from '../../src/engine/checker/promised-models.ts';
 import { strongestDespite, weaker } from '../../src/engine/checker/serial/anomalies.ts';
 import { transactionOf } from '../../src/engine/checker/steps.ts';

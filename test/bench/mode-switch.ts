@@ -3,9 +3,9 @@
  * painted in that mode. The painted run is recognised by its trace hash, which is precomputed here.
  */
 import type { Page } from 'playwright';
-import { SECOND } from '../../engine/internal.ts';
-import { createSimulation } from '../../engine/index.ts';
-import type { Micros, Mode, Run } from '../../engine/index.ts';
+import { SECOND } from '../../src/engine/internal.ts';
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Micros, Mode, Run } from '../../src/engine/index.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
 import {

@@ -4,11 +4,11 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { createSimulation, ENGINE_REVISION, LIMITS } from '../../engine/index.ts';
-import type { Micros, Run } from '../../engine/index.ts';
-import { encodeFrame } from '../../worker/shared/frame.ts';
-import { takePicture } from '../../worker/run/picture.ts';
-import { RunHost, STRIDE } from '../../worker/run/run-host.ts';
+import { createSimulation, ENGINE_REVISION, LIMITS } from '../../src/engine/index.ts';
+import type { Micros, Run } from '../../src/engine/index.ts';
+import { encodeFrame } from '../../src/worker/shared/frame.ts';
+import { takePicture } from '../../src/worker/run/picture.ts';
+import { RunHost, STRIDE } from '../../src/worker/run/run-host.ts';
 import { interleaved, measuredRow, timed } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 

@@ -1,7 +1,7 @@
-import { createSimulation } from '../../engine/index.ts';
-import type { Run, Simulation } from '../../engine/index.ts';
-import { History } from '../../engine/history/recorder.ts';
-import { Trace } from '../../engine/kernel/trace.ts';
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Run, Simulation } from '../../src/engine/index.ts';
+import { History } from '../../src/engine/history/recorder.ts';
+import { Trace } from '../../src/engine/kernel/trace.ts';
 
 class NoTrace extends Trace {
   override event(): void {}

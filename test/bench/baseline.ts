@@ -29,7 +29,7 @@ export function checkOut(root: string, folder: string, more: readonly string[] =
 async function bundleEngine(tree: string, folder: string): Promise<Engine> {
   const { build } = await import('vite');
   const entry = join(folder, 'engine.ts');
-  const modules = ['saturated.ts', 'unwatched.ts'].map((name) => join(tree, 'src/cli/bench', name));
+  const modules = ['saturated.ts', 'unwatched.ts'].map((name) => join(tree, 'test/bench', name));
   mkdirSync(folder);
   writeFileSync(entry, modules.map((path) => `export * from ${JSON.stringify(path)};`).join('\n'));
   await build({

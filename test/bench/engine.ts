@@ -1,6 +1,6 @@
 /** Benchmarks of the whole engine after JIT warm-up: P1, P3, P5, P10, P12 and P14 in this folder's README. */
-import { MODES, DEFAULT_PROFILE, createSimulation, trySeed } from '../../engine/index.ts';
-import type { Run } from '../../engine/index.ts';
+import { MODES, DEFAULT_PROFILE, createSimulation, trySeed } from '../../src/engine/index.ts';
+import type { Run } from '../../src/engine/index.ts';
 import { NO_BASELINE, bothEngines } from './baseline.ts';
 import type { Engine } from './baseline.ts';
 import { holdOurs } from './queue.ts';

@@ -37,7 +37,7 @@ async function timeRounds(
     build: {
       outDir: folder,
       emptyOutDir: false,
-      lib: { entry: join(root, 'src/cli/bench/speed.worker.ts'), formats: ['iife'], name: 'speed' },
+      lib: { entry: join(root, 'test/bench/speed.worker.ts'), formats: ['iife'], name: 'speed' },
       rolldownOptions: { output: { entryFileNames: 'speed.js' } },
     },
   });

@@ -1,5 +1,5 @@
-import { builtIn, createSimulation, ENGINE_REVISION } from '../../engine/index.ts';
-import type { Mode, Run, Scenario } from '../../engine/index.ts';
+import { builtIn, createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
+import type { Mode, Run, Scenario } from '../../src/engine/index.ts';
 
 export function freshRun(scenario: Run['scenario'], mode: Mode): Run {
   return {

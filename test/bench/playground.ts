@@ -1,9 +1,9 @@
 import type { Page } from 'playwright';
-import { builtIn } from '../../engine/index.ts';
-import type { Micros, Mode, Run } from '../../engine/index.ts';
-import { TRAFFIC } from '../../engine/internal.ts';
-import { encodeLink } from '../../formats/link/link.ts';
-import type { LinkContent } from '../../formats/link/link.ts';
+import { builtIn } from '../../src/engine/index.ts';
+import type { Micros, Mode, Run } from '../../src/engine/index.ts';
+import { TRAFFIC } from '../../src/engine/internal.ts';
+import { encodeLink } from '../../src/formats/link/link.ts';
+import type { LinkContent } from '../../src/formats/link/link.ts';
 import type { BuiltPage } from './page.ts';
 import { pollPage } from './watch.ts';
 import { freshRun } from './saturated.ts';

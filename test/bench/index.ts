@@ -1,7 +1,7 @@
 /** The `bench` command. Most benchmarks report a ratio of timings, taken in alternating rounds to even out noise. */
-import { CLI_WORDS } from '../../i18n/cli/index.ts';
-import { parsed } from '../options.ts';
-import { UsageError, showProgress } from '../usage.ts';
+import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
+import { parsed } from '../../src/cli/options.ts';
+import { UsageError, showProgress } from '../../src/cli/usage.ts';
 import { batchSpeed } from './batch.ts';
 import { offlineCost } from './checks.ts';
 import { browserRate } from './browser.ts';

@@ -6,17 +6,17 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { judgeLinearizable, LinearizabilityChecker, operationId } from '../../engine/index.ts';
+import { judgeLinearizable, LinearizabilityChecker, operationId } from '../../src/engine/index.ts';
 import type {
   HistoryEvent,
   OperationId,
   RecordedEvent,
   RecordedHistory,
   RecordedModel,
-} from '../../engine/index.ts';
-import { isLinearizablePlain } from '../../../test/property/plain-search.ts';
-import type { PlainModel } from '../../../test/property/plain-search.ts';
-import { recordedFrom } from '../../../test/property/random-histories.ts';
+} from '../../src/engine/index.ts';
+import { isLinearizablePlain } from '../property/plain-search.ts';
+import type { PlainModel } from '../property/plain-search.ts';
+import { recordedFrom } from '../property/random-histories.ts';
 import { holdOurs } from './queue.ts';
 import { BENCH_GOALS, interleaved, measuredRow } from './rows.ts';
 import type { BenchRow } from './rows.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from 'playwright';
-import { CHROMIUM_ARGUMENTS, findChromium } from '../../../test/find-browsers.mjs';
+import { CHROMIUM_ARGUMENTS, findChromium } from '../find-browsers.mjs';
 
 export const NO_CHROMIUM = 'no Chromium found: install one or set CHROMIUM_PATH';
 

@@ -1,9 +1,9 @@
 /** Part of benchmark P7: checking a 20,000-line history must cause no long task on the main thread. */
-import { createSimulation } from '../../engine/index.ts';
-import type { Run } from '../../engine/index.ts';
-import { runHistories } from '../../formats/history/run-histories.ts';
-import { writeHistories } from '../../formats/history/write.ts';
-import { en as says } from '../../i18n/consistency/en.ts';
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Run } from '../../src/engine/index.ts';
+import { runHistories } from '../../src/formats/history/run-histories.ts';
+import { writeHistories } from '../../src/formats/history/write.ts';
+import { en as says } from '../../src/i18n/consistency/en.ts';
 import type { BuiltPage } from './page.ts';
 import { waitUntilIdle, openLink } from './playground.ts';
 

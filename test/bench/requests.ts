@@ -1,5 +1,5 @@
 /** Benchmark P21: opening and scrolling Inspect's list of requests, after five minutes of heavy traffic. */
-import { SECOND } from '../../engine/internal.ts';
+import { SECOND } from '../../src/engine/internal.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
 import { PAGE_TIMEOUT_MS, openLink, playground, waitUntilIdle } from './playground.ts';

@@ -4,8 +4,8 @@
  */
 import FlatQueue from 'flatqueue';
 import TinyQueue from 'tinyqueue';
-import { mixHash } from '../../engine/kernel/random.ts';
-import { EventQueue } from '../../engine/kernel/event-queue.ts';
+import { mixHash } from '../../src/engine/kernel/random.ts';
+import { EventQueue } from '../../src/engine/kernel/event-queue.ts';
 import { interleaved, measuredRow } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 

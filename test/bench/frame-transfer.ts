@@ -2,11 +2,11 @@
  * Benchmark P8: compares a transferred buffer with a structured clone for sending frames from the worker to the page.
  * Sends three frames at a time, as the side-by-side view does.
  */
-import { MODES, createSimulation } from '../../engine/index.ts';
-import type { Mode } from '../../engine/index.ts';
-import { decodeFrame, encodeFrame } from '../../worker/shared/frame.ts';
-import type { Frame } from '../../worker/shared/frame.ts';
-import { takePicture } from '../../worker/run/picture.ts';
+import { MODES, createSimulation } from '../../src/engine/index.ts';
+import type { Mode } from '../../src/engine/index.ts';
+import { decodeFrame, encodeFrame } from '../../src/worker/shared/frame.ts';
+import type { Frame } from '../../src/worker/shared/frame.ts';
+import { takePicture } from '../../src/worker/run/picture.ts';
 import { interleaved, measuredRow } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 import { freshRun } from './saturated.ts';

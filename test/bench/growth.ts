@@ -4,9 +4,9 @@
  * depend on GC timing.
  */
 import { GCProfiler, getHeapStatistics } from 'node:v8';
-import { judgeRecord, recordVerdict } from '../../formats/history/check.ts';
-import { RecordReader } from '../../formats/history/reader.ts';
-import { writeHistories } from '../../formats/history/write.ts';
+import { judgeRecord, recordVerdict } from '../../src/formats/history/check.ts';
+import { RecordReader } from '../../src/formats/history/reader.ts';
+import { writeHistories } from '../../src/formats/history/write.ts';
 import { measuredRow, median } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 import { historyOf, JUDGED_MODELS } from './workloads.ts';

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { count } from '../../i18n/format.ts';
+import { count } from '../../src/i18n/format.ts';
 import { measuredRow, notMeasured, timed } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
