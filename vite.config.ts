@@ -14,13 +14,13 @@ import { BREAKPOINTS } from './src/kit/breakpoints.ts';
 
 /** Tests that mock modules and therefore need isolation from other test files. */
 const APART = [
-  'test/share/link-cost.test.ts',
+  'test/formats/link/link-cost.test.ts',
   'test/swarm/{ages,members,switches}.test.ts',
-  'test/worker/back.test.ts',
+  'test/app/back.test.tsx',
 ];
 
 /** UI tests that mock modules or globals, or need an untouched browser history. */
-const DOM_APART = ['test/ui/{decisions,inspect,overload,released-views}.test.tsx'];
+const DOM_APART = ['test/**/{decisions,inspect,overload,released-views}.test.tsx'];
 
 const config: ViteUserConfig = {
   base: './',
@@ -59,7 +59,7 @@ const config: ViteUserConfig = {
           name: 'engine',
           environment: 'node',
           include: ['test/**/*.test.ts'],
-          exclude: ['test/ui/**', 'test/e2e/**', ...APART],
+          exclude: ['test/e2e/**', ...APART],
           setupFiles: ['test/seeded.ts'],
           // These tests share no state except imports, so modules are loaded once rather than per file.
           isolate: false,
@@ -80,9 +80,9 @@ const config: ViteUserConfig = {
           name: 'dom',
           environment: 'happy-dom',
           isolate: false,
-          include: ['test/ui/**/*.test.{ts,tsx}'],
+          include: ['test/**/*.test.tsx'],
           exclude: DOM_APART,
-          setupFiles: ['test/ui/setup.ts'],
+          setupFiles: ['test/shell/setup.ts'],
         },
       },
       {
@@ -91,7 +91,7 @@ const config: ViteUserConfig = {
           name: 'dom-apart',
           environment: 'happy-dom',
           include: DOM_APART,
-          setupFiles: ['test/ui/setup.ts'],
+          setupFiles: ['test/shell/setup.ts'],
         },
       },
     ],

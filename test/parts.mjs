@@ -22,7 +22,7 @@ const VITEST = {
   engine: { paths: ['test/engine/'] },
   payments: { paths: ['test/engine/paytm/', 'test/engine/systems.'] },
   ...byTitle(['test/paper/'], 'pbs-', 'papers-staleness', 'papers'),
-  properties: { paths: ['test/property/', 'test/history-io/', 'test/links/'] },
+  properties: { paths: ['test/property/', 'test/formats/history/', 'test/links/'] },
   fuzz: { paths: ['test/fuzz/'] },
   cli: { paths: ['test/cli/'] },
   manual: { paths: ['test/docs/'] },

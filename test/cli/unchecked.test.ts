@@ -8,7 +8,7 @@ import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
 import { en as judge } from '../../src/i18n/consistency/en.ts';
 import { en } from '../../src/i18n/history-io/en.ts';
 import { changes, isolation, pays, reported, triangle } from '../engine/small.ts';
-import { read } from '../history-io/history-files.ts';
+import { read } from '../formats/history/history-files.ts';
 
 const MIXED = triangle({
   initial: { stock: 900, till: 50 },

@@ -5,7 +5,7 @@ import type { Mode } from '../../src/engine/index.ts';
 import { runText } from '../../src/formats/history/run-histories.ts';
 import type { WrittenFormat } from '../../src/formats/history/write.ts';
 import { en as share } from '../../src/i18n/share/en.ts';
-import { edn } from '../history-io/history-files.ts';
+import { edn } from '../formats/history/history-files.ts';
 import {
   expectHash,
   fragmentOf,

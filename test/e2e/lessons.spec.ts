@@ -2,7 +2,7 @@ import type { Page, Route } from '@playwright/test';
 import { LESSONS } from '../../src/engine/index.ts';
 import { fragmentOf } from '../../src/app/lesson/links.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
-import solutions from '../lesson/solutions.json' with { type: 'json' };
+import solutions from '../engine/lesson/solutions.json' with { type: 'json' };
 import { axeViolations, expectAccessible } from './steps/axe.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';

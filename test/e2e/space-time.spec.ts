@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { en as says } from '../../src/features/inspect/messages/space-time/text/en.ts';
-import { breachesOf } from '../history-io/trace-format.ts';
+import { breachesOf } from '../formats/history/trace-format.ts';
 import { openRun, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';

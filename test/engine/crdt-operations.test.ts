@@ -12,7 +12,7 @@ import type {
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { judgeRecord, recordVerdict } from '../../src/formats/history/check.ts';
 import { runText } from '../../src/formats/history/run-histories.ts';
-import { read } from '../history-io/history-files.ts';
+import { read } from '../formats/history/history-files.ts';
 import { ms, partition, runOf, simulated, switchTo, update } from './runs.ts';
 
 const merging = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!.scenario;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { latestPartition, namedPeriods } from '../../src/engine/index.ts';
 import type { Intervention, OperationRecord, Run, Simulation } from '../../src/engine/index.ts';
-import { ISLAND, ms, pay, runOf } from '../ui/runs.ts';
+import { ISLAND, ms, pay, runOf } from '../shell/runs.ts';
 import { simulated } from './runs.ts';
 
 const TRAFFIC = [{ path: 'crowd.size', value: 12 }];

@@ -19,7 +19,7 @@ import type { LinkProblem } from '../../src/formats/link/link.ts';
 import { openFragment, openText } from '../../src/app/persistence/documents.ts';
 import type { OpenResult } from '../../src/app/persistence/documents.ts';
 import { RICH } from '../links/rich.ts';
-import { NOTATIONS, historyArbitrary, read } from '../history-io/history-files.ts';
+import { NOTATIONS, historyArbitrary, read } from '../formats/history/history-files.ts';
 import { corruptData, corruptText } from './corrupt.ts';
 
 export interface Reader {

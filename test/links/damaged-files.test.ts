@@ -8,7 +8,7 @@ import { refusalText } from '../../src/wording/problem-text.ts';
 import { en as says } from '../../src/i18n/editor/en.ts';
 import { en } from '../../src/i18n/en.ts';
 import { en as problems } from '../../src/i18n/problems/en.ts';
-import { openAppHarness } from '../worker/app-harness.ts';
+import { openAppHarness } from '../app/app-harness.ts';
 import { RICH } from './rich.ts';
 
 const FILES = process.env['PROVE'] ? 2_000 : 150;

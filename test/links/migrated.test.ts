@@ -15,7 +15,7 @@ import { revisionText } from '../../src/i18n/revisions.ts';
 import { en } from '../../src/i18n/revisions/en.ts';
 import { runOf } from '../engine/runs.ts';
 import { triangle } from '../engine/small.ts';
-import { openAppHarness } from '../worker/app-harness.ts';
+import { openAppHarness } from '../app/app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 

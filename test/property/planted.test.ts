@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { RecordedEvent, RecordedHistory } from '../../src/engine/index.ts';
 import { judgeRecord } from '../../src/formats/history/check.ts';
 import type { JudgedRecord } from '../../src/formats/history/check.ts';
-import { read } from '../history-io/history-files.ts';
+import { read } from '../formats/history/history-files.ts';
 import { recordedFrom } from './random-histories.ts';
 import { forAll } from '../for-all.ts';
 

@@ -13,7 +13,7 @@ import {
 } from '../../src/engine/index.ts';
 import type { RecordedEvent } from '../../src/engine/index.ts';
 import { writeHistories } from '../../src/formats/history/write.ts';
-import { judged } from '../history-io/history-files.ts';
+import { judged } from '../formats/history/history-files.ts';
 import { recordedFrom } from './random-histories.ts';
 import { forAll } from '../for-all.ts';
 

@@ -15,7 +15,7 @@ import { distance, insidePolygon, overlaps } from '../../src/map/render/geometry
 import { layOut } from '../../src/map/render/layout.ts';
 import { straightStroke } from '../../src/map/render/straight-stroke.ts';
 import { withPlaceNames } from '../../src/map/render/place-names.ts';
-import { misplacedNodes } from '../render/misplaced-nodes.ts';
+import { misplacedNodes } from '../map/misplaced-nodes.ts';
 import { groupsOf } from '../../src/worker/shared/groups.ts';
 
 const atlas = countryAtlasOf(india);

@@ -20,7 +20,7 @@ import { obstaclesOf } from '../../src/map/render/spots.ts';
 import { crossings, strokeCuts, SNAP } from '../../src/map/render/stroke.ts';
 import { CLOSEST, isWholeMap, moved, panned, WHOLE, zoomedView } from '../../src/map/render/view.ts';
 import type { MapViewTransform } from '../../src/map/render/view.ts';
-import { misplacedNodes } from '../render/misplaced-nodes.ts';
+import { misplacedNodes } from '../map/misplaced-nodes.ts';
 import { carriedPlates, settledPlates } from '../../src/map/render/zoomed-plates.ts';
 import { panIntoViewport, seenAt, shownPlace, zoomedLayout } from '../../src/map/render/zoomed.ts';
 import { forAll } from '../for-all.ts';

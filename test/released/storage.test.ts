@@ -6,7 +6,7 @@ import { editorOf } from '../../src/features/editor/state/editing.ts';
 import { draft as decisionDraft } from '../../src/features/decide/jobs.ts';
 import { demoOf, readDemo } from '../../src/features/learn/state/draft-storage.ts';
 import { Finished } from '../../src/app/lesson/finished.ts';
-import { isShown, openAppHarness } from '../worker/app-harness.ts';
+import { isShown, openAppHarness } from '../app/app-harness.ts';
 import { released } from './fixture.ts';
 
 /** Opens the app in a browser whose local storage holds the entries of the file. */

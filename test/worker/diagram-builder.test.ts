@@ -8,7 +8,7 @@ import {
   DiagramBuilder,
 } from '../../src/worker/space-time/diagram-builder.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';
-import { OPENING_INTERVENTIONS, runWith } from './opening-run.ts';
+import { OPENING_INTERVENTIONS, runWith } from '../features/opening/opening-run.ts';
 
 /** By this time, 200 clients have sent more messages than the diagram builder retains. */
 const UNTIL = 12_000_000;

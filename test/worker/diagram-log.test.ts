@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Flight, Observer, Run } from '../../src/engine/index.ts';
 import { RunLog } from '../../src/formats/history/run-log.ts';
-import { runWith } from './opening-run.ts';
+import { runWith } from '../features/opening/opening-run.ts';
 
 /** Records which received message caused each sent one. Assumes no disk latency, so sends are immediate. */
 class Witness implements Observer {

@@ -7,7 +7,7 @@ import type { ComparedOutcome } from '../../src/worker/shared/messages.ts';
 import type { HistoryPrefix } from '../../src/worker/run/differences.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { ISLAND, runOf, simulated } from '../engine/runs.ts';
-import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';
+import { OPENING_INTERVENTIONS, runWith, checkpointAt } from '../features/opening/opening-run.ts';
 
 function fateIn({ operations, lost }: HistoryPrefix, of: OperationRecord): ComparedOutcome {
   for (const one of operations) {

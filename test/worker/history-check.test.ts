@@ -7,9 +7,9 @@ import { runFile, sendOperations } from '../../src/app/jobs/run-file.ts';
 import type { WrittenFormat } from '../../src/app/jobs/run-file.ts';
 import type { ToJudge } from '../../src/worker/check/messages.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
-import { read } from '../history-io/history-files.ts';
+import { read } from '../formats/history/history-files.ts';
 import { openCheckHarness } from './check-harness.ts';
-import { openAppHarness } from './app-harness.ts';
+import { openAppHarness } from '../app/app-harness.ts';
 
 const line = (id: string, last: number, model = '"model":"register",'): string =>
   `{"id":"${id}",${model}"init":0,"events":[[0,"invoke","write",1],[0,"ok","write",1],[1,"invoke","read",null],[1,"ok","read",${last}]]}\n`;

@@ -4,7 +4,7 @@ import type { RunConsistencyReport } from '../../src/features/inspect/why/run-co
 import type { ToJudge } from '../../src/worker/check/messages.ts';
 import type { OpenJudge } from '../../src/worker/check/client.ts';
 import { openCheckHarness } from './check-harness.ts';
-import { openAppHarness } from './app-harness.ts';
+import { openAppHarness } from '../app/app-harness.ts';
 
 test('the consistency report is recomputed only after new operations', async () => {
   vi.useFakeTimers();

@@ -8,7 +8,7 @@ import { NUMBERS } from '../../src/worker/shared/packed.ts';
 import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ISLAND, ms, runOf, simulated } from '../engine/runs.ts';
-import { checkpointAt, hostOf } from './opening-run.ts';
+import { checkpointAt, hostOf } from '../features/opening/opening-run.ts';
 
 const crowd = (size: number) => [{ path: 'crowd.size', value: size }];
 const RUN = runOf({

@@ -8,7 +8,7 @@ import { RunHost, STRIDE } from '../../src/worker/run/run-host.ts';
 import { StepReader, stepsOf } from '../../src/worker/run/steps.ts';
 import { QueryRunner } from '../../src/worker/run/queries.ts';
 import { pay, simulated } from '../engine/runs.ts';
-import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';
+import { OPENING_INTERVENTIONS, runWith, checkpointAt } from '../features/opening/opening-run.ts';
 
 const sorted = (times: readonly number[]): readonly number[] => times.toSorted((a, b) => a - b);
 

@@ -4,8 +4,8 @@ import { openFragment } from '../../src/app/persistence/documents.ts';
 import { setIntervention } from '../../src/app/run/fault-settings.ts';
 import type { UntimedIntervention } from '../../src/app/state/state.ts';
 import { repairInterventions } from '../../src/worker/shared/repair-all.ts';
-import { openAppHarness } from './app-harness.ts';
-import type { AppHarness } from './app-harness.ts';
+import { openAppHarness } from '../app/app-harness.ts';
+import type { AppHarness } from '../app/app-harness.ts';
 import { simulated } from '../engine/runs.ts';
 
 const BROKEN: readonly UntimedIntervention[] = [

@@ -4,7 +4,7 @@ import type { Scenario, ServiceSettings } from '../../src/engine/index.ts';
 import { levelsOf } from '../../src/worker/shared/groups.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { runOf, simulated } from '../engine/runs.ts';
-import { hostOf } from './opening-run.ts';
+import { hostOf } from '../features/opening/opening-run.ts';
 
 const mumbai = builtIn('mumbai')!;
 const scenario: Scenario = {

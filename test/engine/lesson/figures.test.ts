@@ -1,0 +1,191 @@
+import { describe, expect, test } from 'vitest';
+import {
+  LESSONS,
+  LessonEvaluator,
+  markStep,
+  parseLesson,
+  scenesOf,
+  withSeed,
+} from '../../../src/engine/index.ts';
+import type { FigureData, FigureBox, Lesson, LessonStep } from '../../../src/engine/index.ts';
+import { FIGURES } from '../../../src/engine/lesson/types.ts';
+import { builtInLesson } from '../../../src/app/lesson/talks.ts';
+import { loadLearn } from '../../../src/views/lessons/text/load.ts';
+
+const SEEDS = process.env['PROVE'] ? [7, 1, 2, 3, 4] : [7];
+
+function drawn<As extends FigureData['as']>(as: As, lesson: Lesson, step: number) {
+  const { drawing } = markStep(lesson.steps[step]!, scenesOf(lesson)[step]!);
+  expect(drawing?.as).toBe(as);
+  return drawing as Extract<FigureData, { as: As }>;
+}
+
+const lessonOf = (id: string): Lesson => builtInLesson(id)!;
+const numberOf = ({ value }: FigureBox) => (typeof value === 'object' ? value?.data : value);
+const boxes = (lesson: Lesson, step: number): string[] =>
+  drawn('boxes', lesson, step).rows.map((row) =>
+    row.boxes
+      .flatMap((box) => [box.link, box.of, numberOf(box) ?? '-', box.note])
+      .filter((part) => part !== undefined && part !== 'next')
+      .join(' '),
+  );
+const grid = (lesson: Lesson, step: number) =>
+  drawn('grid', lesson, step).rows.map(
+    ({ client, did, value, hosts, outcome }) =>
+      `${client} ${did} ${value}: ${hosts.length} ${outcome}`,
+  );
+
+describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
+  test('after a partition heals, every replica’s like counter equals the sum of the three cities’ separate counts', () => {
+    const likes = withSeed(lessonOf('likes'), seed);
+    const shows = ['mumbai', 'delhi', 'bengaluru'].map((city) => `${city}-1.shows`);
+    const reader = new LessonEvaluator();
+    const [apart, merged] = [1, 2].map((step) =>
+      Object.values(reader.read(shows, scenesOf(likes)[step]!, null)),
+    );
+    const sum = apart!.reduce((all: number, one) => all + Number(one), 0);
+    expect(sum).toBeGreaterThan(300);
+    expect(merged).toEqual([sum, sum, sum]);
+    expect(drawn('boxes', likes, 2).rows[0]!.boxes.map(numberOf)).toEqual([...apart!, sum]);
+  });
+
+  test('the latency diagram shows that CP is slower than AP, and that only AP has violations', () => {
+    const sunny = withSeed(lessonOf('sunny'), seed);
+    const [ap, cp] = drawn('bars', sunny, 2).rows;
+    expect(ap!.p50).toBeLessThan(5000);
+    expect(cp!.p50).toBeGreaterThan(50_000);
+    expect([ap!.violations > 0, cp!.violations]).toEqual([true, 0]);
+    const shows = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'].map((id) => `${id}.shows`);
+    const balances = Object.values(new LessonEvaluator().read(shows, scenesOf(sunny)[2]!, null));
+    expect([...new Set(balances)]).toEqual([expect.any(Number)]);
+  });
+
+  test('the quorum diagram shows that two concurrent payments both read the same balance before either writes', () => {
+    const lock = withSeed(lessonOf('lock'), seed);
+    const rows = grid(lock, 2);
+    expect(rows.slice(0, 2).toSorted()).toEqual(['asha read 600: 3 null', 'ravi read 600: 3 null']);
+    expect(rows.slice(2).toSorted()).toEqual(['asha wrote 200: 3 ok', 'ravi wrote 300: 3 ok']);
+  });
+});
+
+test('a lesson figure does not draw a read repair as a write by the reading client', () => {
+  expect(grid(lessonOf('lock'), 1)).toEqual([
+    'asha read 600: 3 null',
+    'asha wrote 500: 3 ok',
+    'ravi read 500: 3 null',
+  ]);
+});
+
+test('a lesson’s diagram shows a payment as acknowledged only if the payment reaches enough replicas', () => {
+  expect(grid(lessonOf('refuse'), 3)).toEqual(['asha reached 3: 4 ok', 'ravi reached 3: 1 failed']);
+  expect(grid(lessonOf('quorum'), 3)).toEqual([
+    'asha reached 5: 2 failed',
+    'ravi reached 5: 3 failed',
+  ]);
+});
+
+test('a lesson’s diagram marks a write as lost only after the partition heals', () => {
+  const always = lessonOf('always');
+  expect(boxes(always, 2).join()).not.toMatch(/lost|kept/);
+  expect(boxes(always, 3)).toEqual([
+    'nariman-point 500 nariman-point 100 lost asha ok',
+    'andheri 500 andheri 200 kept ravi ok',
+  ]);
+  const skew = { kind: 'skew', at: 1, host: 'nariman-point', offset: 120_000_000 } as const;
+  const skewed = { ...always, run: { ...always.run, interventions: [skew] } };
+  expect(boxes(skewed, 3).join()).toMatch(/100 kept.*200 lost/);
+});
+
+test('the lesson’s diagram marks a train departure board as stale only once it has missed an acknowledged write', () => {
+  const boards = lessonOf('boards');
+  expect(boxes(boards, 2)).toEqual(['mumbai-central 1 cut andheri 7 stale whole borivali 7 stale']);
+  expect(boxes(boards, 3)).toEqual([
+    'mumbai-central 1 refused cut dadar 7 whole andheri 7 whole borivali 7',
+  ]);
+});
+
+test('a lesson diagram that compares two runs has one row per run', () => {
+  expect(boxes(lessonOf('beat'), 3)).toEqual([
+    'asha ok mumbai 100 cut delhi 500 ravi 500 stale',
+    'asha - mumbai 500 cut delhi 500 ravi 500',
+  ]);
+  expect(boxes(lessonOf('pending'), 2)).toEqual([
+    'asha unknown nariman-point 600 cut andheri 600 ravi 600',
+    'asha unknown nariman-point 600 cut andheri 400 ravi 400',
+  ]);
+  expect(boxes(lessonOf('down'), 4)).toEqual([
+    'asha failed nariman-point 600 out bkc 600 leader',
+    'asha unknown nariman-point 600 in bkc 600 leader',
+  ]);
+});
+
+describe('figures in a lesson file', () => {
+  const written = (step: LessonStep): Lesson => ({
+    ...lessonOf('refuse'),
+    steps: [step],
+    words: { en: { title: 'Title' } },
+  });
+
+  test.each(FIGURES)('a figure of kind %s can be drawn for a run with no operations', (kind) => {
+    const lesson = written({ figure: { kind, say: 'title' } });
+    expect(parseLesson(lesson).ok).toBe(true);
+    const { drawing } = markStep(lesson.steps[0]!, scenesOf(lesson)[0]!);
+    expect(drawing!.rows.length).toBeLessThan(2);
+  });
+
+  test.each([
+    ['steps.0.figure.kind', { figure: { kind: 'pie', say: 'title' } }],
+    ['steps.0', { figure: { kind: 'sum', say: 'unwritten' } }],
+    ['steps.0.again', { figure: { kind: 'paths', say: 'title', runs: ['title', 'title'] } }],
+    [
+      'steps.0.figure',
+      { figure: { kind: 'sum', say: 'title' }, exercise: { goal: [['paid', 'is', 1]] } },
+    ],
+  ])(
+    'the lesson parser rejects an invalid figure and reports where the error is: %s',
+    (path, step) => {
+      expect(parseLesson(written(step as LessonStep))).toMatchObject({
+        ok: false,
+        problem: { path },
+      });
+    },
+  );
+});
+
+test.each(['en', 'hi-Latn', 'hi'] as const)(
+  'in the language %s, the first eight lessons mention every key technical term',
+  async (language) => {
+    const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
+    // The lesson text that every learner sees, whichever options they choose.
+    const seen = LESSONS.slice(0, 8)
+      .flatMap(({ id, steps }) =>
+        steps.flatMap(({ say, figure }) => [say, figure?.say].map((key) => words[id]![key ?? ''])),
+      )
+      .join(' ')
+      .toLowerCase();
+    const terms =
+      'network partition,replica,linearizable,stale read,quorum,split brain,pacelc,last write wins,crdt,idempotency,latency,leader,majority,r + w > n';
+    expect(terms.split(',').filter((term) => !seen.includes(term))).toEqual([]);
+  },
+);
+
+test.each(['reach', 'quorums'] as const)(
+  'in CP mode, a lesson figure does not count crashed replicas as reachable (figure kind %s)',
+  (kind) => {
+    const refuse = lessonOf('refuse');
+    const crashes = ['worli', 'andheri', 'vashi'].map((host) => ({
+      after: 0,
+      kind: 'crash',
+      host,
+    }));
+    const [payment] = refuse.steps[0]!.acts!;
+    const step = {
+      acts: [...crashes, payment],
+      plays: 2_000_000,
+      figure: { kind, say: 'reach' },
+    } as LessonStep;
+    expect(grid({ ...refuse, steps: [step] }, 0)).toEqual([
+      expect.stringMatching(/^asha reached 3: 2 /),
+    ]);
+  },
+);

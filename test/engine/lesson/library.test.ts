@@ -1,0 +1,186 @@
+import { describe, expect, test } from 'vitest';
+import {
+  LESSONS,
+  LessonEvaluator,
+  allMet,
+  conductIn,
+  parseLesson,
+  readingsIn,
+  scenesOf,
+  trySpace,
+  walkLesson,
+  withSeed,
+  wordsOf,
+} from '../../../src/engine/index.ts';
+import type { Lesson } from '../../../src/engine/index.ts';
+import { LINK_LANGUAGES, decodeLink } from '../../../src/formats/link/link.ts';
+import { SHEET, TALKS, builtInLesson, minutesOf, stopsOf } from '../../../src/app/lesson/talks.ts';
+import { loadLearn } from '../../../src/views/lessons/text/load.ts';
+
+import solutions from './solutions.json' with { type: 'json' };
+
+/**
+ * How many extra random seeds to test a lesson with. The three lessons with background traffic take 1 s per run, so
+ * they get extra seeds only in the thorough suite (`PROVE` is set).
+ */
+const seedsOf = ({ id }: Lesson): number =>
+  process.env['PROVE'] ? 20 : ['likes', 'boards', 'sunny'].includes(id) ? 0 : 2;
+
+/** The intended answer to each prediction question. The lesson data does not store these. */
+const RIGHT: Readonly<Record<string, readonly string[]>> = {
+  refuse: ['ashaOnly'],
+  always: ['rs200'],
+  likes: ['none'],
+  boards: ['lastBefore'],
+  pending: ['rs400'],
+  sunny: ['more'],
+  quorum: ['nobody'],
+  lock: ['bothPaid'],
+  down: ['pending'],
+  beat: ['no'],
+  story: ['north', 'no', 'rs200'],
+};
+
+const UNSOLVABLE = ['quorum andRight', 'beat choose'];
+
+describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
+  test('makes only statements that its simulated runs confirm, on every seed tested', () => {
+    const seeds = [
+      lesson.run.seed,
+      ...Array.from({ length: seedsOf(lesson) }, (_, i) =>
+        i + 1 < lesson.run.seed ? i + 1 : i + 2,
+      ),
+    ];
+    for (const seed of seeds) {
+      const steps = [...walkLesson(withSeed(lesson, seed))].map((marked, i) => ({
+        ...lesson.steps[i]!,
+        marked,
+      }));
+      const right = steps.flatMap(({ bet, marked }) =>
+        marked.right.map((i) => bet!.options[i]!.say),
+      );
+      const untrue = steps.filter(({ marked }) => !marked.holds);
+      const solved = steps.filter(
+        ({ exercise, marked }) => exercise && allMet(exercise.goal, marked.readings),
+      );
+      expect({ seed, right, untrue, solved }).toEqual({
+        seed,
+        right: RIGHT[lesson.id],
+        untrue: [],
+        solved: [],
+      });
+    }
+  });
+
+  test.each(LINK_LANGUAGES)(
+    'passes the validation for user-written lessons, in the language %s',
+    async (language) => {
+      const all: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
+      const words = all[lesson.id]!;
+      const written = { ...lesson, words: { [language]: words } };
+      expect(parseLesson(JSON.parse(JSON.stringify(written)))).toEqual({
+        ok: true,
+        value: written,
+      });
+      const used = lesson.steps.flatMap((step) => [
+        ...wordsOf(step),
+        ...(step.exercise?.space?.flatMap(({ values }) => values) ?? []),
+      ]);
+      expect(Object.keys(words).filter((key) => !used.includes(key))).toEqual(['title', 'aim']);
+      expect(Object.values(words).filter((text) => text.split(/\s+/).length > 25)).toEqual([]);
+      for (const { say = '', holds = [] } of lesson.steps) {
+        const filled = [...words[say]!.matchAll(/\{(.+?)\}/g)].map(([, name]) => name);
+        expect(readingsIn(holds)).toEqual(expect.arrayContaining(filled));
+      }
+    },
+  );
+});
+
+describe('the exercises of the built-in lessons', () => {
+  test('every exercise has a recorded solution, unless it is deliberately unsolvable', () => {
+    const all = LESSONS.flatMap(({ id, steps }) =>
+      steps.flatMap((one) => (one.exercise ? `${id} ${one.say}` : [])),
+    );
+    expect(all.filter((name) => !UNSOLVABLE.includes(name))).toEqual(Object.keys(solutions));
+  });
+
+  test.each(Object.entries(solutions))(
+    'the exercise %s is solved by the run in the share link recorded as its solution',
+    (name, fragment) => {
+      const link = decodeLink(fragment);
+      if (!link.ok) throw new Error(link.problem.kind);
+      const { run, playhead, lesson: place } = link.value;
+      const lesson = builtInLesson(place!.of as string)!;
+      const { say, exercise } = lesson.steps[place!.step]!;
+      const scene = scenesOf(lesson)[place!.step]!;
+      expect(`${lesson.id} ${say}`).toBe(name);
+      const readings = new LessonEvaluator().read(
+        readingsIn(exercise!.goal),
+        { ...scene, run, until: playhead },
+        null,
+      );
+      expect({ readings, isMet: allMet(exercise!.goal, readings) }).toEqual({
+        readings,
+        isMet: true,
+      });
+      expect(conductIn(exercise!, scene.run, run).foul).toBeNull();
+    },
+  );
+
+  test('in the quorum lesson, every choice of W and R that keeps the minority side available causes violations', () => {
+    const quorum = builtInLesson('quorum')!;
+    const step = quorum.steps.findIndex(({ say }) => say === 'andRight');
+    const cells = [...trySpace(quorum.steps[step]!.exercise!, scenesOf(quorum)[step]!)];
+    const answering = cells.filter(({ readings }) => readings['asha.says'] === 'ok');
+    expect(cells).toHaveLength(25);
+    expect(answering.map(({ readings }) => readings['contradictions'])).toEqual([2, 2, 2, 2]);
+    expect(cells.filter(({ solves }) => solves)).toEqual([]);
+  });
+});
+
+describe('the lesson that challenges the learner to beat the CAP theorem', () => {
+  const beat = builtInLesson('beat')!;
+
+  test('shows that every possible pair of replies to a write and a read loses consistency or availability', () => {
+    const { judged } = [...walkLesson(beat)].find(({ desk }) => desk)!.desk!;
+    const lost = judged.map(({ answers, worlds }) => [
+      answers.confirms,
+      answers.tells,
+      ...worlds.map(({ oneStory, refused }) => [...(oneStory ? [] : ['C']), ...refused].join(' ')),
+    ]);
+    expect(lost).toEqual([
+      [true, 500, 'C', ''],
+      [true, 100, '', 'C'],
+      [true, null, 'ravi', 'ravi'],
+      [false, 500, 'asha', ''],
+      [false, 100, 'C asha', 'C'],
+      [false, null, 'asha ravi', 'ravi'],
+    ]);
+  });
+
+  test('the quiz’s answer comes from the simulation, so it changes when the partition is removed', () => {
+    const steps = beat.steps.map((step) => ({
+      ...step,
+      acts: step.acts?.filter(({ kind }) => kind !== 'cut') ?? [],
+    }));
+    const asked = beat.steps.findIndex(({ bet }) => bet);
+    const { right } = [...walkLesson({ ...beat, steps })][asked]!;
+    expect(right.map((i) => beat.steps[asked]!.bet!.options[i]!.say)).toEqual(['ifItWaits']);
+  });
+});
+
+test.each(TALKS)(
+  'the schedule of the %i-minute classroom talk adds up to that length and refers only to existing lesson steps',
+  (talk) => {
+    expect(SHEET.reduce((sum, row) => sum + minutesOf(row, talk), 0)).toBe(talk);
+    expect(stopsOf(talk).filter(({ lesson, step }) => !lesson.steps[step])).toEqual([]);
+  },
+);
+
+test.each(LINK_LANGUAGES)(
+  'every sample answer to an interview question has at most 75 words (30 seconds of speech), in the language %s',
+  async (language) => {
+    const answers = Object.values((await loadLearn(language)).interview.questions);
+    expect(answers.filter(([, answer]) => answer!.split(/\s+/).length > 75)).toEqual([]);
+  },
+);

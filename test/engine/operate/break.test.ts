@@ -1,0 +1,118 @@
+import { describe, expect, test } from 'vitest';
+import { sidesOf, strandedSites } from '../../../src/engine/index.ts';
+import type { Run, Scenario } from '../../../src/engine/index.ts';
+import { OUTAGE, incidentIn } from '../../../src/engine/internal.ts';
+import type { Finding, BreakGoal } from '../../../src/engine/internal.ts';
+import { searchForBreak } from '../../../src/engine/operate/break.ts';
+import { en } from '../../../src/i18n/operate/en.ts';
+import { findingLines } from '../../../src/formats/report/operate/wording.ts';
+import { linkTo } from '../../../src/formats/link/link-to.ts';
+import { decodeLink } from '../../../src/formats/link/link.ts';
+import { ms, runOf, simulated } from '../runs.ts';
+
+const RUNS = process.env['PROVE'] ? 200 : 30;
+const search = (run: Partial<Run>, goal: BreakGoal) =>
+  [...searchForBreak({ run: runOf(run), goal, runs: RUNS })].at(-1)!;
+
+function replayed(found: Finding | null) {
+  const link = decodeLink(linkTo(found!)!);
+  if (!link.ok) throw new Error(link.problem.kind);
+  return simulated(link.value.run, link.value.playhead);
+}
+
+/** Brute force: the fewest link cuts that leave some client unable to reach a majority. */
+function fewestLinks(scenario: Scenario): number {
+  const silences = (cut: string[]): boolean =>
+    strandedSites(scenario, cut).length > 0 ||
+    sidesOf(scenario, cut).some(
+      ({ hosts }) =>
+        2 * hosts.length <= scenario.hosts.length &&
+        scenario.clients.some(({ host }) => hosts.includes(host)),
+    );
+  let sets: string[][] = [[]];
+  while (!sets.some(silences))
+    sets = sets.flatMap((set) => scenario.fibres.map(({ id }) => [...set, id]));
+  return sets[0]!.length;
+}
+
+describe(
+  'the "Break my system" search for the fewest faults that make a scenario fail',
+  { timeout: 600_000 },
+  () => {
+    test.each(['mumbai', 'india'])(
+      'finds that two concurrent QUORUM payments violate linearizability even without a fault (scenario: %s)',
+      (scenario) => {
+        const { found } = search(
+          { scenario, mode: 'tunable', settings: [{ path: 'crowd.size', value: 12 }] },
+          'violation',
+        );
+        expect(found).toMatchObject({ faults: [], requests: 2 });
+        const simulation = replayed(found);
+        expect(simulation.history.map(({ op, outcome }) => `${op.f} ${outcome}`)).toEqual([
+          'update ok',
+          'update ok',
+        ]);
+        expect(simulation.measures().violations).toMatchObject([{ kind: 'fork' }]);
+      },
+    );
+
+    test.each(['mumbai', 'india'])(
+      'finds the fewest link cuts that leave a client without service, in scenario %s',
+      (scenario) => {
+        const { found } = search({ scenario }, 'outage');
+        const simulation = replayed(found);
+        expect(found!.faults.map(({ kind }) => kind)).toEqual(
+          Array(fewestLinks(simulation.scenario)).fill('cut'),
+        );
+        // Replay the run that the search found, up to its failure. It must show a long outage caused only by the link
+        // cuts.
+        const { kpis, classes, skipped, wrong, requests, suspicions } = incidentIn({
+          run: found!.run,
+          until: found!.moment,
+        })!;
+        expect(kpis.longestOutage).toBeGreaterThanOrEqual(OUTAGE);
+        expect({ wrong, skipped }).toEqual({ wrong: requests, skipped: 0 });
+        expect(classes.outage + classes['chosen-consistency']).toBe(wrong);
+        const { from, to } = found!.faults[0]!;
+        for (const fault of found!.faults) expect(fault).toMatchObject({ from, to });
+        for (const { faultSince } of suspicions) expect(faultSince).toBe(from);
+        // The cut links are repaired within 100 ms after the last request finishes.
+        const finished = simulation.history.map(({ finishedAt }) => finishedAt);
+        expect(to - Math.max(...finished)).toBeGreaterThan(0);
+        expect(to - Math.max(...finished)).toBeLessThanOrEqual(ms(100));
+        expect(
+          simulation.history.at(-2)!.finishedAt - simulation.history[0]!.invokedAt,
+        ).toBeLessThan(OUTAGE);
+      },
+    );
+
+    test('finds no violation under CP, and reports how many runs it tried', () => {
+      expect(search({}, 'violation')).toEqual({ tried: RUNS, found: null, isOver: true });
+    });
+
+    test('reports that nothing was tested if no client makes a request', () => {
+      const { crowd: _, clients, ...rest } = simulated(runOf({}), 0).scenario;
+      const idle = clients.map(({ key: _key, workload: _workload, ...client }) => client);
+      const run = runOf({ scenario: { ...rest, clients: idle, timeline: [] }, mode: 'ap' });
+      const last = [...searchForBreak({ run, goal: 'violation', runs: 2 })].at(-1)!;
+      const lines = findingLines({ says: en, name: (__, id) => id }, 'violation', last);
+      expect(lines).toEqual([expect.stringContaining('no requests')]);
+    });
+
+    test('finds a linearizability violation when Raft has an injected bug', () => {
+      const settings = [
+        { path: 'services.main.raft.bug', value: 'majority-of-reachable' },
+        { path: 'services.main.raft.checkQuorum', value: false },
+      ];
+      const { found } = search({ settings }, 'violation');
+      expect(found!.incident.broken).toContain('linearizable');
+      expect(replayed(found).measures().verdict).toBe('violated');
+    });
+
+    test('the search adds no faults or requests if the scenario already loses a write by itself', () => {
+      const { found } = search({ scenario: 'mumbai-island-cut', mode: 'ap' }, 'lost-write');
+      expect(found).toMatchObject({ faults: [], requests: 0 });
+      expect(replayed(found).measures().lostWrites.length).toBeGreaterThan(0);
+    });
+  },
+);

@@ -1,0 +1,285 @@
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { en as says } from '../../../src/features/compare/text/en.ts';
+import { en as mistakes } from '../../../src/i18n/bugs/en.ts';
+import { en as room } from '../../../src/features/teach/presenter/text/en.ts';
+import { shortTime } from '../../../src/i18n/format.ts';
+import { builtIn } from '../../../src/engine/index.ts';
+import { countOutcomes } from '../../../src/engine/internal.ts';
+import { levelsInForce } from '../../../src/wording/caption-text.ts';
+import { renderApp } from '../../shell/render-app.tsx';
+import type { RenderedApp } from '../../shell/render-app.tsx';
+import { runOf, simulated } from '../../shell/runs.ts';
+import { change, click, find, get, press } from '../../shell/user.ts';
+
+async function compared(options: Parameters<typeof renderApp>[0] = {}): Promise<RenderedApp> {
+  const house = await renderApp({ free: true, ...options });
+  house.until(({ playhead }) => playhead > 2_500_000);
+  await openComparison(house);
+  return house;
+}
+
+async function openComparison(house: RenderedApp): Promise<void> {
+  house.settle();
+  click(house.words.bar.beside);
+  await screen.findByRole('region', { name: says.title });
+  house.settle();
+  // No bug was injected, so the "bug removed" banner must not appear.
+  expect(screen.queryByText(mistakes.isRight)).toBeNull();
+}
+
+const system = (n: number, of = 3) => within(get.region(says.system({ n, of })));
+
+const bars = (n: number): Record<string, string> =>
+  Object.fromEntries(
+    system(n)
+      .getAllByRole('term')
+      .map((term) => [term.textContent, term.nextElementSibling!.textContent]),
+  );
+
+const barWidth = (n: number, label: string): number =>
+  Number.parseFloat(
+    system(n).getByText(label).nextElementSibling!.querySelector<HTMLElement>('[style]')!.style
+      .width,
+  );
+
+test('a comparison during a partition shows which mode is available, which is linearizable and which is fastest', async () => {
+  const house = await renderApp({ free: true, traffic: true });
+  house.until(({ playhead }) => playhead > 2_500_000);
+  press('1');
+  house.until(({ playhead }) => playhead > 9_000_000);
+  act(() => house.actions.play(false));
+  await openComparison(house);
+  screen.getByText(
+    'Available on both sides: AP (100 %) · Linearizable: CP, Tunable · Fastest: AP (3 ms)',
+  );
+  system(1).getByText('Raft');
+  system(2).getByText('N 5, R 1, W 1');
+  system(3).getByText('N 5, R 3, W 3');
+  const { app } = house.theatre;
+  // Simulates each compared run independently, as the CLI would.
+  const alone = [app, ...app.comparedApps()].map(({ store }) => {
+    const simulation = simulated(store.getState().run, house.state().playhead);
+    return countOutcomes(simulation).outcomes;
+  });
+  const most = Math.max(...alone.map(({ anomalies }) => anomalies));
+  const slowest = Math.max(...alone.map(({ latency }) => latency.p99!));
+  for (const [
+    index,
+    { anomalies, staleRead, lostWrite, otherAnomaly, latency },
+  ] of alone.entries()) {
+    const n = index + 1;
+    expect(bars(n)).toEqual({
+      South: n === 2 ? '100\u00a0%, available' : '0\u00a0%, unavailable',
+      North: expect.stringMatching(/^(100|9\d)\s%, available$/) as string,
+      anomalies: String(anomalies),
+      '= stale reads': String(staleRead),
+      '+ lost writes': String(lostWrite),
+      '+ others': String(otherAnomaly),
+      p50: shortTime(latency.p50!),
+      p99: shortTime(latency.p99!),
+    });
+    expect(barWidth(n, 'anomalies')).toBeCloseTo((100 * anomalies) / most);
+    expect(barWidth(n, 'p50')).toBeCloseTo((100 * latency.p50!) / slowest);
+  }
+});
+
+test('the comparison view calls blind writes that lost a race overwritten, and their run linearizable', async () => {
+  const house = await renderApp({ free: true });
+  act(() => house.actions.showRun(runOf({ scenario: 'adaptive' }), 8_000_000));
+  house.until(({ scenario, slice }) => scenario.name === 'adaptive' && slice.time >= 8_000_000);
+  act(() => house.actions.play(false));
+  await openComparison(house);
+  expect(house.state().slice.lostWrites).not.toEqual([]);
+  const [verdict] = screen.getAllByRole('button', { name: /^Linearizable/ });
+  expect(verdict!.closest('.lane-group')).toHaveTextContent(/others0\d+ overwritten/);
+});
+
+test('a partition or payment that the user triggers applies to all compared runs', async () => {
+  const house = await compared();
+  press('1');
+  house.until(({ playhead }) => playhead > 4_000_000);
+  click('Asha: pay ₹400');
+  house.until(({ slice }) => slice.operations.length > 0);
+  click('Asha: pay ₹400');
+  await screen.findByText(/^One payment at a time: Asha still waits in system 1/);
+  house.until(({ slice }) => (slice.operations[0]?.outcome ?? null) !== null);
+  click('Ravi: pay ₹300');
+  house.settleAfter(({ slice }) => (slice.operations[1]?.outcome ?? null) !== null);
+  press('0');
+  act(() => house.actions.setSpeed(1));
+  house.until(({ playhead }) => playhead > 12_000_000);
+  click('Pause');
+  house.settle();
+  const refusing = { South: '0/1, unavailable', North: '1/1, available', anomalies: '0' };
+  expect(bars(1)).toMatchObject(refusing);
+  expect(bars(2)).toMatchObject({ South: '1/1, available', anomalies: '2' });
+  expect(bars(2)).toMatchObject({ '+ lost writes': '1', '+ others': '1' });
+  expect(bars(3)).toMatchObject(refusing);
+  system(1).getByRole('button', { name: /^Linearizable/ });
+  system(2).getByRole('button', { name: /^Not linearizable/ });
+});
+
+test('each compared run shows a progress bar while it catches up with the main run', async () => {
+  // Only the main run gets its worker's messages; those for the other runs are delayed past the test's end.
+  const house = await compared({ besideFrames: 100_000 });
+  const modes = [1, 2, 3].map((n) => system(n).getByRole<HTMLSelectElement>('combobox').value);
+  expect(modes).toEqual(['cp', 'ap', 'tunable']);
+  system(1).getByRole('button', { name: /No answers yet/ });
+  for (const n of [2, 3]) {
+    expect(system(n).getByRole('progressbar')).toHaveAttribute(
+      'max',
+      String(house.state().playhead),
+    );
+    expect(system(n).queryByText(/No answers yet/)).toBeNull();
+  }
+});
+
+test('with background traffic, a comparison of three runs re-renders at most five times a second', async () => {
+  let commits = 0;
+  const house = await compared({ onCommit: () => void commits++ });
+  act(() => house.actions.refit('crowd.size', 12));
+  house.until(({ slice }) => slice.operations.length > 20);
+  commits = 0;
+  const seconds = 8;
+  for (let ms = 0; ms < seconds * 1000; ms += 20) act(() => house.theatre.frame(20));
+  expect(commits).toBeGreaterThan(seconds);
+  expect(commits).toBeLessThanOrEqual(5 * seconds);
+  screen.getByText(/^Available: CP, AP, Tunable \(100 %\) · .* Fastest: AP \(3 ms\)$/);
+});
+
+test('each run in a side-by-side comparison has its own mode selector and dialogs', async () => {
+  const house = await compared();
+  const [first, second] = house.theatre.app.comparedApps();
+  const { buttons } = house.words;
+  change(system(2).getByRole('combobox', { name: says.rule({ n: 2 }) }), 'tunable');
+  house.settle();
+  expect(first?.store.getState().mode).toBe('tunable');
+  expect(house.state().mode).not.toBe('tunable');
+  fireEvent.click(system(2).getByRole('button', { name: /^Settings, system 2: N.5, R.3, W.3/ }));
+  const numbers = await find.dialog(/^Protocol settings.*System 2 of 3/);
+  click(buttons.close, numbers);
+  fireEvent.click(system(3).getByRole('button', { name: /No answers yet/ }));
+  const why = await find.dialog('Inspect');
+  await within(why).findByRole('heading', { name: /System 3 of 3/ });
+  expect(second?.store.getState().panel).toBe('why');
+  click(buttons.close, why);
+  expect(screen.queryByRole('dialog')).toBeNull();
+  const { run, playhead } = house.state();
+  fireEvent.click(system(2).getByRole('button', { name: /^Remove system 2: Tunable/ }));
+  house.settle();
+  expect(house.state().comparedRuns).toHaveLength(1);
+  click(says.close);
+  expect(screen.queryByRole('region', { name: says.title })).toBeNull();
+  expect(house.state().run).toBe(run);
+  expect(house.state().playhead).toBeGreaterThanOrEqual(playhead);
+});
+
+async function tunedComparison() {
+  const house = await renderApp({ free: true });
+  const changes = [
+    { path: 'services.main.write', value: 1 },
+    { path: 'services.main.read', value: 2 },
+  ];
+  act(() => house.actions.tune(changes, 'tunable'));
+  await openComparison(house);
+  return house;
+}
+
+test('in a side-by-side comparison, custom R and W apply to the run in Tunable mode, but not to the run in AP mode', async () => {
+  const house = await tunedComparison();
+  system(1).getByRole('button', { name: /^Settings, system 1: N.5, R.2, W.1/ });
+  expect(system(3).getByRole('combobox')).toHaveValue('ap');
+  const [, swift] = house.theatre.app.comparedApps();
+  expect(levelsInForce(swift!.store.getState().scenario, 'ap')).toMatchObject({
+    writes: { need: 1 },
+    reads: { need: 1 },
+  });
+});
+
+test('in the side-by-side comparison, a run that is switched to Tunable mode uses the R and W that the user chose', async () => {
+  const house = await tunedComparison();
+  const expectNumbersBack = (n: number, of: number): void => {
+    const modeSelect = system(n, of).getByRole('combobox', { name: says.rule({ n }) });
+    expect(modeSelect).not.toHaveValue('tunable');
+    change(modeSelect, 'tunable');
+    house.settle();
+    system(n, of).getByRole('button', { name: /^Settings, .* N.5, R.2, W.1/ });
+  };
+  expectNumbersBack(2, 3);
+  fireEvent.click(system(2).getByRole('button', { name: /^Remove system 2/ }));
+  house.settle();
+  expectNumbersBack(2, 2);
+  click(says.add);
+  house.settle();
+  expectNumbersBack(3, 3);
+});
+
+test('the side-by-side comparison warns when a scenario’s explicit R and W override the defaults of a run’s mode', async () => {
+  const house = await renderApp({ free: true });
+  const scenario = structuredClone(builtIn('mumbai')!);
+  Object.assign(scenario.services['main']!, { write: 1, read: 2 });
+  act(() => house.actions.openFile(JSON.stringify(runOf({ scenario }))));
+  await openComparison(house);
+  system(2).getByText(house.words.tunable.overrides);
+  system(2).getByRole('button', { name: /^Settings, system 2: N.5, R.2, W.1/ });
+  // Raft has no R or W to override.
+  expect(system(1).queryByText(house.words.tunable.overrides)).toBeNull();
+});
+
+test('in a side-by-side comparison, “Repair all” also heals a fault that only the second run has', async () => {
+  const house = await renderApp({ free: true });
+  house.until(({ playhead }) => playhead > 2_500_000);
+  const { run } = house.state();
+  const { fibres } = house.state().scenario.cuts[0]!;
+  const interventions = [{ kind: 'cut', at: 2_000_000, fibres } as const];
+  act(() => house.actions.compare([{ run: { ...run, interventions }, parked: [] }]));
+  await screen.findByRole('region', { name: says.title });
+  house.settle();
+  expect(house.state().slice.cuts).toEqual({});
+  const repair = get.button(house.words.bar.repairAll);
+  expect(repair).toBeEnabled();
+  fireEvent.click(repair);
+  house.settle();
+  expect(house.theatre.app.comparedApps()[0]?.store.getState().slice.cuts).toEqual({});
+  expect(repair).toBeDisabled();
+});
+
+test('when a run is compared with a copy that lacks its partition, the page says “Only the interventions differ”', async () => {
+  const house = await renderApp({ free: true });
+  house.until(({ playhead }) => playhead > 2_500_000);
+  press('1');
+  house.settle();
+  const { run } = house.state();
+  expect(run.interventions).not.toHaveLength(0);
+  const uncut = { ...run, interventions: [] };
+  act(() => house.actions.compare([{ run: uncut, parked: [] }]));
+  await screen.findByText(/Only the interventions differ\.$/);
+  system(1, 2).getByText('as it went');
+  await system(2, 2).findByText(/^Without the cut/);
+});
+
+test('in presenter view, each caption names the compared run that it describes', async () => {
+  const house = await compared();
+  const step = (key: string): void => {
+    press(key);
+    house.settle();
+  };
+  step('1');
+  step('q');
+  house.until(({ slice }) => (slice.operations[0]?.outcome ?? null) !== null);
+  fireEvent.click(get.link('Teach'));
+  fireEvent.click(await find.button('Start on the projector'));
+  const leave = await find.button(room.leave);
+  step('PageUp');
+  await screen.findByText(/^CP: Asha’s request times out/);
+  step('PageDown');
+  // At the end of the run, the caption previews what the next key press will do.
+  await screen.findByText(/: Next: /);
+  const { run } = house.state();
+  act(() => house.actions.compare([{ run: { ...run, interventions: [] }, parked: [] }]));
+  house.settle();
+  step('PageUp');
+  screen.getByText(/^CP #1: Asha asks/);
+  fireEvent.click(leave);
+});

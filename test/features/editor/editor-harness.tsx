@@ -1,0 +1,31 @@
+import { act, fireEvent, within } from '@testing-library/react';
+import type { Scenario } from '../../../src/engine/index.ts';
+import { editorOf } from '../../../src/features/editor/state/editing.ts';
+import { en } from '../../../src/i18n/editor/en.ts';
+import type { RenderedApp } from '../../shell/render-app.tsx';
+import { renderApp } from '../../shell/render-app.tsx';
+
+export const openEditorPanel = (house: RenderedApp) => house.openPanel('editor', en.title);
+
+export async function renderEditor() {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
+  const editor = editorOf(house.theatre.app);
+  const field = (label: string) => within(panel).getByLabelText<HTMLSelectElement>(label);
+  return { house, panel, editor, field, draft: () => draftIn(house) };
+}
+
+export const draftIn = (house: RenderedApp): Scenario =>
+  editorOf(house.theatre.app).store.getState().draft;
+
+export function unfold(panel: HTMLElement, section: string): void {
+  // A site and its host can share a name, so take the last match, which is the host.
+  const named = within(panel).getAllByText(section, { selector: 'summary *' });
+  const summary = named.at(-1)!.closest('summary')!;
+  const details = summary.parentElement as HTMLDetailsElement;
+  if (details.open) return;
+  act(() => {
+    details.open = true;
+    fireEvent(details, new Event('toggle'));
+  });
+}

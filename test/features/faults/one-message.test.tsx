@@ -1,0 +1,154 @@
+import { act, fireEvent, render, screen, within } from '@testing-library/react';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { createScreen } from '../../../src/kit/screen.ts';
+import { LiveMap } from '../../../src/screen/map/map-wiring.tsx';
+import { AppShell } from '../../../src/shell/app-shell.tsx';
+import { loadWords } from '../../../src/i18n/load.ts';
+import type { FlightFrame } from '../../../src/app/state/app.ts';
+import { openAppHarness } from '../../app/app-harness.ts';
+import type { AppHarness } from '../../app/app-harness.ts';
+import { renderApp } from '../../shell/render-app.tsx';
+import type { RenderedApp } from '../../shell/render-app.tsx';
+import { click, find, get, textsOf } from '../../shell/user.ts';
+import { simulated } from '../../shell/runs.ts';
+
+type FlightFilter = (flight: FlightFrame) => boolean;
+const request: FlightFilter = ({ messageClass, relayed }) => messageClass === 'request' && !relayed;
+const passedOn: FlightFilter = ({ messageClass, relayed }) => messageClass === 'request' && relayed;
+
+const flying = (theatre: AppHarness, which: FlightFilter): FlightFrame | undefined =>
+  theatre.app.frame()?.flights.find((one) => one.serves !== 0 && !one.died && which(one));
+
+async function opened(which: FlightFilter): Promise<[RenderedApp, HTMLElement]> {
+  const house = await renderApp({ free: true });
+  house.settle();
+  const panel = await house.openPanel('break', 'Faults');
+  act(() => house.actions.pay('asha', 400));
+  house.until(() => flying(house.theatre, which) !== undefined);
+  click('A message', panel);
+  click('Pause', panel);
+  house.settle();
+  return [house, panel];
+}
+
+const goOn = (house: RenderedApp): void => {
+  act(() => house.actions.play(true));
+  house.until(({ slice }) => slice.phones[0]!.last?.outcome != null);
+};
+
+test('when the user drops a client’s request in the message list, the request’s outcome is unknown', async () => {
+  const [house, panel] = await opened(request);
+  const list = get.group('In flight now', panel);
+  const first = get.radio(/^Asha’s request.* · pay ₹400$/, list);
+  expect(first).toBeChecked();
+  click('Drop it', panel);
+  house.settle();
+  expect(house.state().run.interventions.map(({ kind }) => kind)).toEqual(['invoke', 'message']);
+  click('Drop it', panel);
+  house.settle();
+  expect(house.state().run.interventions).toHaveLength(2);
+  click('Undo');
+  house.settle();
+  expect(house.state().run.interventions).toHaveLength(1);
+  fireEvent.click(await find.button('Redo'));
+  house.settle();
+  goOn(house);
+  expect(house.state().slice.phones[0]!.last).toMatchObject({ outcome: 'unknown' });
+  const { run, slice } = house.state();
+  const again = simulated(run, slice.time);
+  expect(again.traceHash()).toBe(slice.traceHash);
+});
+
+test('a message that the user holds back is listed under “Active faults” and can be released there', async () => {
+  const [house, panel] = await opened(request);
+  click('Hold it back', panel);
+  await house.expectAnnounced('Held back: Asha’s request. It waits where it arrives.');
+  const now = get.region('Active faults', panel);
+  click('Held back: Asha’s request: Release it', now);
+  await house.expectAnnounced('Released: Asha’s request.');
+  goOn(house);
+  expect(house.state().slice.phones[0]!.last).toMatchObject({ outcome: 'ok' });
+});
+
+test('a duplicated payment request is applied only once', async () => {
+  const [house, panel] = await opened(passedOn);
+  click('Duplicate it', panel);
+  await house.expectAnnounced('Duplicated: Asha’s request, forwarded from Nariman Point to BKC.');
+  goOn(house);
+  expect(house.state().slice.phones[0]).toMatchObject({ balance: 200 });
+});
+
+async function onMap(
+  which: FlightFilter,
+  mode: 'cp' | 'ap',
+): Promise<AppHarness & { settle: () => void }> {
+  const theatre = openAppHarness();
+  const { app } = theatre;
+  const words = await loadWords('en');
+  app.actions.skipOpening();
+  onTestFinished(() => app.stop());
+  const shell = { app, words, language: 'en' as const, screen: createScreen() };
+  render(<AppShell shell={shell} map={<LiveMap />} />);
+  const settle = (): void => {
+    act(() => {
+      for (let i = 0; i < 20; i++) theatre.frame();
+    });
+  };
+  settle();
+  act(() => {
+    if (mode === 'ap') app.actions.setMode(mode);
+    for (let i = 0; i < 200; i++) theatre.frame();
+    app.actions.pay('asha', 400);
+    theatre.until(() => flying(theatre, which) !== undefined, 120_000);
+    app.actions.play(false);
+  });
+  settle();
+  return { ...theatre, settle };
+}
+
+async function tap(id: number): Promise<void> {
+  const spot = await vi.waitFor(
+    () => {
+      const found = document.querySelector(`[data-message="${id}"]`);
+      if (!found) throw new Error('the message cannot be pressed');
+      return found;
+    },
+    { timeout: 60_000 },
+  );
+  fireEvent.click(spot);
+}
+
+test('clicking overlapping messages on the map asks which message is meant', async () => {
+  const copied: FlightFilter = ({ messageClass }) => messageClass === 'copy';
+  const theatre = await onMap(copied, 'ap');
+  await tap(flying(theatre, copied)!.id);
+  const which = get.group('Which message?');
+  const copies = within(which).getAllByRole('button');
+  expect(copies.length).toBeGreaterThan(1);
+  const name = copies[1]!.textContent;
+  expect(name).toMatch(/^A replication message from Nariman Point to .*, for Asha · pay ₹400$/);
+  fireEvent.click(copies[1]!);
+  click('Drop it', get.group(name));
+  theatre.settle();
+  expect(theatre.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
+});
+
+test('clicking a message on the map offers to drop, hold or duplicate it', async () => {
+  const theatre = await onMap(passedOn, 'cp');
+  const { app, settle } = theatre;
+  await tap(flying(theatre, passedOn)!.id);
+  const menu = get.group(/^Asha’s request, forwarded/);
+  const buttons = within(menu).getAllByRole('button');
+  expect(textsOf(buttons)).toEqual(['Drop it', 'Hold it back', 'Duplicate it']);
+  fireEvent.click(buttons[0]!);
+  settle();
+  expect(theatre.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
+  act(() => {
+    app.actions.setMode('ap');
+    app.actions.play(true);
+    theatre.until(({ slice }) => slice.faults.messages?.inVain.length === 1, 120_000);
+  });
+  expect(
+    await screen.findByText(/^No effect in this mode: .*Asha’s request, forwarded/),
+  ).toBeInTheDocument();
+});

@@ -1,0 +1,127 @@
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { expect, test, vi } from 'vitest';
+import { linesOf } from '../../../src/features/inspect/requests/lanes.ts';
+import { exactMoment } from '../../../src/i18n/format.ts';
+import { findInspect, inspect, listedRequests } from './inspect.ts';
+import { renderFreePlay } from '../../shell/render-app.tsx';
+import type { RenderedApp } from '../../shell/render-app.tsx';
+import { ISLAND, SECOND, partition, pay, runOf } from '../../shell/runs.ts';
+import { click, get, press } from '../../shell/user.ts';
+
+// The test's DOM has no workers. The diagram has tests of its own, so here its worker never answers.
+vi.stubGlobal(
+  'Worker',
+  class extends EventTarget {
+    postMessage = vi.fn();
+    terminate = vi.fn();
+  },
+);
+
+const [CUT, HEAL] = partition(ISLAND, 2 * SECOND, 24 * SECOND);
+
+/** Over 200 requests in the window, which is more than the page holds at once. */
+async function afterPartition(): Promise<RenderedApp> {
+  const house = await renderFreePlay();
+  const interventions = [CUT!, pay(3 * SECOND, 'asha', 100), HEAL!];
+  act(() => {
+    house.actions.showRun(
+      runOf({ mode: 'ap', settings: [{ path: 'traffic', value: 'light' }], interventions }),
+      26 * SECOND,
+    );
+    house.actions.play(false);
+  });
+  house.settleAfter(({ slice, replaying }) => replaying === null && slice.time === 26 * SECOND);
+  await inspect(house, 'Requests');
+  await listedRequests(house);
+  return house;
+}
+
+const grid = () => screen.getByRole('grid');
+const total = () => Number(grid().getAttribute('aria-rowcount')) - 1;
+const selectedRow = () => screen.getByRole('row', { selected: true });
+const selectedTab = () => screen.getByRole('tab', { selected: true });
+
+test('each released panel id opens its tab', async () => {
+  const house = await renderFreePlay();
+  for (const [tab, ...ids] of [
+    ['Why', 'why', 'ladder', 'cases', 'bill'],
+    ['Requests', 'operations', 'payments'],
+    ['Replicas', 'inspector'],
+    ['Messages', 'feed', 'space-time'],
+    ['Metrics', 'measures', 'series'],
+    ['Incident', 'incident'],
+  ] as const) {
+    for (const id of ids) {
+      await house.openPanel(id, 'Inspect');
+      await act(() => vi.dynamicImportSettled());
+      expect(selectedTab(), id).toHaveTextContent(tab);
+    }
+  }
+});
+
+test('arrow keys move between the tabs, and the drawer opens again where it was closed', async () => {
+  const house = await renderFreePlay();
+  await inspect(house, 'Requests');
+  press('ArrowRight', selectedTab());
+  expect(screen.getByRole('tab', { name: 'Replicas' })).toHaveFocus();
+  press('Escape', selectedTab());
+  expect(screen.queryByRole('dialog')).toBeNull();
+  click('Inspect');
+  await findInspect();
+  await house.eventually(() => expect(get.table(/^All logs/)).toBeVisible());
+});
+
+test('each count lists as many requests as the dashboard has, also after a seek and in another mode', async () => {
+  const house = await afterPartition();
+  for (const figure of ['anomalies', 'staleRead', 'lostWrite', 'correct', 'requests'] as const) {
+    const n = house.state().slice.outcomes[figure];
+    click(house.words.outcomes.count[figure]({ n }), get.group('Show only'));
+    await listedRequests(house);
+    expect(total(), figure).toBe(n);
+  }
+  const all = total();
+  act(() => house.actions.look(10 * SECOND));
+  await house.eventually(() => expect(total()).toBeLessThan(all));
+  expect(total()).toBe(house.state().slice.outcomes.requests);
+  expect(document.querySelectorAll('.request-lane .request-bar')).toHaveLength(total());
+  expect(within(get.dialog('Inspect')).getByRole('figure')).toHaveTextContent(
+    /cut, 2 s.*now, 10 s/,
+  );
+  fireEvent.click(get.radio(/^CP/, get.dialog('Inspect')));
+  await house.eventually(() => expect(grid()).toHaveTextContent('Refused'));
+  expect(total()).toBe(house.state().slice.outcomes.requests);
+  expect(get.region('Headline figures')).toHaveTextContent('Linearizable');
+});
+
+test('the keyboard reaches both ends of a long list, of which few rows are drawn', async () => {
+  const house = await afterPartition();
+  const { operations } = house.state().slice;
+  for (const ids of [[], operations.map(({ id }) => id)]) {
+    act(() => house.actions.openPanel('operations', ids));
+    expect((await listedRequests(house)).length).toBeLessThan(30);
+    expect(total()).toBeGreaterThan(200);
+    const second = operations.filter(({ invokedAt }) => ids.length > 0 || invokedAt >= CUT!.at)[1]!;
+    press('Home', grid());
+    press('ArrowDown', grid());
+    house.settle();
+    expect(selectedRow().firstChild?.textContent).toBe(exactMoment(second.invokedAt));
+    expect(grid()).toHaveAttribute('aria-activedescendant', selectedRow().id);
+    press('End', grid());
+    house.settle();
+    expect(selectedRow()).toHaveAttribute('aria-rowindex', String(total() + 1));
+  }
+});
+
+test('a figure selects the user’s own request, and a lane’s name lists only that client', async () => {
+  const house = await afterPartition();
+  click(/^Availability/, get.region('Headline figures'));
+  await listedRequests(house);
+  expect(get.region('Selected request')).toHaveTextContent('Asha: pay ₹100');
+  click(/^Asha/, within(get.dialog('Inspect')).getByRole('figure'));
+  expect(await listedRequests(house)).toEqual([expect.stringContaining('Ashapay ₹100')]);
+});
+
+test('bars that would overlap take different lines, and a write keeps the middle one', () => {
+  const bars = [0, 1, 2, 9].map((left) => ({ left, right: left + 3, isWrite: left === 1 }));
+  expect(linesOf(bars)).toEqual([1, 0, -1, 0]);
+});

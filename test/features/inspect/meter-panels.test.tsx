@@ -1,0 +1,270 @@
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { describe, expect, it } from 'vitest';
+import * as fc from 'fast-check';
+import { SessionState } from '../../../src/engine/checker/session-state.ts';
+import { sessionStatusOf } from '../../../src/features/inspect/why/sessions.tsx';
+import { renderApp, renderPlayed } from '../../shell/render-app.tsx';
+import type { RenderedApp } from '../../shell/render-app.tsx';
+import { CUT, DOUBLE_SPEND, ISLAND, check, ms, pay, runOf, simulated } from '../../shell/runs.ts';
+import { change, click, get, textsByRole, textsOf } from '../../shell/user.ts';
+import { findInspect, inspect, listedRequests } from './inspect.ts';
+
+const expectMatchesEngine = (house: RenderedApp): void => {
+  house.settle();
+  const { slice, run } = house.state();
+  const simulation = simulated(run, slice.time);
+  const { formal, freshness, epoch } = simulation.measures();
+  expect({ formal: slice.formal, freshness: slice.freshness, epoch: slice.epoch }).toEqual({
+    formal,
+    freshness,
+    epoch,
+  });
+};
+
+const openNumbers = (house: RenderedApp) => inspect(house, 'Metrics');
+
+describe('total, sticky and majority availability in the Metrics panel', () => {
+  it('a refusal on the minority side violates total and sticky availability, but not majority availability', async () => {
+    const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
+    expectMatchesEngine(house);
+    const dialog = await openNumbers(house);
+    const terms = textsOf(dialog.querySelectorAll('dt'));
+    const counts = textsOf(dialog.querySelectorAll('dd'));
+    expect(terms).toEqual([
+      'Total availability: every running replica answers every request (the A of CAP)',
+      'Sticky availability: a client that keeps to one running replica is answered',
+      'Majority availability: a client that can reach a majority is answered',
+    ]);
+    expect(counts).toEqual([
+      '1 of 2 answered: not each time',
+      '1 of 2 answered: not each time',
+      '1 of 1 answered: yes, so far',
+    ]);
+  });
+
+  it('the panel shows “not tried yet” for all three until a request has been made', async () => {
+    const house = await renderApp({ free: true });
+    const dialog = await openNumbers(house);
+    expect(textsOf(dialog.querySelectorAll('dd'))).toEqual([
+      'not tried yet',
+      'not tried yet',
+      'not tried yet',
+    ]);
+  });
+});
+
+describe('the counts of fresh reads and of violations in the Metrics panel', () => {
+  it('the panel counts recent fresh reads, and counts the violations that occurred after convergence', async () => {
+    const interventions = [
+      CUT,
+      pay(ms(2600), 'asha', 400),
+      pay(ms(2700), 'ravi', 300),
+      check(ms(2900), 'asha'),
+      { kind: 'heal', at: ms(3500), fibres: ISLAND } as const,
+      check(ms(6500), 'asha'),
+      check(ms(6500), 'ravi'),
+    ];
+    const house = await renderPlayed(runOf({ mode: 'ap', interventions }), ms(7500));
+    expectMatchesEngine(house);
+    const dialog = await openNumbers(house);
+    expect(dialog).toHaveTextContent('2 of 3 reads of the last 10 seconds were fresh, not stale.');
+    // The only violation is client Asha's read after the partition heals, which reveals that her payment was lost.
+    expect(dialog).toHaveTextContent(/Since the replicas converged at 3\.6 s: 1 violation\./);
+    click(/^2 of 3 reads/, dialog);
+    expect(await listedRequests(house)).toHaveLength(3);
+    const again = await openNumbers(house);
+    click(/^Since the replicas converged/, again);
+    expect(await listedRequests(house)).toEqual([expect.stringContaining('Ashacheck')]);
+  });
+});
+
+/** Clients Asha and Ravi both pay while South Mumbai is partitioned; then the partition heals. */
+const crisis = [
+  pay(ms(1200), 'asha', 100),
+  CUT,
+  pay(ms(2600), 'asha', 400),
+  pay(ms(2700), 'ravi', 300),
+  check(ms(2900), 'asha'),
+  { kind: 'heal', at: ms(3500), fibres: ISLAND } as const,
+];
+
+describe('the list of operations behind a count in the Metrics panel', () => {
+  it('clicking an availability count opens the list', async () => {
+    const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
+    const drawer = await openNumbers(house);
+    click('1 of 1 answered: yes, so far', drawer);
+    expect(await listedRequests(house)).toEqual([expect.stringContaining('Ravipay ₹300')]);
+    const again = await openNumbers(house);
+    fireEvent.click(
+      within(again).getAllByRole('button', { name: '1 of 2 answered: not each time' })[0]!,
+    );
+    expect(await listedRequests(house)).toEqual([
+      expect.stringContaining('Ashapay ₹400'),
+      expect.stringContaining('Ravipay ₹300'),
+    ]);
+  });
+});
+
+describe('the Metrics panel', () => {
+  it('shows the run’s latencies, and clicking one lists the operations at least that slow', async () => {
+    const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
+    const drawer = await openNumbers(house);
+    const { latency } = house.state().slice.meters;
+    const table = get.table('Latency', drawer);
+    const payments = get.row(/^Write/, table);
+    expect(payments).toHaveTextContent(`Write3${Math.round((latency.write.p50 ?? 0) / 1000)}`);
+    const [, , , slowest] = within(payments).getAllByRole('button');
+    fireEvent.click(slowest!);
+    const max = house
+      .state()
+      .slice.operations.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok')
+      .filter((one) => one.finishedAt - one.invokedAt >= (latency.write.max ?? 0));
+    expect(await listedRequests(house)).toHaveLength(max.length);
+  });
+
+  it('counts a payment declined for insufficient funds as answered, but excludes it from write latency', async () => {
+    const house = await renderPlayed(
+      runOf({ mode: 'ap', interventions: [pay(500, 'asha', 900)] }),
+      ms(1500),
+    );
+    const drawer = await openNumbers(house);
+    const table = get.table('Latency', drawer);
+    expect(get.row(/^Write/, table)).toHaveTextContent(/^Write0/);
+    expect(drawer).toHaveTextContent('1 payment was declined: an answer as well');
+  });
+
+  it('reports message cost and convergence after a partition in AP mode', async () => {
+    const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
+    const drawer = await openNumbers(house);
+    const { traffic } = house.state().slice.meters;
+    expect(drawer).toHaveTextContent(
+      `${(traffic.sent / traffic.answered).toFixed(1)} of every kind`,
+    );
+    expect(drawer).toHaveTextContent(/after the repair the replicas had converged/);
+    expect(drawer).toHaveTextContent(
+      'None: every running replica holds the newest version of every key.',
+    );
+    expect(drawer).toHaveTextContent('None are waiting.');
+  });
+
+  it('reports lagging replicas and pending hinted handoffs during a partition', async () => {
+    const house = await renderPlayed(
+      runOf({ mode: 'ap', interventions: crisis.slice(0, -1) }),
+      ms(4200),
+    );
+    const drawer = await openNumbers(house);
+    const { divergence, hints } = house.state().slice.meters;
+    expect(drawer).toHaveTextContent(`${divergence.replicas} of 5 replicas are behind, on 1 key.`);
+    expect(within(drawer).getAllByRole('button', { name: /^Inspect/ })).toHaveLength(hints.length);
+    expect(drawer).toHaveTextContent(
+      'The network is still partitioned: convergence is measured from the repair.',
+    );
+  });
+
+  it('shows each client’s session guarantees, with evidence for a violation', async () => {
+    const others = ['nariman-point', 'worli', 'andheri', 'vashi'];
+    const interventions = [
+      ...others.map((host, i) => {
+        return { kind: 'block', at: ms(1600) + i, pairs: [[host, 'bkc']] } as const;
+      }),
+      pay(ms(2600), 'asha', 100),
+      check(ms(3000), 'asha'),
+      { kind: 'move', at: ms(4000), client: 'asha', host: 'bkc' } as const,
+      check(ms(4500), 'asha'),
+    ].map((act) => JSON.parse(JSON.stringify(act)));
+    const house = await renderPlayed(runOf({ mode: 'ap', interventions }), ms(5500));
+    const phone = get.region(/^Asha’s phone/);
+    click('A session guarantee was violated', phone);
+    const drawer = await findInspect();
+    expect(
+      screen.queryAllByRole('button', { name: 'A session guarantee was violated' }),
+    ).toHaveLength(1);
+    const asha = within(await within(drawer).findByRole('table', { name: 'Asha' }));
+    const own = asha.getByRole('row', { name: /^Read-your-writes/ });
+    expect(own).toHaveTextContent('Violated, 1 of the 2 times it was put to the test');
+    expect(own).toHaveTextContent(
+      /Asha had been told “Paid”\. At 4\.\d\d s the answer was ₹600, from before that\./,
+    );
+    expect(asha.getByRole('row', { name: /^Monotonic writes/ })).toHaveTextContent(
+      'Not put to the test yet, so this says nothing',
+    );
+    click('Show these 2 operations', own);
+    expect(await listedRequests(house)).toEqual([
+      expect.stringContaining('Ashapay ₹100'),
+      expect.stringContaining('Ashacheck'),
+    ]);
+  });
+
+  it('shows the checker’s verdict for a session guarantee, including `unknown`', () => {
+    fc.assert(
+      fc.property(fc.nat(5), fc.nat(5), fc.nat(5), (violations, undecided, fresh) => {
+        const session = new SessionState();
+        const checked = violations + undecided + fresh;
+        Object.assign(session.duties['monotonic-reads'], { checked, undecided, violations });
+        const status = session.status('monotonic-reads');
+        const painted = { broken: 'violated', held: 'ok', vacuous: 'unknown', unknown: 'unknown' };
+        expect(painted[sessionStatusOf(status)]).toBe(status.verdict);
+      }),
+    );
+  });
+
+  it('shows up-to-date request counts when playback is paused, even after thousands of requests', async () => {
+    const house = await renderApp({ free: true });
+    const { actions } = house;
+    const settings = [{ path: 'crowd.size', value: 200 }];
+    actions.openFile(JSON.stringify(runOf({ mode: 'ap', settings })));
+    house.until(({ run }) => run.settings.length === 1);
+    const drawer = await openNumbers(house);
+    actions.setSpeed(1);
+    actions.play(true);
+    house.until(({ slice }) => slice.operations.length > 2500);
+    const counted = (): number[] => {
+      const table = get.table('Latency', drawer);
+      return within(table)
+        .getAllByRole('row')
+        .slice(1)
+        .map((row) => Number(row.children[1]?.textContent?.replaceAll(',', '')));
+    };
+    expect(counted()[0]).toBeGreaterThan(500);
+    act(() => actions.play(false));
+    house.settle();
+    const { read, write } = house.state().slice.meters.latency;
+    expect(counted()).toEqual([read.count, write.count]);
+  });
+
+  it('gives the same chart values through the keyboard slider and the table view', async () => {
+    const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
+    const drawer = await openNumbers(house);
+    const title = 'Divergence over time';
+    const chart = within(drawer).getByRole('figure', { name: title });
+    const moment = within(chart).getByRole('slider', { name: title });
+    change(moment, '2');
+    expect(moment).toHaveAttribute(
+      'aria-valuetext',
+      expect.stringMatching(/^2–3 s, .*, partition$/),
+    );
+    for (const other of within(drawer).getAllByRole('slider')) {
+      expect(other.getAttribute('aria-valuetext')).toMatch(/^2–3 s, /);
+    }
+    const said = moment.getAttribute('aria-valuetext') ?? '';
+    click(`Read as a table: ${title}`, chart);
+    const table = get.table(title, chart);
+    const heads = textsByRole('columnheader', table);
+    expect(heads).toEqual(['When', 'replicas behind', 'keys that differ', 'Faults']);
+    const cells = textsOf(get.row(/^2–3 s/, table).children);
+    expect(said).toBe(
+      `${cells[0]}, replicas behind ${cells[1]}, keys that differ ${cells[2]}, ${cells[3]}`,
+    );
+    click(`Show as a chart: ${title}`, chart);
+    click('Back to now', chart);
+    expect(within(chart).getByRole('slider').getAttribute('aria-valuetext')).toMatch(/^5–6 s/);
+  });
+
+  it.each(['hi-Latn', 'hi'] as const)('is translated into %s', async (language) => {
+    const house = await renderApp({ free: true, language });
+    const drawer = await openNumbers(house);
+    house.settle();
+    expect(within(drawer).getAllByRole('figure')).toHaveLength(2);
+    expect(drawer.textContent).not.toMatch(/undefined|\bheld\b|answered|per second/);
+  });
+});

@@ -1,0 +1,45 @@
+import { within } from '@testing-library/react';
+import { describe, expect, it } from 'vitest';
+import { renderApp, renderPlayed } from '../../shell/render-app.tsx';
+import { CUT, DOUBLE_SPEND, ms, pay, runOf } from '../../shell/runs.ts';
+import { click, get } from '../../shell/user.ts';
+import { listedRequests } from '../inspect/inspect.ts';
+
+/** Plays the run for 4 s, by which time every request in `interventions` has a reply, then pauses. */
+const played = (mode: 'cp' | 'ap', interventions = DOUBLE_SPEND) =>
+  renderPlayed(runOf({ mode, interventions: [...interventions] }), ms(4000));
+
+describe('the UI’s explanation of CAP and the modes', () => {
+  it('each mode button shows the mode’s name and then a short description', async () => {
+    await renderApp({ free: true });
+    const modes = within(get.group(/^Mode/)).getAllByRole('radio');
+    expect(modes.map((one) => one.closest('label')?.textContent)).toEqual([
+      'CP Right, or refuse',
+      'AP Always answer',
+      'Tunable You choose R and W',
+    ]);
+  });
+});
+
+describe('the “See why” button that explains a client’s result', () => {
+  it('explains that a payment’s outcome is unknown because it was forwarded before the leader was found unreachable', async () => {
+    const house = await played('cp', [CUT, pay(ms(1605), 'asha', 400)]);
+    expect(house.state().slice.operations.at(-1)).toMatchObject({ outcome: 'unknown' });
+    const phone = get.region(/^Asha’s phone/);
+    click('Pending: See why', phone);
+    await listedRequests(house);
+    expect(get.region('Selected request').textContent).toContain(
+      'It had gone out to other replicas before Nariman Point noticed that the leader was lost, so Nariman Point cannot say how it ended.',
+    );
+  });
+
+  it('explains a failed payment by saying how many replicas were reachable', async () => {
+    const house = await played('cp');
+    const phone = get.region(/^Asha’s phone/);
+    click('Failed: See why', phone);
+    await listedRequests(house);
+    expect(get.region('Selected request').textContent).toMatch(
+      /Nariman Point reaches 2 of 5 replicas/,
+    );
+  });
+});

@@ -1,0 +1,190 @@
+import { act, screen, within } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { describe, expect, it, vi } from 'vitest';
+import { LESSONS, mumbai } from '../../../src/engine/index.ts';
+import { playerOf } from '../../../src/app/lesson/player.ts';
+import { builtInLesson } from '../../../src/app/lesson/talks.ts';
+import type { Language } from '../../../src/engine/internal.ts';
+import { ENTRIES } from '../../../src/features/learn/glossary/entries.ts';
+import { en as says } from '../../../src/i18n/glossary/en.ts';
+import { GLOSSARY_TERMS, findTerms } from '../../../src/i18n/glossary/terms.ts';
+import { loadGlossary } from '../../../src/i18n/glossary/load.ts';
+import { loadLearn } from '../../../src/views/lessons/text/load.ts';
+import { examinerHere } from '../../engine/lesson/examiner.ts';
+import { renderApp } from '../../shell/render-app.tsx';
+import { runOf } from '../../shell/runs.ts';
+import { change, find, get, textsOf } from '../../shell/user.ts';
+
+async function openPage(language: Language = 'en') {
+  const house = await renderApp({
+    free: true,
+    language,
+    prepare: ({ app }) => void playerOf(app, examinerHere().open),
+  });
+  const { app } = house.theatre;
+  /** Runs `action`, then waits for the lazy imports and worker messages that it triggers. */
+  const run = async (action: () => void) => {
+    act(action);
+    for (let round = 0; round < 3; round++) await act(() => vi.dynamicImportSettled());
+    house.settle();
+    await act(() => vi.dynamicImportSettled());
+  };
+  await run(() => undefined);
+  return { house, app, run, player: playerOf(app) };
+}
+
+const linksIn = (root: ParentNode): string[] =>
+  [...root.querySelectorAll<HTMLElement>('a[data-term][href]')].map((it) => it.dataset['term']!);
+const listed = (): string[] => textsOf(screen.queryAllByRole('term'));
+const entry = (name: RegExp) => find.dialog(name);
+
+describe('the glossary', () => {
+  it('opens from the Learn panel and filters by name, alternative spelling and definition', async () => {
+    const { app, run } = await openPage();
+    await run(() => app.actions.openPanel('learn'));
+    await run(() => get.link('Glossary').click());
+    expect(listed()).toHaveLength(GLOSSARY_TERMS.length);
+    const filter = (value: string): string[] => {
+      change(screen.getByRole('searchbox', { name: says.filter }), value);
+      return listed();
+    };
+    expect(filter(' ANTI entropy')).toEqual(['Anti-entropy']);
+    expect(document.querySelector('.glossary-fold')).toHaveAttribute('open');
+    expect(filter('linearizability')).toEqual(['Consistency, linearizable']);
+    expect(filter('timestamp')).toEqual(['Last write wins (LWW)']);
+    expect(filter('lost write')).toEqual(['Last write wins (LWW)']);
+    expect(filter('(((')).toEqual([]);
+    expect(screen.getByText(says.found({ n: 0, of: GLOSSARY_TERMS.length }))).toBeVisible();
+  });
+
+  it('opens each entry’s example run @ci', async () => {
+    const { house, app, run } = await openPage();
+    for (const [term, [name, , example]] of Object.entries(ENTRIES)) {
+      await run(() => app.actions.openPanel('glossary'));
+      const button = screen.queryByLabelText(`${says.show}: ${name}`);
+      expect(button !== null, term).toBe(example !== undefined);
+      if (!button || !example) continue;
+      await run(() => button.click());
+      const { lesson, panel, scenario, run: shown, notice } = house.state();
+      expect(panel, term).toBe(('run' in example && example.panel) || null);
+      if ('lesson' in example)
+        expect(lesson).toMatchObject({ of: example.lesson, step: example.step });
+      else expect(lesson, term).toBeNull();
+      if ('system' in example) expect(scenario.name).toBe(example.system);
+      if (!('run' in example)) continue;
+      expect(shown.interventions, term).toEqual(example.run.interventions);
+      expect(notice?.parameters['story']).toBe(says.entries[term as keyof typeof ENTRIES][2]);
+    }
+  });
+
+  it.each(['en', 'hi-Latn', 'hi'] as const)(
+    'in the language %s, an entry has a “what to watch” hint if and only if it has an example to open',
+    async (language) => {
+      const { entries } = await loadGlossary(language);
+      const without = GLOSSARY_TERMS.filter((term) => entries[term][2] === undefined);
+      expect(without).toEqual(GLOSSARY_TERMS.filter((term) => !ENTRIES[term][2]));
+    },
+  );
+
+  it('automatic linking recognises the name of every glossary entry except the everyday words “term” and “log”', () => {
+    const odd = GLOSSARY_TERMS.filter((term) => findTerms(ENTRIES[term][0])[0]?.term !== term);
+    // Auto-linking deliberately ignores the bare words "term" and "log", because they are also everyday words.
+    expect(odd).toEqual(['term', 'log']);
+  });
+});
+
+describe('a glossary term in the UI', () => {
+  it.each(['en', 'hi'] as const)(
+    'is linked at most once per panel and never inside a control, in the language %s',
+    async (language) => {
+      const { app, run } = await openPage(language);
+      const page = screen.getByRole('main');
+      expect(linksIn(page)).toEqual(
+        expect.arrayContaining(['availability', 'consistency', 'latency']),
+      );
+      await run(() => app.actions.openPanel('cap'));
+      const panel = screen.getByRole('main');
+      const links = linksIn(panel);
+      expect(links).toEqual(expect.arrayContaining(['cp', 'ap']));
+      expect(links).toEqual([...new Set(links)]);
+      expect(document.querySelector(':is(button, label, summary, a) a[data-term]')).toBeNull();
+    },
+  );
+
+  it('activating the term’s link opens its entry above the current panel, and Escape returns focus to the link', async () => {
+    const { house, app, run } = await openPage();
+    const { interview } = await loadLearn('en');
+    await run(() => app.actions.openPanel('interview'));
+    const panel = screen.getByRole('main');
+    await run(() => {
+      for (const button of within(panel).getAllByText(interview.ours)) button.click();
+    });
+    const text = panel.textContent;
+    const link = panel.querySelector<HTMLElement>('a[data-term]')!;
+    link.closest('details')!.open = true;
+    link.focus();
+    await userEvent.keyboard('{Enter}');
+    const [name] = ENTRIES[link.dataset['term'] as keyof typeof ENTRIES];
+    const dialog = await screen.findByRole('dialog', { name: (it) => it.startsWith(name) });
+    expect(dialog).toContainElement(document.activeElement as HTMLElement);
+    await userEvent.keyboard('{Escape}');
+    expect(dialog).not.toBeInTheDocument();
+    expect(house.state().panel).toBe('interview');
+    expect(panel.textContent).toBe(text);
+    expect(link).toHaveFocus();
+  });
+
+  it('pauses playback and disables keyboard shortcuts while its glossary entry is open', async () => {
+    const { house } = await openPage();
+    await userEvent.click(screen.getByRole('link', { name: 'Availability' }));
+    const dialog = await entry(/^Availability/);
+    house.settle();
+    const { playhead, run } = house.state();
+    await userEvent.keyboard('1');
+    house.settle();
+    expect(house.state()).toMatchObject({ playhead, run });
+    expect(linksIn(dialog)).toEqual(['replica', 'cap']);
+    await userEvent.click(within(dialog).getByRole('link', { name: 'CAP' }));
+    await entry(/^CAP theorem/);
+    await userEvent.click(get.button(house.words.buttons.close, dialog));
+    house.until((state) => state.playhead > playhead);
+  });
+
+  it('does not advance a lesson when clicked', async () => {
+    const { run, player } = await openPage();
+    const { lessons } = await loadLearn('en');
+    // Finds a lesson step that contains a glossary term and does not advance simulated time.
+    const [stop] = LESSONS.flatMap((lesson) =>
+      lesson.steps.flatMap(({ say, plays, bet, exercise }, step) => {
+        const text = (lessons as Record<string, Record<string, string>>)[lesson.id]![say!]!;
+        const isLast = step === lesson.steps.length - 1;
+        return plays || bet || exercise || isLast || findTerms(text).length === 0
+          ? []
+          : [{ lesson, step }];
+      }),
+    );
+    await run(() => player.start(stop!));
+    const link = document.querySelector<HTMLElement>('.lesson-caption a[href]')!;
+    await userEvent.click(link);
+    await entry(/./);
+    await userEvent.keyboard('{Enter}{Escape}');
+    expect(player.store.getState().step).toBe(stop!.step);
+    await userEvent.keyboard('{Enter}');
+    expect(player.store.getState().step).toBe(stop!.step + 1);
+  });
+
+  it('does not link to the glossary when it appears in a user-authored lesson', async () => {
+    const { run, player } = await openPage();
+    const words = { en: { own: 'Each replica has a quorum.' } };
+    const lesson = { ...builtInLesson('refuse')!, id: 'own', steps: [{ say: 'own' }], words };
+    await run(() => player.start({ lesson, step: 0 }));
+    expect(document.querySelector('.lesson-caption')!.innerHTML).toBe(words.en.own);
+  });
+
+  it('does not link to the glossary when it is the name of a user-authored scenario', async () => {
+    const { app, run } = await openPage();
+    await run(() => app.actions.showRun(runOf({ scenario: { ...mumbai, name: 'saga' } }), 0));
+    await run(() => app.actions.openPanel('model'));
+    expect(within(screen.getByRole('dialog')).getByText('saga').innerHTML).toBe('saga');
+  });
+});

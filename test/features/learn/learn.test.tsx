@@ -1,0 +1,76 @@
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { describe, expect, it } from 'vitest';
+import type { Lesson } from '../../../src/engine/index.ts';
+import { Finished } from '../../../src/app/lesson/finished.ts';
+import { CLOSED } from '../../../src/app/lesson/progress.ts';
+import { BEGINNER_PATH, builtInLesson } from '../../../src/app/lesson/talks.ts';
+import { renderLessonApp } from './render-lesson.ts';
+import { click, find } from '../../shell/user.ts';
+
+const lastStepOf = (lesson: Lesson) => lesson.steps.length - 1;
+
+function forbidden(): never {
+  throw new Error('storage is forbidden');
+}
+
+describe('the beginner’s sequence of lessons', () => {
+  const [first, second, third] = BEGINNER_PATH as [Lesson, Lesson, Lesson];
+
+  it('resumes at the first unfinished lesson', async () => {
+    const { app, now, settle, start } = await renderLessonApp();
+    await start(first, lastStepOf(first));
+    await start(second);
+    await start(third, lastStepOf(third), 20);
+    act(() => app.actions.openPanel('learn'));
+    expect(await find.page('Learn')).toHaveTextContent('1 of 3 finished');
+    const ticked = screen.getAllByRole('button', { name: /^Finished/ });
+    expect(ticked.map(({ textContent }) => /\d+/.exec(textContent)?.[0])).toEqual(['1']);
+    const afterReload = new Finished(app.storage);
+    expect(BEGINNER_PATH.map((lesson) => afterReload.has(lesson))).toEqual([true, false, false]);
+    click(/^Start here/);
+    await settle();
+    expect(now()).toMatchObject({ lesson: second, step: 0 });
+  });
+
+  it('keeps progress in memory when browser storage is blocked', () => {
+    const finished = new Finished({ getItem: forbidden, setItem: forbidden });
+    finished.record({ ...CLOSED, lesson: first, step: lastStepOf(first) });
+    expect([finished.has(first), finished.has(second)]).toEqual([true, false]);
+  });
+
+  it.each([
+    ['Try the interview questions', { panel: 'interview', lesson: { of: 'likes' } }],
+    [/^Next lesson/, { panel: null, lesson: { of: 'boards', step: 0 } }],
+  ])(
+    'ends with a recap whose buttons lead on to the next lesson or to interview practice: %s',
+    async (name, then) => {
+      const { house, settle, start } = await renderLessonApp();
+      await start(third, lastStepOf(third));
+      click('Recap');
+      const recap = within(await find.dialog('Recap'));
+      fireEvent.click(recap.getByRole('button', { name }));
+      await settle();
+      expect(house.state()).toMatchObject(then);
+    },
+  );
+});
+
+describe('a short URL of the form #<lesson id>-<step number>', () => {
+  it.each(['pending-4', 'Pending-4'])(
+    '#%s opens that step’s exercise, still unsolved',
+    async (fragment) => {
+      const { house, now } = await renderLessonApp({ fragment });
+      expect(now()).toMatchObject({ lesson: builtInLesson('pending'), step: 3, solution: null });
+      expect(now().live?.conduct.foul).toBeNull();
+      expect(house.state().notice).toBeNull();
+    },
+  );
+
+  it.each(['pending-0', 'pending-99', 'later-1'])(
+    '#%s is rejected because no such lesson step exists',
+    async (fragment) => {
+      const { house } = await renderLessonApp({ fragment });
+      expect(house.state()).toMatchObject({ lesson: null, notice: { key: 'link' } });
+    },
+  );
+});

@@ -1,0 +1,40 @@
+import { screen, within } from '@testing-library/react';
+import { describe, expect, it } from 'vitest';
+import { builtInLesson } from '../../../src/app/lesson/talks.ts';
+import { renderLessonApp } from './render-lesson.ts';
+import { click, textsOf } from '../../shell/user.ts';
+
+describe('a diagram shown in a lesson step', () => {
+  const reveal = async (id: string, step: number) => {
+    const { start, skip, settle } = await renderLessonApp();
+    await start(builtInLesson(id)!, step);
+    expect(screen.queryByRole('figure')).toBeNull();
+    click('Just show me');
+    skip();
+    await settle();
+    return screen.getByRole('figure');
+  };
+
+  it('appears only after the answer to the prediction question is revealed', async () => {
+    const rows = within(await reveal('lock', 2)).getAllByRole('rowheader');
+    expect(textsOf(rows)).toEqual([
+      'Asha reads ₹600',
+      'Ravi reads ₹600',
+      'Asha writes ₹200',
+      'Ravi writes ₹300',
+    ]);
+    expect(screen.queryByText(/no read has returned the stale value/)).toBeNull();
+  });
+
+  it('when it compares two executions, marks the events that are the same in both', async () => {
+    const figure = await reveal('beat', 3);
+    expect(figure).toHaveTextContent(/World 1.*Mumbai ₹100.*Delhi ₹500.*stale.*World 2/);
+    const marks = within(figure).getAllByText('the same');
+    expect(marks.map(({ style }) => style.gridColumn)).toEqual(['5', '7']);
+  });
+
+  it('comes with a note that a stale value is not a violation until it has been read', async () => {
+    expect(await reveal('refuse', 3)).toHaveTextContent(/Ravi reaches 1, needs 3.*Failed/);
+    expect(screen.getByText(/no read has returned the stale value/)).toBeInTheDocument();
+  });
+});

@@ -1,0 +1,411 @@
+import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
+import { describe, expect, it } from 'vitest';
+import { LESSONS } from '../../../src/engine/index.ts';
+import { LINK_LANGUAGES, encodeLink } from '../../../src/formats/link/link.ts';
+import { demoOf, readDemo } from '../../../src/features/learn/state/draft-storage.ts';
+import { fragmentOf } from '../../../src/app/lesson/links.ts';
+import { builtInLesson, stopsOf } from '../../../src/app/lesson/talks.ts';
+import { BUILT_IN_NAMES } from '../../../src/app/run/systems.ts';
+import { INTERVIEW_DEMOS } from '../../../src/features/learn/interview-page.tsx';
+import { loadLearn } from '../../../src/views/lessons/text/load.ts';
+
+import { EXAMPLE, lessonOf } from '../../engine/lesson/example.ts';
+import solutions from '../../engine/lesson/solutions.json' with { type: 'json' };
+import { lessonMainButton, renderLessonApp } from './render-lesson.ts';
+import { ISLAND, ms, pay, runOf } from '../../shell/runs.ts';
+import { change, click, find, get } from '../../shell/user.ts';
+
+const PROVE = Boolean(process.env['PROVE']);
+const said = () => document.querySelector('.lesson-said')?.textContent;
+const press = (key: string) => fireEvent.keyDown(document.activeElement!, { key });
+
+const pending = builtInLesson('pending')!;
+
+describe('stepping through a lesson and choosing every answer option', () => {
+  const cases = LESSONS.flatMap((lesson, index) =>
+    LINK_LANGUAGES.map((language) => ({ lesson, language, id: lesson.id })).filter(
+      (_, which) =>
+        PROVE || (which === index % 3 && ['pending', 'beat', 'down'].includes(lesson.id)),
+    ),
+  );
+
+  it.each(cases)(
+    'every step shows its text with all placeholders filled in (lesson $id, language $language)',
+    async ({ lesson, language }) => {
+      const { house, now, settle, skip, start, says } = await renderLessonApp({ language });
+      const words = (says.lessons as Record<string, Record<string, string>>)[lesson.id]!;
+      await start(lesson);
+      const heard = new Set<string>();
+      const hear = () => {
+        heard.add(now().lesson!.steps[now().step]!.say!);
+        expect(said()).not.toMatch(/[{}…]/);
+        expect(said()).not.toContain(says.lesson.otherwise);
+      };
+      while (now().lesson === lesson && house.state().panel === null) {
+        const { step, phase } = now();
+        const { bet, say } = lesson.steps[step]!;
+        expect(said()).toContain(words[say!]!.split('{')[0]);
+        hear();
+        for (const [index, option] of (bet?.options ?? []).entries()) {
+          if (index > 0) await start(lesson, step);
+          const group = get.group(words[bet!.ask!]!);
+          click(`${index + 1} ${words[option.say!]}`, group);
+          fireEvent.click(lessonMainButton());
+          skip();
+          const [right] = now().marks[step]!.right;
+          expect(said()).toContain(words[bet!.ask!]);
+          expect(said()).toContain(`${says.bet.runSays}: ${words[bet!.options[right!]!.say!]}`);
+          expect(said()).toContain(index === right ? says.bet.right : words[option.reply!]);
+          if (index === right) expect(said()).toContain(words[option.why!]);
+          hear();
+        }
+        if (!bet && phase === 'waiting') fireEvent.click(lessonMainButton());
+        skip();
+        if (now().step === step) fireEvent.click(lessonMainButton());
+        await settle();
+      }
+      expect([...heard]).toEqual(lesson.steps.map(({ say }) => say));
+    },
+  );
+});
+
+describe('a lesson’s prediction question', () => {
+  it('can be answered by keyboard, then shows the actual outcome and how many random seeds give that outcome', async () => {
+    const { house, now, settle, start } = await renderLessonApp({ seeds: true });
+    await start(pending, 2);
+    press(' ');
+    house.settle();
+    expect(house.state().playhead).toBe(ms(1000));
+    expect(lessonMainButton()).toHaveTextContent('Just show me');
+    press('1');
+    expect(get.button('1 ₹600, as before')).toHaveAttribute('aria-pressed', 'true');
+    expect(house.state().run.interventions).toHaveLength(3);
+    press('Enter');
+    house.until(() => now().phase === 'over');
+    await settle();
+    expect(house.state()).toMatchObject({ playhead: ms(2500), playing: false });
+    expect(said()).toMatch(
+      /You said: ₹600, as before.*The run says: ₹400.*polite No.*Ravi sees: ₹400.*same in 20 of 20/,
+    );
+  });
+
+  it('the user cannot cut network links during a scripted step of the lesson', async () => {
+    const { house, app, start, says } = await renderLessonApp();
+    await start(pending);
+    act(() => app.actions.cut(['airoli']));
+    expect(house.state().notice).toEqual({ key: 'told', parameters: { story: says.lesson.led } });
+    act(() => app.actions.startAgain());
+    house.settle();
+    expect(house.state().run.interventions).toHaveLength(3);
+    click('Leave lesson');
+    await find.button('Side by side');
+    expect(house.state()).toMatchObject({ lesson: null, stopAt: null });
+  });
+});
+
+describe('a lesson exercise', () => {
+  it('is solved once the user’s partitions meet its goal, and becomes unsolved after undo', async () => {
+    const { settle, start } = await renderLessonApp();
+    await start(builtInLesson('refuse')!, 4);
+    const line = () => screen.getByRole('listitem').textContent;
+    expect(line()).toBe('Not met: Replicas on the largest side: 5 (goal: at most 2)');
+    for (const side of ['South Mumbai', 'Navi Mumbai']) {
+      click(`Cut off: ${side}`);
+      await settle();
+    }
+    expect(line()).toBe('Met: Replicas on the largest side: 2 (goal: at most 2)');
+    expect(screen.getByText('Solved.')).toBeVisible();
+    click('Undo');
+    await settle();
+    await settle();
+    expect(line()).toMatch(/^Not met: .*: 3/);
+    expect(screen.queryByText('Solved.')).toBeNull();
+  });
+
+  it('is not solved by a share link whose run uses a different seed from the exercise', async () => {
+    const { app, now, settle, says } = await renderLessonApp({
+      fragment: solutions['pending twice'],
+    });
+    expect(screen.getByText('Solved.')).toBeVisible();
+    const { run, playhead } = now().solution!;
+    const forged = { run: { ...run, seed: 8 }, playhead };
+    act(() => app.actions.openLink(fragmentOf({ lesson: pending, step: 3 }, forged)));
+    await settle();
+    await settle();
+    expect(screen.getByText(says.task.notFree)).toBeVisible();
+    expect(screen.queryByText('Solved.')).toBeNull();
+  });
+
+  it('does not count as solved if its goal is met while a request is still pending', async () => {
+    const run = runOf({
+      mode: 'cp',
+      interventions: [pay(ms(1100), 'asha', 200), pay(ms(1500), 'asha', 200)],
+    });
+    const fragment = fragmentOf({ lesson: pending, step: 3 }, { run, playhead: ms(1570) });
+    const { now } = await renderLessonApp({ fragment });
+    expect(now().live).toMatchObject({
+      readings: { 'asha.taken': 400, 'asha.told': 200 },
+      conduct: { foul: null },
+    });
+    expect(screen.queryByText('Solved.')).toBeNull();
+  });
+
+  it.each([
+    [15, /^Too early/],
+    [40, /^₹200 was taken, and she sees Pending/],
+    [200, /^She was told Paid/],
+  ])(
+    'explains a payment’s outcome when a partition begins %i ms after the payment is sent',
+    async (after, note) => {
+      const cut = { kind: 'cut' as const, at: ms(1100 + after), fibres: ISLAND };
+      const run = runOf({ mode: 'cp', interventions: [pay(ms(1100), 'asha', 200), cut] });
+      await renderLessonApp({
+        fragment: fragmentOf({ lesson: pending, step: 3 }, { run, playhead: ms(2500) }),
+      });
+      expect(said()).toMatch(note);
+    },
+  );
+
+  it('starts by playing its scripted setup when opened from a share link', async () => {
+    const { now } = await renderLessonApp({
+      fragment: fragmentOf({ lesson: builtInLesson('down')!, step: 6 }),
+    });
+    expect(now().phase).toBe('playing');
+  });
+
+  it('if no choice of R and W meets the goal, the learner completes the exercise by trying them all', async () => {
+    const { house, settle, start } = await renderLessonApp();
+    await start(builtInLesson('quorum')!, 5);
+    expect(lessonMainButton()).toHaveTextContent('Skip');
+    click('Try all 25');
+    const panel = await find.dialog('All settings');
+    await settle();
+    expect(panel).toHaveTextContent('25 settings tried, none reaches the goal.');
+    click(/^W\s4 R\s1/, panel);
+    await settle();
+    expect(house.state().run.settings.map(({ value }) => value)).toEqual([4, 1]);
+    expect(lessonMainButton()).toHaveTextContent('Next');
+  });
+
+  it('in the lesson on trying to beat CAP, every choice of replies during a partition loses consistency or availability', async () => {
+    const { start } = await renderLessonApp();
+    await start(builtInLesson('beat')!, 4);
+    const answer = (who: string, name: string) => click(name, get.group(who));
+    const lost = ['Paid', 'Refuses'].flatMap((first) =>
+      ['₹500', '₹100', 'Refuses'].map((second) => {
+        answer('Mumbai tells Asha', first);
+        answer('Delhi tells Ravi', second);
+        const worlds = [...document.querySelectorAll('.lesson-worlds button')];
+        return worlds
+          .map(
+            ({ textContent }) =>
+              textContent.match(/[CA](?=(?:onsistency|vailability) is lost)/g)?.join('') ?? '-',
+          )
+          .join(' ');
+      }),
+    );
+    expect(lost).toEqual(['C -', '- C', 'A A', 'A -', 'CA C', 'A A']);
+    expect(screen.getByText('None keeps both C and A.')).toBeVisible();
+  });
+
+  it('in the “beat CAP” exercise, a read that reflects a payment is a violation only if nobody made the payment', async () => {
+    const { house, app, start } = await renderLessonApp();
+    await start(builtInLesson('beat')!, 4);
+    click('Paid');
+    click('₹100');
+    const outcome = () => {
+      house.settleAfter(({ playhead, stopAt }) => playhead === stopAt);
+      const { operations, verdict } = house.state().slice;
+      return [verdict, ...operations.map(({ data, seen }) => data ?? seen?.data)];
+    };
+    expect(get.button(/If Asha does not/)).toHaveAttribute('aria-pressed', 'true');
+    expect(outcome()).toEqual(['violated', 100]);
+    click(/If Asha pays/);
+    expect(outcome()).toEqual(['ok', 100, 100]);
+    act(() => app.save());
+    const { fragment } = house.theatre.address;
+    cleanup();
+    await renderLessonApp({ fragment });
+    for (const name of ['Paid', '₹100', /If Asha pays/])
+      expect(get.button(name)).toHaveAttribute('aria-pressed', 'true');
+  });
+});
+
+describe('a share link to a lesson step', () => {
+  it('is saved in the address bar, so that a reload returns to the same step', async () => {
+    const first = await renderLessonApp();
+    await first.start(pending, 2, 20);
+    act(() => first.app.save());
+    const { fragment } = first.house.theatre.address;
+    cleanup();
+    const { now } = await renderLessonApp({ fragment });
+    expect(now()).toMatchObject({ lesson: pending, step: 2, talk: 20, phase: 'waiting' });
+  });
+
+  it.each([
+    [
+      EXAMPLE.replace(/"is", 400\]\],\s+"reply"/, '"is", 1]], "reply"'),
+      /Step 3: exactly one .* 0\. .*Ravi sees: ₹400/,
+    ],
+    [EXAMPLE.replace(/"is", 600\]\],\s+"reply"/, '">=", 1]], "reply"'), /Right in this run: 2/],
+  ])(
+    'shows an error if a multiple-choice question in the lesson has no correct option, or more than one',
+    async (text, why) => {
+      await renderLessonApp({ fragment: fragmentOf({ lesson: lessonOf(text), step: 0 }) });
+      expect(screen.getByRole('alert')).toHaveTextContent(why);
+    },
+  );
+
+  it('shows a dismissible error if the lesson does not exist', async () => {
+    const link = encodeLink({
+      run: runOf({}),
+      playhead: 0,
+      lesson: { of: 'later', step: 0, talk: 0 },
+    });
+    const { house } = await renderLessonApp({ fragment: link.ok ? link.value : '' });
+    await screen.findByText(/no lesson called “later”/);
+    fireEvent.click(lessonMainButton());
+    expect(house.state().lesson).toBeNull();
+  });
+
+  it('shows a warning with the measured values if the lesson’s caption contradicts the result of its run', async () => {
+    const lesson = lessonOf(EXAMPLE.replace('"15 ms"', '"40 ms"'));
+    await renderLessonApp({ fragment: fragmentOf({ lesson, step: 1 }) });
+    expect(said()).toMatch(
+      /sees ₹400.*This run came out otherwise\. Asha’s payment: Pending · Ravi sees: ₹400/,
+    );
+  });
+});
+
+it('a lesson authored from a run can be shared by URL and opened in another language', async () => {
+  const { house, app, settle } = await renderLessonApp();
+  const interventions = [
+    { kind: 'cut' as const, at: ms(1600), fibres: ISLAND },
+    pay(ms(9000), 'asha', 400),
+  ];
+  act(() =>
+    app.actions.openFile(
+      JSON.stringify({ ...runOf({ mode: 'cp', interventions }), playhead: ms(11_000) }),
+    ),
+  );
+  await settle();
+  act(() => app.actions.openPanel('maker'));
+  const hers = within(await screen.findByRole('region', { name: '2. Asha: pay ₹400' }));
+  change(screen.getByLabelText('Title'), '<b>South</b> {x}');
+  change(hers.getByLabelText('What you say here'), 'She has the money.');
+  fireEvent.click(hers.getByLabelText('Ask before this'));
+  await settle();
+  expect(hers.getByText('Failed: right in this run')).toBeVisible();
+  change(hers.getByLabelText(/reply to “Paid”/), 'Two of five cannot decide.');
+  fireEvent.click(screen.getByLabelText('Set a task'));
+  await settle();
+  change(screen.getByLabelText('Must be'), '"ok"');
+  await settle();
+  expect(screen.getByRole('alert')).toHaveTextContent('once your own run reaches its goal');
+  change(screen.getByLabelText('Must be'), '"failed"');
+  await settle();
+  const link = await screen.findByDisplayValue<HTMLInputElement>(/#1\./);
+  const fragment = link.value.split('#')[1]!;
+  click('Try it');
+  await settle();
+  click('Leave lesson');
+  expect(await screen.findByLabelText('Title')).toHaveValue('<b>South</b> {x}');
+  expect(house.state().run.interventions).toEqual(interventions);
+  const { run } = house.state();
+  expect(readDemo(app.work.list()[0]!.text)).toMatchObject({
+    draft: demoOf(app, app.store.getState()).store.getState(),
+    recording: { run },
+  });
+  const otherRun = { run: { ...run, seed: run.seed + 1 }, playhead: 0 };
+  expect(demoOf(app, otherRun).store.getState().title).toBe('');
+  cleanup();
+
+  const pupil = await renderLessonApp({ fragment, language: 'hi' });
+  expect(get.button(/^<b>South<\/b> \{x\}/)).toBeVisible();
+  click('काटिए: साउथ मुंबई');
+  pupil.skip();
+  click('आगे');
+  await pupil.settle();
+  click(/पेमेंट हुआ$/);
+  fireEvent.click(lessonMainButton());
+  pupil.skip();
+  expect(said()).toMatch(/नतीजा: फ़ेल.*Two of five cannot decide/);
+});
+
+it('the lesson editor adds and removes scripted actions, such as a partition or a payment', async () => {
+  const { house, app, settle } = await renderLessonApp();
+  act(() => app.actions.openPanel('maker'));
+  const add = within(await screen.findByRole('group', { name: 'Add an action' }));
+  for (const name of [
+    'Cut off: South Mumbai',
+    'Asha: pay ₹400',
+    'Ravi: check',
+    'Remove the last action',
+  ]) {
+    fireEvent.click(add.getByRole('button', { name }));
+    await settle();
+  }
+  expect(add.getByRole('button', { name: 'Cut off: South Mumbai' })).toBeDisabled();
+  expect(house.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut', 'invoke']);
+  const hers = within(get.region('2. Asha: pay ₹400'));
+  fireEvent.click(hers.getByLabelText('Ask before this'));
+  await settle();
+  expect(hers.getByText('Failed: right in this run')).toBeVisible();
+  fireEvent.click(screen.getByLabelText('Set a task'));
+  change(screen.getByRole('combobox', { name: 'Goal 1' }), 'ravi.sees');
+  await settle();
+  expect(screen.getByRole('alert')).toHaveTextContent('also holds before anybody has asked');
+});
+
+it('PageDown visits every lesson step of the 10-minute classroom talk in order', async () => {
+  const { house, now, settle } = await renderLessonApp();
+  act(() => house.actions.openPanel('teach'));
+  fireEvent.click(await screen.findByLabelText(/^10 min/));
+  click('Start on the projector');
+  await settle();
+  await settle();
+  expect(await find.dialog('CAP: three terms first')).toHaveTextContent(
+    /Consistency.*Linearizability.*Availability.*Partition tolerance/,
+  );
+  press('PageDown');
+  await settle();
+  const seen = new Set<string>();
+  for (let presses = 0; presses < 40 && house.state().panel === null; presses++) {
+    seen.add(`${now().lesson!.id} ${now().step}`);
+    press('PageDown');
+    await settle();
+  }
+  expect([...seen]).toEqual(stopsOf(10).map(({ lesson, step }) => `${lesson.id} ${step}`));
+  const card = await find.page('CAP explained');
+  const linked = [...card.querySelectorAll('.learn-chose button')];
+  const named = Object.keys((await loadLearn('en')).card.chose);
+  expect(linked).toHaveLength(named.filter((name) => BUILT_IN_NAMES.includes(name)).length);
+});
+
+it('a practice interview question opens a case study that illustrates its answer', async () => {
+  const { house, says } = await renderLessonApp();
+  act(() => house.actions.openPanel('interview'));
+  const [question] = says.interview.questions.eventual;
+  const part = within((await screen.findByText(question!)).closest('details')!);
+  fireEvent.click(await part.findByText('Likes and lists'));
+  house.until(({ scenario }) => scenario.name === 'merging');
+  expect(house.state().panel).toBeNull();
+});
+
+it('a practice interview question hides its answer until requested', async () => {
+  const { house, now, says } = await renderLessonApp();
+  for (const [id, say] of Object.values(INTERVIEW_DEMOS).flatMap((demo) =>
+    'system' in demo ? [] : [demo],
+  ))
+    expect(builtInLesson(id)!.steps.map((step) => step.say)).toContain(say);
+  act(() => house.actions.openPanel('interview'));
+  const [question, answer] = says.interview.questions.timeout;
+  const part = within((await screen.findByText(question!)).closest('details')!);
+  fireEvent.click(part.getByText('Say it yourself'));
+  expect(part.getByText(/Seconds left: 30/)).toBeInTheDocument();
+  expect(part.queryByText(answer!)).toBeNull();
+  fireEvent.click(part.getByText('Our answer'));
+  expect(part.getByText(answer!)).toBeInTheDocument();
+  fireEvent.click(part.getByText('Show it'));
+  expect(now().lesson).toBe(pending);
+});

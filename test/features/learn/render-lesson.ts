@@ -1,0 +1,45 @@
+import { act, fireEvent } from '@testing-library/react';
+import { vi } from 'vitest';
+import type { Lesson } from '../../../src/engine/index.ts';
+import { playerOf } from '../../../src/app/lesson/player.ts';
+import type { Language } from '../../../src/engine/internal.ts';
+import { loadLearn } from '../../../src/views/lessons/text/load.ts';
+import { examinerHere } from '../../engine/lesson/examiner.ts';
+import { renderApp } from '../../shell/render-app.tsx';
+
+export const lessonMainButton = () => document.querySelector<HTMLElement>('.lesson-on')!;
+
+export async function renderLessonApp(
+  options: { language?: Language; fragment?: string; seeds?: boolean } = {},
+) {
+  const { seeds, ...rest } = options;
+  const { open, work } = examinerHere(seeds);
+  const house = await renderApp({
+    ...rest,
+    free: options.fragment === undefined,
+    prepare: ({ app }) => void playerOf(app, open),
+  });
+  const { app } = house.theatre;
+  const player = playerOf(app);
+  const now = () => player.store.getState();
+  const settle = async () => {
+    await act(() => vi.dynamicImportSettled());
+    house.settle();
+    act(work);
+    await act(() => vi.dynamicImportSettled());
+  };
+  const skip = () => {
+    if (now().phase !== 'playing') return;
+    fireEvent.click(lessonMainButton());
+    const { visit } = now();
+    house.until(() => now().phase !== 'playing' || now().visit !== visit);
+    act(work);
+  };
+  const start = async (lesson: Lesson, step = 0, talk = 0) => {
+    act(() => player.start({ lesson, step }, talk));
+    await settle();
+  };
+  await settle();
+  await settle();
+  return { house, app, player, now, settle, skip, start, says: await loadLearn(house.language) };
+}

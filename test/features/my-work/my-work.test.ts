@@ -1,0 +1,185 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { TARGETS } from '../../../src/engine/internal.ts';
+import { citiesDraft, draftText } from '../../../src/app/editor/draft.ts';
+import { editorOf } from '../../../src/features/editor/state/editing.ts';
+import { createDraft, decisionText } from '../../../src/features/decide/state/decision-draft.ts';
+import { decisionStorageOf } from '../../../src/features/decide/state/decision-storage.ts';
+import { operateOf } from '../../../src/features/operate/state.ts';
+import { demoOf, readDemo } from '../../../src/features/learn/state/draft-storage.ts';
+import { NO_STORAGE } from '../../../src/app/persistence/saved.ts';
+import type { WorkLibrary } from '../../../src/app/state/work.ts';
+import { createWorkLibrary } from '../../../src/app/my-work/library.ts';
+import { importReleasedDrafts } from '../../../src/app/my-work/released-drafts.ts';
+import { readTargets } from '../../../src/app/my-work/targets.ts';
+import { released } from '../../released/fixture.ts';
+import { SECOND, pay, runOf } from '../../shell/runs.ts';
+import { openAppHarness, storageIn } from '../../app/app-harness.ts';
+
+const content = (text: string) => ({ kind: 'topology', title: text, text }) as const;
+const titles = (work: WorkLibrary) =>
+  work
+    .list()
+    .map(({ title }) => title)
+    .toSorted();
+
+function twoTabs(entries = new Map<string, string>()) {
+  const quota = { isFull: false };
+  const storage = Object.assign(storageIn(entries), {
+    setItem(key: string, value: string) {
+      if (quota.isFull && value !== '') throw new DOMException('full', 'QuotaExceededError');
+      entries.set(key, value);
+    },
+  });
+  return { quota, storage, one: createWorkLibrary(storage), other: createWorkLibrary(storage) };
+}
+
+function openTab(saved = new Map<string, string>()) {
+  const harness = openAppHarness({ saved });
+  onTestFinished(harness.app.stop);
+  harness.app.actions.skipOpening();
+  return harness;
+}
+
+test('two tabs that edit one item make one copy, and a rename makes none', () => {
+  const { one, other } = twoTabs();
+  const item = one.add(content('first'));
+  const [mine, theirs] = [one.open(item), other.open(item)];
+  other.rename(item.id, 'Pune');
+  for (const round of [1, 2]) {
+    mine.save(content(`mine ${round}`));
+    theirs.save(content(`theirs ${round}`));
+  }
+  expect(titles(one)).toEqual(['mine 2', 'theirs 2']);
+  expect(one.status.getState().conflict).toBeNull();
+  expect(other.status.getState().conflict).toMatchObject({ name: 'Pune', isCopy: true });
+});
+
+test('a refused save is retried after a deletion, and spares what another tab saved meanwhile', () => {
+  const { one, other, quota } = twoTabs();
+  const [item, old] = [one.add(content('first')), one.add(content('old'))];
+  quota.isFull = true;
+  one.open(item).save(content('mine'));
+  expect(one.status.getState().unsaved).toMatchObject([{ text: 'mine' }]);
+  expect(titles(other)).toEqual(['first', 'old']);
+  quota.isFull = false;
+  other.open(item).save(content('theirs'));
+  one.remove(old.id);
+  expect(titles(other)).toEqual(['mine', 'theirs']);
+  expect(one.status.getState().unsaved).toEqual([]);
+});
+
+test('blocked storage reports work as unsaved, and damaged entries do not hide the others', () => {
+  const blocked = createWorkLibrary(NO_STORAGE);
+  blocked.add(content('mine'));
+  expect(blocked.status.getState().unsaved).toHaveLength(1);
+  const { one } = twoTabs(
+    new Map(['{', 'null', '{"kind":"demo"}'].map((text, at) => [`cap-local-work-${at}`, text])),
+  );
+  one.add(content('mine'));
+  expect(titles(one)).toEqual(['mine']);
+});
+
+test('released drafts stay until they have been moved, and do not return once deleted', () => {
+  const { one, other, quota, storage } = twoTabs(
+    new Map(Object.entries(JSON.parse(released('storage.json')))),
+  );
+  quota.isFull = true;
+  importReleasedDrafts(one, storage);
+  expect(one.list()).toHaveLength(2);
+  quota.isFull = false;
+  importReleasedDrafts(other, storage);
+  expect(titles(other)).toEqual(['Who can pay? कौन?', 'mumbai']);
+  for (const { id } of other.list()) other.remove(id);
+  importReleasedDrafts(other, storage);
+  expect(other.list()).toEqual([]);
+});
+
+test('a template starts a new topology, and undoing it returns to the earlier one', () => {
+  const { app } = openTab();
+  const editor = editorOf(app);
+  const call = (name: string) => editor.edit(null, (draft) => ({ ...draft, name }));
+  call('first');
+  editor.replace(citiesDraft());
+  expect(titles(app.work)).toEqual(['first']);
+  editor.run();
+  editor.undo();
+  call('second');
+  expect(titles(app.work)).toEqual(['second', 'three-cities']);
+  editor.undo();
+  expect(titles(app.work)).toEqual(['first', 'three-cities']);
+});
+
+test('editing, running and editing again changes one item', () => {
+  const { app, until } = openTab();
+  editorOf(app).replace(citiesDraft());
+  editorOf(app).run();
+  app.actions.openFile(draftText(citiesDraft()));
+  until(({ scenario, replaying }) => scenario.name === 'three-cities' && replaying === null);
+  app.actions.cut(['mumbai-delhi']);
+  until(({ run }) => run.interventions.length === 1);
+  editorOf(app).edit(null, (draft) => ({ ...draft, name: 'cut' }));
+  expect(titles(app.work)).toEqual(['cut']);
+});
+
+test('removed sites come back with their round trips, and a file does not overwrite the decision', () => {
+  const { app } = openTab();
+  const draft = createDraft();
+  const { removals, bringBack } = decisionStorageOf(app, draft);
+  draft.setRoundTrip(0, 1, 77);
+  const { file } = draft.store.getState();
+  draft.removeSite(0);
+  draft.removeSite(0);
+  for (const site of removals.getState().all) bringBack(site);
+  expect(draft.store.getState().file).toEqual(file);
+  draft.read(decisionText({ ...file, allPairs: true }));
+  draft.setRoundTrip(0, 1, 88);
+  expect(new Set(app.work.list().map(({ text }) => JSON.parse(text).roundTripsMs[0][1]))).toEqual(
+    new Set([77, 88]),
+  );
+});
+
+test('a table, even typed key by key, makes one new decision and spares the last one', () => {
+  const { app } = openTab();
+  const draft = createDraft();
+  decisionStorageOf(app, draft);
+  draft.setRoundTrip(0, 1, 77);
+  const [last] = app.work.list();
+  for (const ms of [5, 54]) draft.read(`Source,Pune,Singapore\nPune,,52\nSingapore,${ms},\n`);
+  draft.setRoundTrip(0, 1, 60);
+  expect(app.work.list()).toContainEqual(last);
+  expect(titles(app.work)).toEqual([last!.title, 'Pune, Singapore']);
+});
+
+test('choosing presets spares the user’s own targets', () => {
+  const { app } = openTab();
+  const { store } = operateOf(app);
+  store.setState({ targets: { ...TARGETS.fintech, availability: 0.97 } });
+  const [own] = app.work.list();
+  for (const targets of Object.values(TARGETS)) store.setState({ targets });
+  expect(app.work.list()).toContainEqual(own);
+  expect(app.work.list()).toHaveLength(2);
+});
+
+test('a demo grows in place, and another that starts at the same moment spares its steps', () => {
+  const { app } = openTab();
+  const save = (amounts: number[], title: string) => {
+    const interventions = amounts.map((amount, at) => pay((at + 1) * SECOND, 'asha', amount));
+    const recording = { run: runOf({ interventions }), playhead: 5 * SECOND };
+    demoOf(app, recording).save(recording, { title });
+  };
+  save([100], 'Mon');
+  save([100, 200], 'Monday');
+  save([50], 'Tuesday');
+  save([100, 200, 300], 'Monday');
+  const steps = app.work
+    .list()
+    .map(({ title, text }) => `${title} ${readDemo(text)?.recording?.run.interventions.length}`);
+  expect(steps.toSorted()).toEqual(['Monday 3', 'Tuesday 1']);
+});
+
+test.each([{ availability: 99 }, { availability: '1' }, { lostWrites: -1 }, { uptime: 1 }, null])(
+  'targets %j are refused',
+  (targets) => {
+    expect(readTargets(JSON.stringify({ targets, thresholds: {} }))).toBeNull();
+  },
+);

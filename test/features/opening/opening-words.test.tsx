@@ -1,0 +1,166 @@
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { describe, expect, it } from 'vitest';
+import type { Language } from '../../../src/engine/internal.ts';
+import type { OpeningStepId, State } from '../../../src/app/state/state.ts';
+import { captionText } from '../../../src/wording/caption-text.ts';
+import { renderApp } from '../../shell/render-app.tsx';
+import type { RenderedApp } from '../../shell/render-app.tsx';
+import { get, textsOf } from '../../shell/user.ts';
+
+const caption = () =>
+  (document.querySelector('.caption')?.textContent ?? '').replaceAll('\u00a0₹', ' ₹');
+const board = () => document.querySelector('.board')?.textContent ?? '';
+
+/**
+ * Returns the last caption of each guided intro step. The extra key 'decided' holds the caption shown once client
+ * Ravi's payment succeeds.
+ */
+function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
+  const said = new Map<OpeningStepId | 'decided', string>();
+  const note = (state: State): void => {
+    if (!state.openingStep) return;
+    const { main, aside } = captionText(house.words, state);
+    const decided = state.openingStep === 'refused' && state.facts?.ravi?.outcome === 'ok';
+    said.set(decided ? 'decided' : state.openingStep, aside === null ? main : `${main} ${aside}`);
+  };
+  for (;;) {
+    house.until((state) => {
+      note(state);
+      return state.asked !== null;
+    });
+    expect(caption()).toContain([...said.values()].at(-1));
+    const { asked } = house.state();
+    if (asked === 'doors') return said;
+    house.actions.proceed();
+    house.until((state) => {
+      note(state);
+      return state.asked !== asked;
+    });
+  }
+}
+
+describe('the guided intro', () => {
+  it('shows each step’s caption in English', async () => {
+    const house = await renderApp();
+    const said = captions(house);
+    expect(said.get('hello')).toBe(
+      'One wallet, two phones, five replicas. Each replica is a copy of the data.',
+    );
+    expect(said.get('agree')).toBe('Asha pays ₹100. The replicas agree. Ravi sees ₹500.');
+    expect(said.get('cut')).toBe('Now cut South Mumbai off. Drag across the three glowing cables.');
+    expect(said.get('parted')).toMatch(
+      /^Nothing crosses: a network partition\. Three of five, a majority, can still decide\. Two cannot\./,
+    );
+    expect(said.get('ask')).toBe('Asha is in the south. Let her pay.');
+    expect(said.get('refused')).toBe(
+      'Refused: Nariman Point cannot reach a majority, so it will not guess. (This mode is CP: refuse rather than be wrong.)',
+    );
+    expect(said.get('decided')).toBe(
+      'Ravi’s ₹300 is paid: the north has three of five replicas, a majority.',
+    );
+    expect(said.get('rule')).toBe('Same partition, same taps. What if it always answered?');
+    expect(said.get('replay')).toBe('Same network. Only the mode changed.');
+    expect(said.get('verdict')).toBe(
+      'Each side said yes alone: split brain, a consistency violation. (This mode is AP: always answer.)',
+    );
+    expect(said.get('settled')).toBe(
+      'Last write wins: the replicas settle on ₹200. Asha’s ₹400 was confirmed, then overwritten.',
+    );
+    expect(board()).toContain('₹700 was paid from ₹500.');
+    expect(await screen.findByRole('dialog')).toHaveTextContent(
+      'In a network partition you can have every answer right (CP), or every request answered (AP). Not both. That is CAP.',
+    );
+  });
+
+  it.each<Language>(['hi-Latn', 'hi'])(
+    'shows every caption in %s, with the technical terms in English',
+    async (language) => {
+      const house = await renderApp({ language });
+      const said = captions(house);
+      const { opening, verdict } = house.words;
+      expect(said.get('hello')).toBe(opening.hello);
+      expect(said.get('agree')).toContain('₹100');
+      expect(said.get('agree')).toContain('₹500');
+      expect(said.get('decided')).toContain('₹300');
+      expect(said.get('rule')).toBe(opening.rule);
+      expect(said.get('settled')).toContain('₹400');
+      expect(board()).toContain(verdict.paidFrom({ paid: 700, had: 500 }));
+      expect(new Set(said.values()).size).toBeGreaterThanOrEqual(10);
+      const all = [...said.values(), (await screen.findByRole('dialog')).textContent].join(' ');
+      const terms =
+        'replica,partition,leader,majority,mode,CP,AP,violation,linearizable,last write wins';
+      expect(
+        terms
+          .split(',')
+          .filter(
+            (term) =>
+              !new RegExp(term, 'i').test(`${all} ${opening.agreePays({ payer: '', amount: 1 })}`),
+          ),
+      ).toEqual([]);
+    },
+  );
+
+  it('in CP mode, shows a refused payment as failed and leaves it out of the list of operations', async () => {
+    const house = await renderApp();
+    house.until((state) => {
+      if (state.asked !== null && state.openingStep !== 'rule') house.actions.proceed();
+      return state.openingStep === 'rule';
+    });
+    house.settle();
+    const asha = get.region(/Asha’s phone/);
+    expect(asha).toHaveTextContent('Failed');
+    expect(asha).toHaveTextContent('nothing was paid refused by Nariman Point');
+    const order = screen.getByRole('list', { name: house.words.verdict.story });
+    expect(textsOf(order.children)).toEqual(['Asha paid ₹100', 'Ravi saw ₹500', 'Ravi paid ₹300']);
+  });
+
+  it('waits for the user at each action and each key sentence', async () => {
+    const house = await renderApp();
+    const labels: Partial<Record<OpeningStepId, string>> = {};
+    house.until((state) => {
+      if (state.openingStep && state.asked !== null && state.asked !== 'doors') {
+        labels[state.openingStep] ??= 'seen';
+        house.actions.proceed();
+      }
+      return state.asked === 'doors';
+    });
+    expect(Object.keys(labels)).toEqual([
+      'cut',
+      'ask',
+      'refused',
+      'rule',
+      'verdict',
+      'repair',
+      'settled',
+    ]);
+  });
+});
+
+describe('the guided intro’s questions that ask the user to predict an outcome', () => {
+  it('the user can answer each question during playback, and is then shown the actual outcome', async () => {
+    const house = await renderApp({});
+    const goOn = (to: OpeningStepId): void => {
+      while (house.state().openingStep !== to) {
+        house.until(({ asked, openingStep }) => asked !== null || openingStep === to);
+        if (house.state().openingStep !== to) act(() => house.actions.proceed());
+      }
+    };
+    const bet = async (question: string, name: string) => {
+      const options = within(await screen.findByRole('group', { name: question }));
+      fireEvent.click(options.getByRole('button', { name }));
+    };
+    goOn('refused');
+    await bet('Will it be paid?', 'Yes');
+    house.until(({ facts }) => Boolean(facts?.asha?.outcome));
+    await screen.findByText('You said: Yes. The run says: No.');
+    expect(screen.queryByRole('group', { name: 'Will it be paid?' })).toBeNull();
+    const facts = house.state().facts!;
+    const asha = { ...facts.asha!, outcome: 'unknown' } as const;
+    act(() => house.theatre.app.store.setState({ facts: { ...facts, asha } }));
+    expect(screen.queryByText(/The run says/)).toBeNull();
+    goOn('verdict');
+    await bet('Left in the end?', '₹200');
+    goOn('settled');
+    await screen.findByText('You were right: ₹200.');
+  });
+});

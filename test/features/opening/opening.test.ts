@@ -1,0 +1,411 @@
+import { describe, expect, test } from 'vitest';
+import { OPENING_LEADER, OPENING_SEED } from '../../../src/app/run/first-run.ts';
+import type { OpeningStepId, OpeningFacts, State } from '../../../src/app/state/state.ts';
+import { openAppHarness } from '../../app/app-harness.ts';
+import type { AppHarness, AppHarnessOptions } from '../../app/app-harness.ts';
+import { simulated } from '../../engine/runs.ts';
+
+const SOUTH = ['nariman-point', 'worli'];
+const BEATS: OpeningStepId[] = [
+  'hello',
+  'agree',
+  'cut',
+  'parted',
+  'ask',
+  'refused',
+  'rule',
+  'replay',
+  'verdict',
+  'repair',
+  'settled',
+  'end',
+];
+
+function signs(harness: AppHarness): (number | null)[] {
+  return harness.app.frame()?.replicas.map(({ value }) => value) ?? [];
+}
+
+function balances(state: State): Record<string, number | null> {
+  return Object.fromEntries(state.slice.phones.map(({ client, balance }) => [client, balance]));
+}
+
+function factsOf(state: State): OpeningFacts {
+  if (!state.facts) throw new Error('no opening on stage');
+  return state.facts;
+}
+
+const asks =
+  (what: State['asked']) =>
+  (state: State): boolean =>
+    state.asked === what;
+const atStep =
+  (name: OpeningStepId) =>
+  (state: State): boolean =>
+    state.openingStep === name;
+
+/** Plays the guided intro until `stop`, confirming every prompt. Returns the steps seen. */
+function playThrough(
+  harness: AppHarness,
+  stop: (state: State) => boolean = asks('doors'),
+): OpeningStepId[] {
+  const seen: OpeningStepId[] = [];
+  const see = (state: State): void => {
+    if (state.openingStep && seen.at(-1) !== state.openingStep) seen.push(state.openingStep);
+  };
+  see(harness.state());
+  const unsubscribe = harness.app.store.subscribe(see);
+  harness.until((state) => {
+    if (stop(state)) return true;
+    if (state.asked && state.asked !== 'doors') harness.app.actions.proceed();
+    return false;
+  }, 120_000);
+  unsubscribe();
+  return seen;
+}
+
+test('with reduced motion, every press of Next advances the guided intro, even if the worker is still catching up', () => {
+  const harness = openAppHarness({ reducedMotion: true });
+  const { proceed } = harness.app.actions;
+  harness.until(({ slice }) => slice.time > 0);
+  let presses = 0;
+  while (harness.state().asked !== 'cut') {
+    const { playhead, openingStep: before } = harness.state();
+    proceed();
+    presses++;
+    // Presses again as soon as the last press has any effect, while the worker is still catching up.
+    harness.until((state) => state.playhead > playhead || state.openingStep !== before, 5000);
+  }
+  expect(presses).toBeGreaterThan(5);
+});
+
+describe('the guided intro, played with its fixed random seed', () => {
+  test('the run does what each step’s caption says', () => {
+    const harness = openAppHarness();
+    const { actions } = harness.app;
+    let screen = 0;
+    /** A key sentence stays, however long the user takes, until Next is pressed. */
+    const readOn = (openingStep: OpeningStepId): void => {
+      screen += harness.until(asks('next'));
+      harness.frames(500);
+      expect(harness.state()).toMatchObject({ openingStep, asked: 'next' });
+      actions.proceed();
+      screen += harness.until(({ asked }) => asked !== 'next');
+    };
+
+    expect(harness.state()).toMatchObject({ openingStep: 'hello', asked: null, mode: 'cp' });
+    screen += harness.until(atStep('agree'));
+    expect(signs(harness)).toEqual([600, 600, 600, 600, 600]);
+    expect(balances(harness.state())).toEqual({ asha: 600, ravi: 600 });
+    expect(harness.state().slice.leader).toBe(OPENING_LEADER);
+
+    const agreeing = harness.until(asks('cut'));
+    // The `agree` step should take about 6.5 s: two operations in slow motion, plus time to read the caption.
+    expect(agreeing).toBeGreaterThan(5500);
+    expect(agreeing).toBeLessThan(7500);
+    screen += agreeing;
+    expect(signs(harness)).toEqual([500, 500, 500, 500, 500]);
+    expect(balances(harness.state())).toEqual({ asha: 500, ravi: 500 });
+    expect(factsOf(harness.state())).toMatchObject({
+      leader: 'bkc',
+      first: { client: 'asha', amount: 100, outcome: 'ok', left: 500 },
+      check: { client: 'ravi', outcome: 'ok', left: 500 },
+    });
+
+    const gate = harness.state().playhead;
+    harness.frames(100);
+    expect(harness.state().playhead).toBe(gate);
+    actions.proceed();
+    screen += harness.until(asks('pay'));
+    expect(Object.keys(harness.state().slice.cuts).sort()).toEqual([
+      'dadar-sion-rail',
+      'harbour',
+      'mahim-causeway',
+    ]);
+    expect(harness.state().slice.groups).toMatchObject([
+      { name: 'south', copies: 2, of: 5, statement: 'cannot-decide' },
+      { name: 'north', copies: 3, of: 5, statement: 'can-decide' },
+    ]);
+
+    actions.pay('asha', 400);
+    let gathered = 0;
+    screen += harness.until((state) => {
+      gathered = Math.max(gathered, state.slice.gathering?.have ?? 0);
+      return state.facts?.asha?.outcome === 'failed';
+    });
+    expect(gathered).toBe(2);
+    expect(factsOf(harness.state()).asha).toMatchObject({
+      amount: 400,
+      outcome: 'failed',
+      why: 'no-leader',
+      host: 'nariman-point',
+      gathered: { have: 2, of: 5, need: 3 },
+    });
+    expect(balances(harness.state())).toEqual({ asha: 500, ravi: 500 });
+
+    readOn('refused');
+    expect(factsOf(harness.state()).ravi?.outcome ?? null).toBeNull();
+    readOn('refused');
+    screen += harness.until(asks('rule'));
+    expect(factsOf(harness.state())).toMatchObject({
+      ravi: { amount: 300, outcome: 'ok', left: 200 },
+      oneStory: true,
+    });
+    expect(harness.state().slice.verdict).toBe('ok');
+    expect(balances(harness.state())).toEqual({ asha: 500, ravi: 200 });
+    const interventions = harness.state().run.interventions;
+    const sameMoment = harness.state().playhead;
+
+    actions.setMode('ap');
+    harness.frame();
+    expect(harness.state()).toMatchObject({ openingStep: 'replay', rewinding: true });
+    screen += harness.until(atStep('verdict'));
+    expect(harness.state()).toMatchObject({ mode: 'ap', playhead: sameMoment });
+    expect(harness.state().run.interventions).toEqual(interventions);
+    expect(factsOf(harness.state())).toMatchObject({
+      ashaAgain: { amount: 400, outcome: 'ok', left: 100 },
+      raviAgain: { amount: 300, outcome: 'ok', left: 200 },
+    });
+    expect(balances(harness.state())).toEqual({ asha: 100, ravi: 200 });
+    const values = signs(harness);
+    const south = harness.state().scenario.hosts.map(({ id }) => SOUTH.includes(id));
+    expect(values).toEqual(south.map((isSouth) => (isSouth ? 100 : 200)));
+
+    expect(harness.state().slice.verdict).toBe('violated');
+    expect(harness.state().slice.violations.length).toBe(1);
+    expect(factsOf(harness.state()).contradiction).toMatchObject({
+      kind: 'fork',
+      key: 'wallet',
+      cause: { kind: 'cut' },
+    });
+
+    readOn('verdict');
+    screen += harness.until(asks('repair'));
+    actions.proceed();
+    screen += harness.until(atStep('settled'));
+    expect(harness.state().slice.groups.length).toBe(1);
+    expect(signs(harness)).toEqual([200, 200, 200, 200, 200]);
+    expect(factsOf(harness.state())).toMatchObject({
+      settled: 200,
+      lost: { client: 'asha', amount: 400 },
+    });
+    expect(harness.state().slice.lostWrites).toMatchObject([{ cause: 'concurrent-lww' }]);
+    // Each client still displays the balance that it last saw, because it has not read since the replicas converged.
+    expect(balances(harness.state())).toEqual({ asha: 100, ravi: 200 });
+
+    screen += harness.until(asks('next'));
+    actions.proceed();
+    screen += harness.until(asks('doors'));
+    // The whole intro must take under a minute, allowing the user 1.5 s for each of three actions.
+    expect(screen).toBeLessThan(60_000 - 3 * 1500);
+    actions.proceed();
+    harness.frame();
+    expect(harness.state()).toMatchObject({
+      openingStep: null,
+      asked: null,
+      facts: null,
+      mode: 'cp',
+    });
+    expect(harness.state().run.interventions).toEqual([]);
+  });
+
+  test('plays all twelve steps in order and yields the same run at any frame rate', () => {
+    const ends = [
+      { frameMs: 7 },
+      { frameMs: 16, lookMs: 0.2 },
+      { frameMs: 33 },
+      { reducedMotion: true },
+    ].map((options: AppHarnessOptions) => {
+      const harness = openAppHarness(options);
+      expect(playThrough(harness)).toEqual(BEATS);
+      const { run, playhead } = harness.state();
+      const simulation = simulated(run, playhead);
+      expect(harness.app.frame()?.prefixHash).toBe(simulation.prefixHash());
+      return { run, playhead, hash: simulation.traceHash() };
+    });
+    for (const end of ends) expect(end).toEqual(ends[0]);
+  });
+
+  test('has no violation or failed request before the partition, in any mode', () => {
+    const harness = openAppHarness();
+    harness.until(asks('cut'));
+    const { run, playhead } = harness.state();
+    for (const mode of ['cp', 'ap', 'tunable'] as const) {
+      const simulation = simulated({ ...run, mode }, playhead);
+      expect(simulation.measures().verdict).toBe('ok');
+      expect(simulation.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
+      expect(simulation.history.at(-1)?.seen?.data).toBe(500);
+      expect(simulation.replicas.map(({ slot }) => simulation.held(slot, 'wallet')?.data)).toEqual([
+        500, 500, 500, 500, 500,
+      ]);
+    }
+  });
+});
+
+describe('user input during the guided intro', () => {
+  test('a cut that does not separate the two clients is refused with a notice', () => {
+    const harness = openAppHarness();
+    harness.until(asks('cut'));
+    for (const fibres of [['harbour'], ['western-line', 'airoli']]) {
+      harness.app.actions.dismissNotice();
+      harness.app.actions.cut(fibres);
+      harness.frames(30);
+      expect(harness.state()).toMatchObject({ asked: 'cut', notice: { key: 'otherStroke' } });
+      expect(harness.state().slice.cuts).toEqual({});
+    }
+  });
+
+  test('the intro accepts a cut other than the suggested one if it still leaves the client Asha on the minority side', () => {
+    const harness = openAppHarness();
+    harness.until(asks('cut'));
+    // The cut separates the Nariman Point and Vashi sites from the other three, which puts client Asha in the minority.
+    harness.app.actions.cut(['coast-road', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli']);
+    harness.until(atStep('parted'));
+    playThrough(harness, asks('rule'));
+    const facts = factsOf(harness.state());
+    expect(facts.cut).toBeNull();
+    expect(facts.leaderGroup).toBe('worli+bkc+andheri');
+    expect(facts.asha?.outcome).not.toBe('ok');
+    expect(facts.ravi).toMatchObject({ outcome: 'ok', left: 200 });
+    expect(facts.oneStory).toBe(true);
+  });
+
+  test('after 8 s without input, the intro repeats its prompt instead of advancing', () => {
+    const harness = openAppHarness();
+    harness.until(asks('cut'));
+    harness.until((state) => state.nudge, 8100);
+    harness.frames(3000);
+    expect(harness.state()).toMatchObject({ openingStep: 'cut', nudge: true });
+    harness.app.actions.proceed();
+    harness.frame();
+    expect(harness.state().nudge).toBe(false);
+    const leaveAlone = (): void => harness.frames(3000);
+    playThrough(harness, asks('repair'));
+    leaveAlone();
+    expect(harness.state()).toMatchObject({ asked: 'repair', nudge: true });
+    expect(harness.state().slice.groups.length).toBe(2);
+    harness.app.actions.proceed();
+    harness.until(asks('next'));
+    leaveAlone();
+    expect(harness.state()).toMatchObject({ openingStep: 'settled', asked: 'next' });
+    harness.app.actions.proceed();
+    harness.until(asks('doors'));
+  });
+
+  test('in presenter view nothing advances automatically', () => {
+    const harness = openAppHarness();
+    const { app, state, until } = harness;
+    const leaveAlone = (): void => harness.frames(1000);
+    app.store.setState({ led: true });
+    until(asks('next'));
+    leaveAlone();
+    expect(state()).toMatchObject({ openingStep: 'hello', asked: 'next' });
+    playThrough(harness, asks('repair'));
+    leaveAlone();
+    expect(state()).toMatchObject({ openingStep: 'repair', asked: 'repair' });
+    app.actions.proceed();
+    until(asks('next'));
+    leaveAlone();
+    expect(state().openingStep).toBe('settled');
+    app.actions.proceed();
+    until(asks('doors'));
+    app.actions.undo();
+    until(asks('next'));
+    expect(state().openingStep).toBe('settled');
+  });
+
+  test('in presenter view, each press of Next advances one caption, and undo goes back one', () => {
+    const harness = openAppHarness();
+    const { app, state, until } = harness;
+    app.store.setState({ led: true });
+    const shown = () => {
+      until(({ asked }) => asked !== null);
+      // Let the worker's pending updates arrive. The intro stays on its step, as it is waiting for a button press.
+      harness.frames(40);
+      const { openingStep, asked, mode, playhead, slice } = state();
+      const cuts = Object.keys(slice.cuts).length;
+      return { openingStep, asked, mode, playhead, cuts, signs: signs(harness) };
+    };
+    const texts = [shown()];
+    while (state().asked !== 'doors') {
+      app.actions.proceed();
+      harness.frame();
+      texts.push(shown());
+    }
+    expect(texts.map((text) => text.openingStep).join(' ')).toBe(
+      'hello agree cut parted ask refused refused rule replay verdict repair settled end',
+    );
+    for (const text of texts.slice(0, -1).toReversed()) {
+      app.actions.undo();
+      harness.frame();
+      expect(shown()).toEqual(text);
+    }
+    expect(state().canUndo).toBe(false);
+  });
+
+  test('undo returns to the previous prompt', () => {
+    const harness = openAppHarness();
+    playThrough(harness, asks('rule'));
+    const { undo, proceed } = harness.app.actions;
+    const settle = (): void => harness.frames(30);
+    proceed();
+    harness.until(atStep('verdict'));
+    undo();
+    harness.until((state) => state.asked === 'rule' && state.mode === 'cp');
+    settle();
+    undo();
+    harness.until((state) => state.asked === 'pay' && state.slice.operations.length === 2);
+    settle();
+    undo();
+    harness.until((state) => state.asked === 'cut' && state.slice.groups.length === 1);
+    expect(harness.state().canUndo).toBe(false);
+    expect(playThrough(harness)).toEqual(BEATS.slice(BEATS.indexOf('cut')));
+  });
+
+  test('the user can restart, pause and skip the guided intro', () => {
+    const harness = openAppHarness();
+    playThrough(harness, asks('rule'));
+    harness.app.actions.startAgain();
+    harness.until(asks('cut'));
+    expect(harness.state().slice.operations.length).toBe(2);
+    harness.app.actions.proceed();
+    harness.app.actions.play(false);
+    harness.frames(600);
+    expect(harness.state().openingStep).toBe('parted');
+    harness.app.actions.skipOpening();
+    harness.until((state) => state.openingStep === null && state.slice.operations.length === 0);
+    expect(harness.state()).toMatchObject({ mode: 'cp', playing: true });
+  });
+});
+
+const SEEDS = process.env['PROVE'] ? 50 : 12;
+
+test(`the guided intro shows a CP run without violations and an AP run with a double spend, for ${SEEDS} seeds`, () => {
+  let exact = 0;
+  const harness = openAppHarness({ frameMs: 90 });
+  const seeds = new Set<number>();
+  for (let count = 0; count < SEEDS; count++) {
+    harness.app.actions.anotherSeed();
+    harness.frame();
+    seeds.add(harness.state().run.seed);
+    expect(playThrough(harness)).toEqual(BEATS);
+    const facts = factsOf(harness.state());
+    const { slice } = harness.state();
+    expect(slice.verdict === 'violated').toBe(facts.contradiction !== null);
+    expect(facts.asha?.outcome).not.toBe('ok');
+    expect(facts.oneStory).toBe(true);
+    expect(facts.ashaAgain?.outcome).toBe('ok');
+    expect(facts.raviAgain?.outcome).toBe('ok');
+    expect(facts.contradiction).toMatchObject({ kind: 'fork', cause: { kind: 'cut' } });
+    expect(facts.settled).toBe(signs(harness)[0]);
+    expect(facts.lost !== null).toBe(slice.lostWrites.length > 0);
+    if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
+  }
+  expect(seeds.size).toBe(SEEDS);
+  // `exact` counts the seeds in which client Ravi is on the leader's side of the partition and his CP payment succeeds.
+  // About 60% are expected; require 30%.
+  expect(exact).toBeGreaterThan(0.3 * SEEDS);
+});
+
+test('on a first visit, the app starts with the guided intro’s fixed random seed', () => {
+  expect(openAppHarness().state().run.seed).toBe(OPENING_SEED);
+});

@@ -1,0 +1,46 @@
+import { act, screen } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import { count } from '../../../src/i18n/format.ts';
+import { renderApp } from '../../shell/render-app.tsx';
+import { runOf } from '../../shell/runs.ts';
+import { change, click, find } from '../../shell/user.ts';
+import { openSettings } from './protocol-settings.ts';
+
+it('the overload panel counts the requests refused for overload and lists them on click', async () => {
+  const house = await renderApp({ free: true });
+  const settings = [
+    { path: 'crowd.size', value: 200 },
+    { path: 'services.main.serviceMicros', value: 1000 },
+  ];
+  house.actions.openFile(JSON.stringify(runOf({ mode: 'cp', settings })));
+  house.until(({ run }) => run.settings.length === 2);
+  house.playUntil(
+    ({ slice }) => slice.operations.filter(({ why }) => why === 'overload').length > 60,
+  );
+  const { operations } = house.state().slice;
+  const load = operations.filter(({ why }) => why === 'overload').length;
+  const panel = await openSettings('Service time');
+  expect(panel).toHaveTextContent(
+    `${count(load)} of ${count(operations.length)} requests refused for overload.`,
+  );
+  click('Show the refused ones', panel);
+  await find.dialog('Inspect');
+  expect(house.state().listed).toHaveLength(load);
+});
+
+it('the background traffic control shows the chosen level at once, before the run has been replayed with it', async () => {
+  const house = await renderApp({ free: true, traffic: true });
+  const levels = screen.getByRole('combobox', { name: 'Traffic' });
+  expect(levels).toHaveDisplayValue('Light');
+  for (const [name, size] of [
+    ['Heavy', 200],
+    ['Off', 0],
+  ] as const) {
+    change(levels, name.toLowerCase());
+    expect(levels).toHaveDisplayValue(name);
+    house.until(({ scenario }) => scenario.crowd?.size === size);
+  }
+  act(() => house.actions.openStage('mumbai-island-cut'));
+  house.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
+  expect(levels).toHaveDisplayValue('Scripted');
+});

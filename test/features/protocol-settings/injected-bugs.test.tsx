@@ -1,0 +1,194 @@
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import { BUGS, builtIn } from '../../../src/engine/index.ts';
+import type { Run } from '../../../src/engine/index.ts';
+import { decodeLink } from '../../../src/formats/link/link.ts';
+import { firstViolatedProperty } from '../../../src/engine/swarm/swarm.ts';
+import { bugSearchOf } from '../../../src/features/protocol-settings/state/bug-search.ts';
+import { searchForBug } from '../../../src/worker/batch/bug-search.ts';
+import type { FromTrial } from '../../../src/worker/batch/messages.ts';
+import { en as says } from '../../../src/i18n/bugs/en.ts';
+import { renderApp, renderFreePlay } from '../../shell/render-app.tsx';
+import type { RenderedApp } from '../../shell/render-app.tsx';
+import { click, find } from '../../shell/user.ts';
+import { openSettings } from './protocol-settings.ts';
+
+const CHARGED_TWICE = says.list['no-dedupe'].name;
+const OLDER_WINS = says.list['lww-keeps-older'].name;
+
+async function renderBugsPanel() {
+  const house = await renderFreePlay();
+  return { house, panel: await openSettings('Injected bugs') };
+}
+const bugRadio = (panel: HTMLElement, name: string): HTMLElement =>
+  within(panel).getByRole('radio', { name: new RegExp(`^${name}`), hidden: true });
+const findBanner = (): HTMLElement | null =>
+  screen.queryByRole('complementary', { name: says.frame });
+const settings = (house: RenderedApp) => house.state().run.settings;
+
+it('the bug injection panel describes every applicable bug, listing the current protocol’s bugs first', async () => {
+  const { panel } = await renderBugsPanel();
+  const radios = within(panel).getAllByRole('radio', { hidden: true });
+  // Leave out the bugs that need a special datatype or Tendermint, since this scenario uses neither.
+  const possible = BUGS.filter(
+    ({ kind, protocol }) => kind === undefined && protocol !== 'tendermint',
+  );
+  expect(radios).toHaveLength(possible.length + 1);
+  for (const { name } of possible) {
+    expect(bugRadio(panel, says.list[name].name)).toHaveAccessibleName(
+      expect.stringContaining(says.list[name].text),
+    );
+  }
+  expect(radios.indexOf(bugRadio(panel, CHARGED_TWICE))).toBeLessThan(
+    radios.indexOf(bugRadio(panel, OLDER_WINS)),
+  );
+});
+
+it('while a bug is injected, a banner is shown from which the user can remove the bug', async () => {
+  const { house, panel } = await renderBugsPanel();
+  expect(findBanner()).toBeNull();
+  fireEvent.click(bugRadio(panel, CHARGED_TWICE));
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
+  const banner = await screen.findByRole('complementary', { name: says.frame });
+  expect(banner).toHaveTextContent(says.on({ bugs: [CHARGED_TWICE] }));
+  expect(bugRadio(panel, CHARGED_TWICE)).toBeChecked();
+  house.settle();
+  house.theatre.app.save();
+  const link = decodeLink(house.theatre.address.fragment);
+  const path = 'services.main.raft.bug';
+  expect(link.ok && link.value.run.settings).toEqual([{ path, value: 'no-dedupe' }]);
+  click(says.putRight, banner);
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
+  expect(findBanner()).toBeNull();
+  expect(screen.getByText(says.isRight)).toBeInTheDocument();
+  expect(settings(house)).toEqual([]);
+  house.settle();
+  act(() => house.actions.undo());
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
+  expect(screen.getByText(/Undone: the bug’s removal/)).toBeVisible();
+  house.settle();
+  act(() => house.actions.undo());
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
+  expect(screen.getByText(/Undone: the injected bug/)).toBeVisible();
+  expect(findBanner()).toBeNull();
+});
+
+it('injecting a bug that belongs to another protocol switches the run to that protocol’s mode', async () => {
+  const { house, panel } = await renderBugsPanel();
+  fireEvent.click(bugRadio(panel, OLDER_WINS));
+  house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
+  await screen.findByRole('complementary', { name: says.frame });
+  // The injected bug is in Dynamo, so switching to CP (Raft) makes its warning banner disappear.
+  act(() => house.actions.setMode('cp'));
+  house.settleAfter(({ mode, rewinding }) => mode === 'cp' && !rewinding);
+  expect(findBanner()).toBeNull();
+});
+
+it('injecting a Paxos bug switches to the SERIAL level, and the UI stops claiming linearizability', async () => {
+  const { house, panel } = await renderBugsPanel();
+  fireEvent.click(bugRadio(panel, says.list['ballot-used-twice'].name));
+  house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
+  expect(house.state().scenario.services['main']).toMatchObject({
+    read: 'SERIAL',
+    write: 'SERIAL',
+    dynamo: { bug: 'ballot-used-twice' },
+  });
+  act(() => house.actions.openPanel(null));
+  await screen.findByText(/quorums overlap/);
+  expect(screen.queryByText('Paxos: linearizable')).toBeNull();
+  fireEvent.click(await find.button(says.putRight));
+  house.until(({ scenario }) => scenario.services['main']?.dynamo?.bug === undefined);
+  await screen.findByText('Paxos: linearizable');
+});
+
+it('a bug injected into one run of a side-by-side comparison can be removed from the banner that reports it', async () => {
+  const house = await renderApp({ free: true });
+  const { actions, store } = house.theatre.app;
+  house.settle();
+  const { run } = house.state();
+  const bug = { path: 'services.main.dynamo.bug', value: 'lww-keeps-older' };
+  const broken: Run = { ...run, mode: 'ap', settings: [bug] };
+  act(() => actions.compare([{ run: broken, parked: [] }]));
+  house.settleAfter(({ comparedRuns }) => comparedRuns.length === 1);
+  const banner = await screen.findByRole('complementary', { name: says.frame });
+  expect(banner).toHaveTextContent(OLDER_WINS);
+  click(says.putRight, banner);
+  house.settleAfter(({ comparedRuns }) => comparedRuns[0]?.settings.length === 0);
+  expect(findBanner()).toBeNull();
+  expect(store.getState().run.settings).toEqual([]);
+});
+
+it('the button on the injected-bug banner removes the bug even if it came from a scenario file', async () => {
+  const house = await renderApp({ free: true });
+  const mumbai = structuredClone(builtIn('mumbai')!);
+  mumbai.services['main']!.raft = { bug: 'truncate-always', preVote: false };
+  act(() => house.actions.openFile(JSON.stringify(mumbai)));
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug !== undefined);
+  const banner = await screen.findByRole('complementary', { name: says.frame });
+  house.settle();
+  click(says.putRight, banner);
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
+  expect(house.state().scenario.services['main']?.raft).toEqual({ preVote: false });
+});
+
+it('starting the guided intro clears injected bugs', async () => {
+  const { house, panel } = await renderBugsPanel();
+  fireEvent.click(bugRadio(panel, CHARGED_TWICE));
+  house.settleAfter(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
+  for (const begin of ['startOpening', 'learnOpening'] as const) {
+    act(() => house.actions[begin]());
+    house.until(
+      ({ openingStep, scenario }) => openingStep !== null && !scenario.services['main']?.raft?.bug,
+    );
+    expect(settings(house)).toEqual([]);
+    expect(findBanner()).toBeNull();
+  }
+});
+
+it('when a search of random runs exposes an injected bug, the app plays the failing run and pauses at the violation', async () => {
+  const house = await renderApp({ free: true });
+  const { app } = house.theatre;
+  const heard: FromTrial[] = [];
+  let closed = 0;
+  bugSearchOf(app, (question, hear) => {
+    if (question.kind !== 'hunt') throw new Error('nothing else is asked here');
+    searchForBug(structuredClone(question), (message) => void heard.push(structuredClone(message)));
+    for (const message of heard) queueMicrotask(() => hear(message));
+    return () => void closed++;
+  });
+  house.settle();
+  const panel = await openSettings('Injected bugs');
+  const name = says.list['truncate-always'].name;
+  fireEvent.click(bugRadio(panel, name));
+  house.settleAfter(({ scenario }) => scenario.services['main']?.raft?.bug === 'truncate-always');
+  click(says.hunt.show, panel);
+  await act(async () => {
+    await Promise.resolve();
+  });
+  const promise = says.promises['leader-completeness'];
+  expect(closed).toBe(1);
+  const n = heard.find((message) => message.kind === 'broken')!.runs;
+  expect(heard.filter(({ kind }) => kind === 'tried')).toHaveLength(n - 1);
+  expect(screen.getByText(says.hunt.coming({ n, what: promise }))).toBeVisible();
+  house.until(({ playing, replaying }) => playing && replaying === null);
+  const begun = house.state().playhead;
+  expect(findBanner()).toHaveTextContent(name);
+  house.until(({ playing }) => !playing);
+  const { playhead, run } = house.state();
+  expect(playhead - begun).toBeGreaterThan(1_500_000);
+  expect(playhead - begun).toBeLessThan(2_500_000);
+  // No client saw this violation of a Raft invariant, so the app opens the faulty replica's inspector.
+  const announcement = screen.getByText(new RegExp(`^Violated just now: “${promise}”`)).textContent;
+  const [, host, entry] = / (place-\d) is leader, but does not have log entry (\d+) /.exec(
+    announcement,
+  )!;
+  expect(house.state()).toMatchObject({ panel: 'inspector', inspected: host });
+  expect(Number(entry)).toBeGreaterThan(0);
+  const whole = { ...run, scenario: house.state().scenario };
+  expect(firstViolatedProperty(whole, 'leader-completeness', playhead)).not.toBeNull();
+  click(says.putRight);
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
+  const sound = { ...house.state().run, scenario: house.state().scenario };
+  expect(firstViolatedProperty(sound)).toBeNull();
+  expect(findBanner()).toBeNull();
+});

@@ -1,0 +1,281 @@
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { describe, expect, it } from 'vitest';
+import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
+import { HALF_DONE_WRITE } from '../../../src/features/protocol-settings/quorums/pinned.ts';
+import { decodeLink } from '../../../src/formats/link/link.ts';
+import { renderApp, renderFreePlay } from '../../shell/render-app.tsx';
+import type { RenderedApp } from '../../shell/render-app.tsx';
+import { change, click, find, get, textsOf } from '../../shell/user.ts';
+import { openSettings } from './protocol-settings.ts';
+
+const SHARES = /A write waits for 3 replicas, a read asks 3: the quorums overlap in at least one\./;
+const numberOf = (name: string) => screen.getByRole('combobox', { name });
+
+async function openTunable(house: RenderedApp): Promise<HTMLElement> {
+  house.settle();
+  fireEvent.click(get.radio(/^Tunable/));
+  house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
+  fireEvent.click(await find.button(/Change$/));
+  await screen.findByRole('list', { name: 'The replicas' });
+  return find.dialog('Protocol settings');
+}
+
+const settingsOf = (house: RenderedApp) =>
+  Object.fromEntries(house.state().run.settings.map(({ path, value }) => [path, value]));
+
+describe('the quorum settings panel', () => {
+  it('opens from a button that appears only in Tunable mode, and explains the quorum overlap', async () => {
+    const house = await renderFreePlay();
+    expect(screen.queryByRole('button', { name: /Change$/ })).toBeNull();
+    const dialog = await openTunable(house);
+    expect(dialog).toHaveTextContent(SHARES);
+    const copies = within(within(dialog).getByRole('list', { name: 'The replicas' }));
+    expect(textsOf(copies.getAllByRole('listitem'))).toEqual([
+      'Nariman PtNariman Point: in the write quorum',
+      'WorliWorli: in the write quorum',
+      'BKCBKC: in both quorums: the overlap',
+      'AndheriAndheri: in the read quorum',
+      'VashiVashi: in the read quorum',
+    ]);
+    expect(dialog).toHaveTextContent(
+      'If South Mumbai is cut off: South (2 of 5) can neither write nor read; North (3 of 5) can do both.',
+    );
+  });
+
+  it('opens in CP mode, and switches to Tunable mode when a setting is changed', async () => {
+    const house = await renderFreePlay();
+    const dialog = await openSettings('Quorums');
+    expect(dialog).toHaveTextContent('The mode now is CP.');
+    change(numberOf('Write quorum (W)'), '4');
+    house.settle();
+    expect(house.state()).toMatchObject({ mode: 'tunable' });
+    expect(dialog).not.toHaveTextContent('The mode now is');
+    expect(numberOf('Write quorum (W)')).toHaveValue('4');
+  });
+
+  it('a quorum can be set either as a number of replicas or as a consistency level, such as ONE', async () => {
+    const house = await renderApp({ free: true });
+    const dialog = await openTunable(house);
+    expect(numberOf('Write quorum (W)')).toHaveValue('QUORUM');
+    change(numberOf('Write quorum (W)'), '1');
+    change(numberOf('Read quorum (R)'), 'ONE');
+    expect(numberOf('Write quorum (W)')).toHaveValue('1');
+    expect(numberOf('Read quorum (R)')).toHaveValue('ONE');
+    expect(settingsOf(house)).toEqual({
+      'services.main.write': 1,
+      'services.main.read': 'ONE',
+    });
+    expect(dialog).toHaveTextContent('the quorums may not overlap.');
+    expect(dialog).toHaveTextContent(
+      'If South Mumbai is cut off: South (2 of 5) and North (3 of 5) can write and read.',
+    );
+    expect(dialog).toHaveTextContent('the replicas can diverge');
+    expect(dialog).toHaveTextContent('Set by you. The mode’s default: QUORUM.');
+    change(numberOf('Write quorum (W)'), '9');
+    expect(settingsOf(house)['services.main.write']).toBe(1);
+    // Changing a setting reruns the simulation, and the store's `scenario` changes only when that has finished.
+    house.until(({ scenario }) => scenario.services['main']?.read === 'ONE');
+    expect(house.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
+  });
+
+  it('choosing SERIAL for writes makes the quorum strict; reads use SERIAL only while writes do', async () => {
+    const house = await renderApp({ free: true });
+    act(() => house.actions.tune([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'));
+    house.settle();
+    act(() => house.actions.openPanel('tunable'));
+    const writes = await screen.findByRole('combobox', { name: 'Write quorum (W)' });
+    const levels = () =>
+      Object.fromEntries(
+        house.state().run.settings.map(({ path, value }) => [path.split('.').at(-1), value]),
+      );
+    change(writes, 'SERIAL');
+    house.settle();
+    expect(levels()).toEqual({ write: 'SERIAL', quorum: 'strict' });
+    expect(screen.getByRole('dialog').textContent).toContain('Writes go through Paxos');
+    expect(screen.getByRole('dialog').textContent).not.toContain('SERIAL is linearizable');
+    const reads = screen.getByRole('combobox', { name: 'Read quorum (R)' });
+    change(reads, 'SERIAL');
+    house.settle();
+    expect(levels()).toEqual({ read: 'SERIAL', write: 'SERIAL', quorum: 'strict' });
+    expect(screen.getByRole('dialog').textContent).toContain('SERIAL is linearizable');
+    expect(screen.queryByRole('radio', { name: /Sloppy quorum/ })).toBeNull();
+    change(writes, 'ONE');
+    house.settle();
+    expect(levels()).toEqual({ read: 'QUORUM', write: 'ONE', quorum: 'strict' });
+  });
+
+  it('lowering N clamps R and W', async () => {
+    const house = await renderApp({ free: true });
+    const dialog = await openTunable(house);
+    const copies = (): HTMLElement[] =>
+      within(within(dialog).getByRole('list', { name: 'The replicas' })).getAllByRole('listitem');
+    change(numberOf('Write quorum (W)'), '4');
+    const n = screen.getByRole('combobox', { name: 'Replicas (N)' });
+    change(n, '3');
+    expect(settingsOf(house)).toEqual({
+      'services.main.dynamo.n': 3,
+      'services.main.write': 3,
+    });
+    expect(copies()).toHaveLength(3);
+    expect(dialog).toHaveTextContent(
+      'A write waits for 3 replicas, a read asks 2: the quorums overlap in two.',
+    );
+    expect(dialog).toHaveTextContent('Each key has its own N replicas. Shown: those of “wallet”.');
+    expect(dialog).toHaveTextContent(/\(\d of 3\)/);
+    house.until(({ scenario }) => scenario.services['main']?.dynamo?.n === 3);
+    // Switching to AP keeps N but restores AP's default R and W.
+    house.settleAfter(({ rewinding }) => !rewinding);
+    act(() => house.actions.setMode('ap'));
+    expect(settingsOf(house)).toEqual({ 'services.main.dynamo.n': 3 });
+    click('Reset to the mode’s defaults');
+    expect(settingsOf(house)).toEqual({});
+    expect(copies()).toHaveLength(5);
+  });
+
+  it('with the “As shipped” option on, marks the settings that use the real database’s defaults', async () => {
+    const house = await renderApp({ free: true });
+    const dialog = await openTunable(house);
+    expect(dialog).not.toHaveTextContent('The real system’s default.');
+    act(() => house.actions.tune([{ path: 'asShipped', value: true }]));
+    expect(dialog).toHaveTextContent('The real system’s default. Ours: Every 2.0 s.');
+    expect(numberOf('Write quorum (W)')).toHaveValue('QUORUM');
+    fireEvent.click(get.radio(/^Every 2/, dialog));
+    expect(dialog).not.toHaveTextContent('Ours: Every 2.0 s.');
+    expect(settingsOf(house)).toMatchObject({ 'services.main.dynamo.antiEntropyInterval': 2e6 });
+  });
+
+  it('sets the replica count per region in a multi-region scenario', async () => {
+    const house = await renderApp({ free: true });
+    act(() => house.actions.openStage('india'));
+    house.until(({ scenario }) => scenario.name === 'india');
+    await openTunable(house);
+    const n = screen.getByRole('combobox', { name: 'Replicas per region' });
+    expect(n).toHaveValue('3');
+    change(n, '2');
+    expect(settingsOf(house)).toEqual({ 'services.main.dynamo.perRegion': 2 });
+    expect(
+      within(screen.getByRole('list', { name: 'The replicas' })).getAllByRole('listitem'),
+    ).toHaveLength(6);
+  });
+
+  it('can change each advanced setting and reset them all', async () => {
+    const house = await renderApp({ free: true });
+    await openTunable(house);
+    expect(get.button('Reset to the mode’s defaults')).toBeDisabled();
+    fireEvent.click(screen.getByText('Sloppy quorum, repair and clocks'));
+    fireEvent.click(get.radio(/^Sloppy quorum/));
+    expect(screen.getByText(/there is no fallback/)).toBeVisible();
+    fireEvent.click(get.radio(/Async: answer, then repair/));
+    fireEvent.click(get.radio('Never'));
+    fireEvent.click(screen.getByRole('checkbox', { name: /Hinted handoff/ }));
+    fireEvent.click(get.radio('The client’s'));
+    expect(screen.getByText(/a write from a slow clock can lose to an older value/)).toBeVisible();
+    await openSettings('Timeouts');
+    change(screen.getByRole('combobox', { name: /^Timeout/ }), '250000');
+    change(screen.getByRole('combobox', { name: /^Retries/ }), '1');
+    await openSettings('Quorums');
+    const set = {
+      'services.main.quorum': 'sloppy',
+      'services.main.readRepair': 'async',
+      'services.main.dynamo.antiEntropyInterval': 0,
+      'services.main.dynamo.hintedHandoff': false,
+      'services.main.dynamo.stamp': 'client',
+      'clients.asha.deadline': 250_000,
+      'clients.ravi.deadline': 250_000,
+      'clients.asha.retries': 1,
+      'clients.ravi.retries': 1,
+    };
+    expect(settingsOf(house)).toEqual(set);
+    house.until(({ scenario }) => scenario.clients[0]?.retries === 1);
+    expect(house.state().scenario.clients[0]).toMatchObject({ deadline: 250_000, retries: 1 });
+    click('Reset to the mode’s defaults');
+    expect(settingsOf(house)).toEqual({});
+    expect(house.state().run.mode).toBe('tunable');
+  });
+});
+
+describe('custom read and write quorums', () => {
+  it('changing a quorum replays the user’s actions with the new value, and updates the share link', async () => {
+    const house = await renderApp({ free: true });
+    await openTunable(house);
+    house.actions.cut(mumbai.cuts[0]!.fibres);
+    house.until(({ slice }) => slice.time > (slice.cutSince ?? Infinity) + 1_500_000);
+    house.actions.pay('asha', 400);
+    house.until(({ slice }) => slice.operations.some(({ outcome }) => outcome === 'failed'));
+    const { interventions } = house.state().run;
+    change(numberOf('Write quorum (W)'), '2');
+    change(numberOf('Read quorum (R)'), '2');
+    house.until(({ slice, rewinding }) => !rewinding && slice.operations[0]?.outcome === 'ok');
+    expect(house.state().run.interventions).toEqual(interventions);
+    house.theatre.app.save();
+    const link = decodeLink(house.theatre.address.fragment);
+    expect(link.ok && link.value.run.settings).toEqual(house.state().run.settings);
+  });
+
+  it('are dropped on a switch to AP and restored on a switch back to Tunable mode', async () => {
+    const house = await renderApp({ free: true });
+    await openTunable(house);
+    change(numberOf('Write quorum (W)'), '4');
+    house.settleAfter(({ rewinding }) => !rewinding);
+    act(() => house.actions.setMode('ap'));
+    house.settleAfter(({ mode, rewinding }) => mode === 'ap' && !rewinding);
+    expect(settingsOf(house)).toEqual({});
+    act(() => house.actions.setMode('tunable'));
+    house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
+    expect(settingsOf(house)).toEqual({ 'services.main.write': 4 });
+  });
+
+  it('trigger a warning when a scenario file sets them in AP mode', async () => {
+    const house = await renderFreePlay();
+    const main = { ...mumbai.services['main']!, mode: 'ap', write: 'ALL' };
+    act(() => {
+      house.actions.openFile(JSON.stringify({ ...mumbai, services: { main } }));
+    });
+    house.settle();
+    expect(
+      screen.getByText(/own numbers override this mode\. write 5 of 5, read 1 of 5/i),
+    ).toBeVisible();
+    act(() => house.actions.cut(mumbai.cuts[0]!.fibres));
+    house.settleAfter(({ slice }) => slice.groups.length === 2);
+    expect(screen.queryByText(/Every side answers alone/)).toBeNull();
+    expect(house.state().slice.groups.map(({ statement }) => statement)).toEqual([
+      'only-checks',
+      'only-checks',
+    ]);
+    const dialog = await openSettings('Quorums');
+    expect(dialog).toHaveTextContent('Set by this service. The mode’s default: QUORUM.');
+  });
+
+  it('the quorum settings panel links to a run that violates linearizability despite overlapping quorums', async () => {
+    const house = await renderApp({ free: true });
+    const dialog = await openTunable(house);
+    expect(dialog).toHaveTextContent('Overlap alone does not give linearizability:');
+    const link = within(dialog).getByRole('link', { name: 'see a run that violates it.' });
+    expect(link).toHaveAttribute('href', `#${HALF_DONE_WRITE}`);
+    fireEvent.click(link);
+    house.until(({ playing, scenario }) => scenario.name === 'half-done-write' && playing);
+    expect(house.state().panel).toBeNull();
+    expect(house.state().slice.operations).toEqual([]);
+    expect(screen.getByText(/^No partition, and read repair is asynchronous/)).toBeVisible();
+    house.until(({ slice }) => slice.violations.length > 0);
+    expect(house.state().slice.violations.map(({ kind }) => kind)).toEqual(['backwards']);
+    expect(get.region('Live metrics')).toHaveTextContent(
+      'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
+    );
+  });
+});
+
+it('a quorum preset sets the consistency levels and the client timeout, and describes its guarantees', async () => {
+  const house = await renderApp({ free: true });
+  const dialog = within(await openTunable(house));
+  const feeds = dialog.getByRole('button', { name: 'Feeds', pressed: false });
+  expect(feeds).toHaveAccessibleDescription(/^R 1, W 2, .*The quorums do not overlap/);
+  fireEvent.click(feeds);
+  house.settle();
+  expect(feeds).toHaveAttribute('aria-pressed', 'true');
+  expect(settingsOf(house)).toMatchObject({
+    'services.main.read': 1,
+    'services.main.write': 2,
+    'clients.asha.deadline': 500_000,
+  });
+});

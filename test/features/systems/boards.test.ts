@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest';
+import { createSimulation } from '../../../src/engine/index.ts';
+import { SYSTEMS } from '../../../src/engine/systems/deprecated.ts';
+import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
+import { initialState } from '../../../src/app/run/initial.ts';
+import { displayValueText } from '../../../src/kit/value-text.ts';
+import { mapModel } from '../../../src/screen/map/map-model.ts';
+import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';
+import { LANGUAGE_CHOICES, loadWords } from '../../../src/i18n/load.ts';
+import type { Language } from '../../../src/i18n/load.ts';
+import { takePicture } from '../../../src/worker/run/picture.ts';
+import { takeSlice } from '../../../src/worker/run/slice.ts';
+import { runOf, SECOND, simulated } from '../../engine/runs.ts';
+
+const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
+
+/** Returns each host's map label, `seconds` into the trains run `name`. The run has a partition from 20 s to 40 s. */
+async function signsAt(name: string, seconds: number, language: Language = 'en') {
+  const run = runOf(TRAINS.runs[name]!);
+  const simulation = simulated(run, seconds * SECOND);
+  const { scenario } = simulation;
+  const slice = takeSlice(simulation, run);
+  const words = await wordsAbout(await loadWords(language), language, 'minutes');
+  const state = { ...initialState(NOTHING_SAVED, false), openingStep: null, scenario, run, slice };
+  const { replicas } = takePicture(simulation);
+  const { signs } = mapModel(words, state, replicas, false);
+  return Object.fromEntries(signs.map((sign) => [sign.host, sign]));
+}
+
+test.each(LANGUAGE_CHOICES)(
+  'in CP mode, a train departure board on the minority side shows “Wait” until the partition heals (language: $name)',
+  async ({ id }) => {
+    const { borivali, andheri, dadar } = await signsAt('cut-cp', 30, id);
+    const wait = { en: 'Wait', 'hi-Latn': 'Rukiye', hi: 'रुकिए' }[id];
+    for (const sign of [borivali!, andheri!]) {
+      expect(sign).toMatchObject({ value: wait, stale: false });
+      expect(sign.label).toContain(wait);
+    }
+    expect(dadar!.value).toMatch(/^\d+\s(min|मिनट)$/);
+    const repaired = await signsAt('cut-cp', 42, id);
+    expect(repaired['borivali']!.value).toBe(repaired['dadar']!.value);
+  },
+);
+
+test('during a partition, a departure board shows a stale value, and under bounded staleness also shows its age', async () => {
+  const guess = await signsAt('cut-ap', 30);
+  expect(guess['borivali']).toMatchObject({ value: expect.stringMatching(/min$/), stale: true });
+  expect(guess['borivali']).not.toHaveProperty('age');
+  const old = await signsAt('cut-dark', 27);
+  expect(old['borivali']!.age).toMatch(/^[67]\ss ago$/);
+  expect(old['borivali']!.label).toContain(old['borivali']!.age);
+  // More than 10 s into the partition, the value exceeds the staleness bound and is not shown.
+  const dark = await signsAt('cut-dark', 32);
+  expect(dark['borivali']!.value).toBe('Wait');
+});
+
+test('under bounded staleness, both sides of a partition answer locally until the bound is exceeded, then refuse', () => {
+  const run = runOf(TRAINS.runs['cut-dark']!);
+  const simulation = createSimulation(run);
+  const statementsAt = (seconds: number) => {
+    simulation.runUntil(seconds * SECOND);
+    return takeSlice(simulation, run).groups.map(({ statement }) => statement);
+  };
+  expect(statementsAt(27)).toEqual(['answers-alone', 'answers-alone']);
+  expect(statementsAt(32)).toEqual(['cannot-decide', 'cannot-decide']);
+});
+
+test.each(LANGUAGE_CHOICES)(
+  'in $name, a train departure board shows platform number 0 (unassigned) as “not yet”',
+  async ({ id }) => {
+    const words = await wordsAbout(await loadWords(id), id, 'platform');
+    const none = { en: 'not yet', 'hi-Latn': 'abhi nahi', hi: 'अभी नहीं' }[id];
+    expect(displayValueText(words, null, 0)).toBe(none);
+    expect(displayValueText(words, null, 4)).toBe('PF\u00a04');
+  },
+);

@@ -1,0 +1,174 @@
+/** Tests the Decisions panel and the grid that compares a case study's presets. The batch worker runs in-process. */
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it, vi } from 'vitest';
+import { SECOND, simulated } from '../../engine/runs.ts';
+import { builtInSystem, valuesOf } from '../../../src/engine/internal.ts';
+import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
+import type { OpenTrial } from '../../../src/worker/batch/client.ts';
+import { runSamples } from '../../../src/worker/batch/sample.ts';
+import { renderApp, renderStage } from '../../shell/render-app.tsx';
+import type { RenderedApp } from '../../shell/render-app.tsx';
+import { find, get } from '../../shell/user.ts';
+
+const batch = vi.hoisted(() => ({ waiting: [] as (() => void)[] }));
+vi.mock('../../../src/worker/batch/client.ts', () => {
+  const openTrial: OpenTrial = (question, hear) => {
+    const samples = question.kind === 'sample' ? question.samples : [];
+    batch.waiting = samples.map(
+      (one) => () => runSamples({ kind: 'sample', samples: [one] }, hear),
+    );
+    return () => void (batch.waiting = []);
+  };
+  return { openTrial };
+});
+const measureNext = () => act(() => batch.waiting.shift()!());
+
+const settled = (house: RenderedApp): void => {
+  house.settle();
+  house.until(({ replaying }) => replaying === null);
+};
+
+async function open(system: string, panel: string) {
+  const house = await renderStage(system);
+  const { actions } = house;
+  actions.play(false);
+  fireEvent.click(await find.button(panel));
+  return { house, actions, panel: await find.dialog(panel) };
+}
+
+it('disabling a scripted operator decision reruns the case study and updates the outcome', async () => {
+  const user = userEvent.setup();
+  const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
+  expect(within(panel).getAllByRole('listitem')).toHaveLength(6);
+  expect(panel.textContent).toMatch(/An hour of the story is 10\ss of the run/);
+  actions.look(60 * SECOND);
+  await house.eventually(() =>
+    expect(panel.textContent).toMatch(/gave Andheri [34]\d more answers/),
+  );
+
+  (await find.button('Take back: Switch orders to AP')).focus();
+  await user.keyboard('{Enter}');
+  await house.eventually(() => expect(panel.textContent).toMatch(/was refused [78]\d times\./));
+  expect(house.state().run.settings).toEqual([{ path: 'timeline.to-ap.off', value: true }]);
+  expect(house.state().playhead).toBe(60 * SECOND);
+  expect(document.activeElement).toBe(await find.button('Restore: Switch orders to AP'));
+  expect(get.button(/^Refused [78]\d$/)).toBeTruthy();
+
+  actions.undo();
+  await house.eventually(() => expect(house.state().run.settings).toEqual([]));
+  await find.button('Take back: Switch orders to AP');
+});
+
+it('rescheduling an operator decision in a scenario’s timeline replays the run with the new time', async () => {
+  const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
+  const chosen = { path: 'strategy', value: 'stay' };
+  actions.tune([chosen]);
+  settled(house);
+  const slider = (what: string) => within(panel).getByRole('slider', { name: `Time: ${what}` });
+  const row = () => slider('Switch orders to AP').closest('li')!.textContent;
+  expect(slider('Switch orders back to CP').getAttribute('aria-valuetext')).toBe('15:00');
+  measureNext();
+  expect(row()).toMatch(/^05:00Operator: .* refused (\d\d) of \1 requests\.$/);
+
+  // Dragging updates only the displayed time; the setting changes on release.
+  fireEvent.input(slider('Switch orders to AP'), { target: { value: 35 * SECOND } });
+  settled(house);
+  expect(row()).toMatch(/^03:30/);
+  expect(house.state().run.settings).toEqual([chosen]);
+  fireEvent.change(slider('Switch orders to AP'));
+  settled(house);
+  const moved = [chosen, { path: 'timeline.to-ap.at', value: 35 * SECOND }];
+  expect(house.state().run.settings).toEqual(moved);
+  measureNext();
+  expect(row()).toMatch(/^03:30.* refused \d of \d\d requests\.$/);
+
+  const { fragment } = actions.link({});
+  fireEvent.click(await find.button('Reset all'));
+  settled(house);
+  expect(house.state().run.settings).toEqual([chosen]);
+  actions.openLink(fragment);
+  settled(house);
+  expect(house.state().run.settings).toEqual(moved);
+});
+
+it('the Decisions panel lists the operator decisions of a scenario file that is not a case study', async () => {
+  const house = await renderApp({ free: true });
+  const cut = { kind: 'cut', at: 5 * SECOND, fibres: ['harbour'] };
+  const timeline = [
+    { ...cut, id: 'dig', by: 'builder' },
+    { ...cut, id: 'unlisted', fibres: ['airoli'] },
+  ];
+  house.actions.openFile(JSON.stringify({ ...mumbai, name: 'mine', timeline }));
+  house.untilScenario('mine');
+  fireEvent.click(await find.button('Decisions'));
+  const panel = await find.dialog('Decisions');
+  expect(within(panel).getByRole('listitem').textContent).toMatch(/^5\.0\ssbuilder: .*harbour/i);
+  fireEvent.click(await find.button(/^Take back: /));
+  await house.eventually(() =>
+    expect(house.state().scenario.timeline.map(({ id }) => id)).toEqual(['unlisted']),
+  );
+  await find.button(/^Restore: /);
+});
+
+it('the simulations that fill the “Compare all” table can be stopped and resumed', async () => {
+  const user = userEvent.setup();
+  const { house, actions, panel } = await open('whatif', 'Compare all');
+  const table = within(within(panel).getByRole('table'));
+  expect(table.getAllByRole('rowheader')).toHaveLength(6);
+  expect(table.getAllByRole('columnheader')).toHaveLength(4);
+  measureNext();
+  await find.button(
+    /^4G, CP, no partition\. Payment p50: 1\d\d\sms\. Delhi served, last 2 s: 100\s%\. Violations: 0$/,
+  );
+
+  await user.click(await find.button('Stop'));
+  expect(batch.waiting).toEqual([]);
+  expect(panel.textContent).toContain('1 of 24 runs');
+  await find.button('4G, AP, storm. Not measured yet');
+  await user.click(await find.button('Continue'));
+  expect(batch.waiting).toHaveLength(23);
+  for (let i = 0; i < 3; i++) measureNext();
+  await find.button(
+    /^4G, CP, storm\. .* Delhi served, last 2 s: 0\s% \(target missed\)\. Violations: 0$/,
+  );
+
+  const cell = await find.button(/^4G, AP, storm\. Payment/);
+  const name = cell.textContent;
+  const before = house.state().run;
+  cell.focus();
+  await user.keyboard('{Enter}');
+  settled(house);
+  const { run, playhead, playing } = house.state();
+  expect(house.state().panel).toBeNull();
+  expect([run.scenario, run.mode, playhead, playing]).toEqual(['whatif', 'ap', 15 * SECOND, false]);
+  const simulation = simulated(run, playhead);
+  const { violations } = builtInSystem('whatif')!.readings;
+  expect(name).toContain(
+    `Violations: ${valuesOf({ n: violations! }, simulation)['n']} (target missed)`,
+  );
+
+  actions.undo();
+  await house.eventually(() => expect(house.state().run).toEqual(before));
+});
+
+it('in a case study’s “Compare all” table, a result’s target can come from a metric that is not displayed', async () => {
+  const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
+  const [shown] = grid!.cell;
+  const file = {
+    version: 1,
+    scenario: { ...scenario, name: 'mine' },
+    variants,
+    readings: { ...readings, floor: { measure: 'partitionTime', unit: 'ms' } },
+    scoreboard: [{ reading: shown, must: [shown, '>=', 'floor'] }],
+    grid: { ...grid, cell: [shown] },
+  };
+  const house = await renderApp({ free: true });
+  house.actions.openFile(JSON.stringify(file));
+  house.until((state) => state.scenario.name === 'mine' && state.replaying === null);
+  fireEvent.click(await find.button('Compare all'));
+  const table = await screen.findByRole('table');
+  measureNext();
+  const cell = await within(table).findByRole('button', { name: /\d\sms/ });
+  expect(cell.textContent).not.toContain('target missed');
+});

@@ -1,0 +1,45 @@
+import { screen } from '@testing-library/react';
+import { expect, it, vi } from 'vitest';
+import { mumbai } from '../../../src/engine/index.ts';
+import type { Scenario } from '../../../src/engine/index.ts';
+import type { Language } from '../../../src/engine/internal.ts';
+import { firstRun } from '../../../src/formats/scenario/run-file.ts';
+import { encodeLink } from '../../../src/formats/link/link.ts';
+import { openText } from '../../../src/app/persistence/documents.ts';
+import { renderApp } from '../../shell/render-app.tsx';
+
+const tries = [{ id: 'visit', from: 0, host: 'atlantis', steps: [{ after: 0 }] }];
+const readings = { constructor: { measure: 'moneyCreated' } };
+
+it.each<[Language, NonNullable<Scenario['system']>, RegExp]>([
+  [
+    'en',
+    { tries },
+    /left out: tries\.visit\. .*tries\.0\.host: there is no host called “atlantis”/,
+  ],
+  ['hi-Latn', { tries }, /chhod diye gaye: tries\.visit\. .*atlantis/],
+  ['hi', { tries }, /छोड़ दिए गए: tries\.visit। .*atlantis/],
+  ['en', { variantOf: 'tram' }, /without its system.*variantOf: there is no system called “tram”/],
+  ['en', { variantOf: { version: 1 } }, /without its system.*variantOf\.name is missing/],
+  ['en', { readings }, /left out: readings\.constructor\. .*a name other than constructor/],
+])(
+  'the app shows a notice when it drops invalid case study data from a share link: language %s, data %j',
+  async (language, system, text) => {
+    const page = await renderApp({ free: true, language });
+    const link = encodeLink({ run: firstRun({ ...mumbai, name: 'own', system }), playhead: 0 });
+    page.actions.openLink(link.ok ? link.value : '');
+    await vi.waitFor(
+      () => {
+        page.settle();
+        expect(screen.getAllByText(text)).not.toHaveLength(0);
+      },
+      { timeout: 5000 },
+    );
+  },
+);
+
+it('opening a case study file fails with a notice if one of its metrics is named `constructor`', () => {
+  expect(openText(JSON.stringify({ version: 1, scenario: mumbai, readings }))).toMatchObject({
+    notice: { parameters: { kind: 'out-of-range', field: 'readings.constructor' } },
+  });
+});

@@ -1,0 +1,111 @@
+import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, test } from 'vitest';
+import { preload } from '../../../src/kit/lazy.ts';
+import { loadCatalogues } from '../../../src/wording/time-kit.ts';
+import { exactMoment } from '../../../src/i18n/format.ts';
+import { loadTime } from '../../../src/i18n/timeline/load.ts';
+import { ISLAND } from '../../engine/runs.ts';
+import { renderApp } from '../../shell/render-app.tsx';
+import type { RenderedApp } from '../../shell/render-app.tsx';
+import { find } from '../../shell/user.ts';
+
+// Preloads the panel so that tests do not wait for its chunk.
+await import('../../../src/features/timeline/time-panel.tsx');
+
+async function partitionedRun(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise<RenderedApp> {
+  const house = await renderApp({ free: true, language });
+  await preload(loadCatalogues, language);
+  house.until((state) => state.playhead > 1_500_000);
+  house.actions.cut(ISLAND);
+  house.until((state) => state.slice.groups.length === 2);
+  house.actions.pay('ravi', 300);
+  house.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
+  house.actions.play(false);
+  house.settle();
+  return house;
+}
+
+test('arrow, Home and End keys move the playhead without changing the run', async () => {
+  const house = await partitionedRun();
+  const says = await loadTime('en');
+  const user = userEvent.setup();
+  const { run, playhead } = house.state();
+  const slider = await screen.findByRole('slider', { name: says.slider });
+  slider.focus();
+  await user.keyboard('{ArrowLeft}');
+  house.settle();
+  expect(house.state().playhead).toBe(playhead - 100_000);
+  await user.keyboard('{Home}');
+  house.settle();
+  expect(house.state().playhead).toBe(0);
+  await user.keyboard('{End}');
+  house.settle();
+  expect(house.state().playhead).toBe(playhead);
+  expect(slider).toHaveAttribute('aria-valuetext', says.value({ at: playhead, of: playhead }));
+  expect(house.state().run).toBe(run);
+});
+
+test.each(['en', 'hi-Latn', 'hi'] as const)(
+  'in the language %s, the timeline panel can compare, rename and reopen an alternative branch of the run',
+  async (language) => {
+    const house = await partitionedRun(language);
+    const says = await loadTime(language);
+    const user = userEvent.setup();
+    await user.keyboard('t');
+    const panel = await find.dialog(says.title);
+    const press = async (name: string): Promise<void> => {
+      await user.click(await within(panel).findByRole('button', { name }));
+      house.settle();
+    };
+    await press(says.before.fault);
+    expect(house.state().playhead).toBe(house.state().run.interventions[0]!.at);
+    expect(within(panel).getByRole('status').textContent).toContain(
+      exactMoment(house.state().playhead),
+    );
+    house.actions.repairAll();
+    house.settle();
+    house.playUntil((state) => state.playhead > state.run.interventions[1]!.at + 300_000);
+    const lines = within(panel).getAllByRole('listitem', { current: false });
+    expect(lines.length).toBeGreaterThan(0);
+    const compare = within(panel)
+      .getAllByRole('button')
+      .find((button) => button.textContent === says.compare)!;
+    await user.click(compare);
+    house.settle();
+    expect(compare).toHaveTextContent(says.comparison.endShort);
+    expect(await within(panel).findByText(says.comparison.end)).toBeVisible();
+    await press(says.comparison.end);
+    const rename = within(panel)
+      .getAllByRole('button')
+      .findLast((button) => button.textContent === says.rename)!;
+    await user.click(rename);
+    await user.type(within(panel).getByRole('textbox', { name: says.nameOf }), 'Plan A{Enter}');
+    house.settle();
+    await press(says.showNamed({ name: 'Plan A' }));
+    expect(house.state().run.interventions.length).toBe(2);
+    expect(within(panel).getByText('Plan A')).toBeVisible();
+  },
+);
+
+test('cutting a link after rewinding shows a notice that a new timeline branch begins', async () => {
+  const house = await partitionedRun();
+  const says = await loadTime('en');
+  const { actions } = house;
+  await screen.findByRole('slider', { name: says.slider });
+  const before = house.state().run.interventions[0]!.at - 100_000;
+  actions.look(before);
+  house.settle();
+  actions.cut(['airoli']);
+  house.settle();
+  expect(await screen.findByText(/^A new branch begins at/)).toBeVisible();
+  const said = says.forked({
+    at: house.state().playhead - 1,
+    missing: ['the cut of South Mumbai', 'Ravi’s ₹300'],
+  });
+  expect(house.state().notice?.parameters['story']).toBe(said);
+  actions.dismissNotice();
+  actions.cut(['harbour']);
+  house.settle();
+  expect(screen.queryByText(/A new branch begins/)).toBeNull();
+});

@@ -1,0 +1,27 @@
+import { expect, test, vi } from 'vitest';
+import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
+import { initialState } from '../../src/app/run/initial.ts';
+import { pressBoth } from '../../src/kit/offered.ts';
+import { createScreen } from '../../src/kit/screen.ts';
+import { takeSlice } from '../../src/worker/run/slice.ts';
+import { simulated } from '../shell/runs.ts';
+
+test('“Both pay at once” pays from the phones whose cards are on screen', () => {
+  const initial = initialState(NOTHING_SAVED, false);
+  const run = { ...initial.run, scenario: 'india' };
+  const simulation = simulated(run, 1e6);
+  const state = {
+    ...initial,
+    run,
+    scenario: simulation.scenario,
+    slice: takeSlice(simulation, run),
+  };
+  const cards = state.slice.phones
+    .map(({ client }) => client)
+    .toReversed()
+    .slice(0, 2);
+  const payTogether = vi.fn();
+  const app = { store: { getState: () => state }, actions: { payTogether } };
+  pressBoth(app, { ...createScreen().getState(), cards });
+  expect(payTogether.mock.lastCall).toMatchObject([cards.map((client) => ({ client }))]);
+});

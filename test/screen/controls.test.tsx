@@ -1,0 +1,256 @@
+import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
+import type { Run } from '../../src/engine/index.ts';
+import { builtInSystem } from '../../src/engine/internal.ts';
+import { renderStage } from '../shell/render-app.tsx';
+import type { RenderedApp } from '../shell/render-app.tsx';
+import { change, get, press, textsOf } from '../shell/user.ts';
+
+async function openSystem(stage: Run['scenario']): Promise<RenderedApp> {
+  const house = await renderStage(stage);
+  await screen.findByRole('list', { name: 'Scoreboard' });
+  await screen.findByRole('region', { name: 'Live metrics' });
+  house.settle();
+  return house;
+}
+
+function advance(house: RenderedApp, seconds: number): void {
+  const end = house.state().playhead + seconds * SECOND;
+  house.actions.setSpeed(seconds > 5 ? 10 : 1);
+  house.playUntil(({ playhead }) => playhead > end);
+}
+
+const scores = (name = 'Scoreboard'): string[] =>
+  within(screen.getAllByRole('list', { name })[0]!)
+    .getAllByRole('button')
+    .map(({ textContent }) => textContent.replaceAll('\u00a0', ' '));
+const score = (name: RegExp) => get.button(name, screen.getByRole('list', { name: 'Scoreboard' }));
+const rowsOf = (name: string): string[] =>
+  textsOf(within(get.table(name)).getAllByRole('row').slice(1));
+
+/** Partitions the northern sites, then pays ₹200 on one side and ₹150 on the other from a wallet of ₹300. */
+function payOnBothSides(house: RenderedApp): void {
+  advance(house, 1);
+  press('1');
+  advance(house, 2);
+  press('q');
+  advance(house, 0.5);
+  press('w');
+  advance(house, 1);
+}
+
+it('in the wallet case study, clicking the overdrawn amount opens a list of the payments that caused it', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('paytm');
+  payOnBothSides(house);
+  await house.eventually(() =>
+    expect(scores()).toEqual([
+      'Approved, all wallets 100 %',
+      'Below zero ₹50, failed',
+      'Never debited ₹0, passed',
+      'Reconciliation ₹50',
+    ]),
+  );
+  await user.click(score(/^Reconciliation/));
+  await house.eventually(() =>
+    expect(rowsOf('Reconciliation')).toEqual([
+      'Below zero: owed to the wallet (1)',
+      expect.stringMatching(
+        /^Divya, Bengaluru, .*: ₹200 Kabir, Delhi, .*: ₹150 The wallet had ₹300\. wallet₹50$/,
+      ),
+      'Sum (1)₹50',
+    ]),
+  );
+  expect(get.group('Related readings')).toHaveTextContent(
+    'Rupees approved ₹350Rupees that accounts covered ₹300',
+  );
+  const [first] = house.state().slice.operations;
+  await user.click(screen.getAllByTitle('Go to this moment')[0]!);
+  await house.eventually(() => expect(house.state().playhead).toBe(first!.invokedAt));
+});
+
+it('after payments on both sides of a partition, the dashboard reports an overdraft in AP mode but not in CP mode', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('paytm');
+  payOnBothSides(house);
+  press('0');
+  advance(house, 3);
+  const row = () => get.region('Consistency');
+  expect(within(row()).getByText('Overdrawn')).toHaveAttribute('data-grade', 'bad');
+  await user.click(get.button('See why'));
+  await house.eventually(() =>
+    expect(rowsOf('Reconciliation')[0]).toBe('Below zero: owed to the wallet (1)'),
+  );
+  await user.click(get.radio(/^CP/, get.dialog('Inspect')));
+  await house.eventually(() => expect(row()).toHaveTextContent('writes in one order'));
+  await house.eventually(() => expect(row()).not.toHaveTextContent('Overdrawn'));
+});
+
+it('in the wallet case study, the M key selects the next way of handling conflicts', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('paytm');
+  payOnBothSides(house);
+  press('0');
+  advance(house, 2);
+  press('m');
+  await house.eventually(() => expect(get.radio(/^LWW/)).toBeChecked());
+  await house.eventually(() => expect(scores()).toContain('Never debited ₹200, failed'));
+  await user.click(get.radio(/^Escrow/));
+  await house.eventually(() => expect(scores()[0]).toBe('Approved, all wallets 0 %'));
+  expect(house.state().run.settings).toEqual([{ path: 'strategy', value: 'shared-out' }]);
+
+  await user.click(get.radio('Card'));
+  await house.eventually(() => expect(scores()).toContain('Declined later ₹0, passed'));
+  expect(screen.queryByRole('radio', { name: /^Escrow/ })).toBeNull();
+  expect(get.region('Consistency')).toHaveTextContent('Not checked');
+});
+
+it('the amounts in the Reconciliation panel add up to the total in its last row', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('paytm');
+  await user.click(get.radio(/^LWW/));
+  await house.eventually(() => expect(get.radio(/^LWW/)).toBeChecked());
+  press('1');
+  advance(house, 24);
+  press('0');
+  advance(house, 2);
+  house.actions.openPanel('bill');
+  await house.eventually(() => expect(rowsOf('Reconciliation').length).toBeGreaterThan(5));
+  // The reconciliation table's amounts must add up to its last row's total, whether it is collapsed or expanded.
+  const addsUp = (): void => {
+    const column = screen
+      .getAllByRole('cell')
+      .filter((cell) => cell.previousElementSibling)
+      .map(({ textContent }) => Number(textContent.replaceAll(/[₹,]/g, '').replace('−', '-')));
+    expect(column.slice(0, -1).reduce((a, b) => a + b)).toBe(column.at(-1));
+  };
+  addsUp();
+  await user.click(get.button(/^Show \d+ more/));
+  addsUp();
+  const [key] = screen.getAllByRole('button', { name: /^Show wallet-\d+ on the map/ });
+  await user.click(key!);
+  await house.eventually(() => expect(house.state().scenario.shown?.key).toBe(key!.textContent));
+  await user.click(get.radio('Wallet', get.dialog('Inspect')));
+  await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
+});
+
+it('in the UPI payments case study, the injected bug “Refund on timeout” creates ₹300 out of nothing', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('upi');
+  advance(house, 2);
+  press('2');
+  advance(house, 0.5);
+  press('q');
+  advance(house, 17);
+  expect(get.region('Consistency')).toHaveTextContent('Not checked');
+  await house.eventually(() => expect(scores()).toContain('Phones on Pending 1'));
+  expect(scores()[0]).toBe('Rupees created ₹0, passed');
+
+  await user.click(score(/^Were Pending/));
+  const rate = await screen.findByRole('spinbutton', { name: /^Assumed cost/ });
+  await user.clear(rate);
+  expect(rate).toBeInvalid();
+  await user.type(rate, '35');
+  await house.eventually(() => expect(screen.getByText('1 × ₹35 = ₹35')).toBeVisible());
+  await user.keyboard('{Escape}');
+
+  await user.click(get.button('Protocol settings'));
+  await user.click(await screen.findByRole('radio', { name: /^Refund on timeout/ }));
+  await house.eventually(() => expect(scores()[0]).toBe('Rupees created ₹300, failed'));
+  await user.click(get.button('Compare side by side: Injected bug'));
+  await house.eventually(() => {
+    expect(scores('Scoreboard: Refund on timeout')[0]).toBe('Rupees created ₹300, failed');
+    expect(scores('Scoreboard: No bug')[0]).toBe('Rupees created ₹0, passed');
+  });
+});
+
+it('the user can change a case study’s setting and compare its options side by side', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('upi');
+  await user.click(get.button('Protocol settings'));
+  await user.click(await screen.findByRole('radio', { name: /^Retry storm/ }));
+  await house.eventually(() => expect(get.radio(/^Retry storm/)).toBeChecked());
+  await user.click(get.button('Compare side by side: Circuit breaker'));
+  await house.eventually(() => {
+    expect(scores('Scoreboard: No circuit breaker')).toContain('Phones on Pending 0');
+    expect(scores('Scoreboard: With circuit breaker')).toContain('Phones on Pending 0');
+  });
+  const { checks, raft } = house.theatre.app.comparedApps()[0]!.store.getState().scenario.services[
+    'switch'
+  ]!;
+  expect([checks?.pause, raft?.breaker?.after]).toEqual([SECOND / 2, 5]);
+});
+
+it('the trains case study shows N, R and W only in Tunable mode', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('trains');
+  for (const name of [/^Tunable/, /^Bounded/, /^AP/, /^CP/]) {
+    await user.click(get.radio(name));
+    await house.eventually(() => {
+      expect(get.radio(name)).toBeChecked();
+      expect(screen.queryAllByRole('button', { name: /^N\s\d, R/ })).toHaveLength(
+        name.test('Tunable') ? 1 : 0,
+      );
+    });
+  }
+});
+
+it('the page for a custom wallet scenario shows a mode selector and the amount of money to reconcile', async () => {
+  const {
+    services,
+    clients,
+    strategies: _,
+    invariants: __,
+    ...rest
+  } = builtInSystem('paytm')!.scenario;
+  const scenario = {
+    ...rest,
+    name: 'my-wallet',
+    timeline: [],
+    services: { purse: services['wallet']! },
+    clients: clients
+      .filter(({ service }) => service === 'wallet')
+      .map((one) => ({ ...one, service: 'purse' })),
+  };
+  const house = await openSystem(scenario);
+  payOnBothSides(house);
+  await house.eventually(() => expect(scores()).toEqual(['Reconciliation ₹50']));
+  expect(get.radio(/^AP/)).toBeChecked();
+});
+
+it('a renamed copy of a case study’s scenario keeps the case study’s controls', async () => {
+  const house = await openSystem({ ...builtInSystem('upi')!.scenario, name: 'mine' });
+  await userEvent.click(await screen.findByRole('radio', { name: /^2PC/ }));
+  await house.eventually(() => expect(get.radio(/^2PC/)).toBeChecked());
+  await house.eventually(() =>
+    expect(document.body).toHaveTextContent('The switch logs each step.'),
+  );
+  expect(screen.queryByText('Show me')).toBeNull();
+});
+
+it('the network delay slider can be set to “No delay”', async () => {
+  const house = await openSystem('whatif');
+  const delay = screen.getByRole('slider', { name: /^Delay/ });
+  expect(delay).toHaveAttribute('aria-valuetext', '4G');
+  change(delay, 0);
+  await house.eventually(() => expect(house.state().run.settings[0]?.value).toBe('nothing'));
+  expect(delay).toHaveAttribute('aria-valuetext', 'No delay');
+});
+
+it('a case study’s total cost is the number of refused requests times a unit cost that the user enters', async () => {
+  const house = await openSystem('monsoon-2023');
+  const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / });
+  expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe(
+    '0,1,2,3',
+  );
+  advance(house, 48);
+  await userEvent.click(score(/^Refused/));
+  change(await screen.findByRole('spinbutton'), 7);
+  await house.eventually(() => {
+    const [, refused, , cost] = scores().map((row) => Number(row.replaceAll(/[^0-9]/g, '')));
+    expect(refused).toBeGreaterThan(0);
+    expect(cost).toBe(7 * refused!);
+  });
+});

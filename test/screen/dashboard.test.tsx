@@ -1,0 +1,458 @@
+/** Checks that the dashboard's figures and charts match the output of the CLI's `simulate --json`. */
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { describe, expect, test, vi } from 'vitest';
+import type { RunReport } from '../../src/cli/report.ts';
+import { simulate } from '../../src/cli/simulate.ts';
+import { builtIn, createSimulation } from '../../src/engine/index.ts';
+import type { Availability, Intervention, Mode, Run } from '../../src/engine/index.ts';
+import { Alternatives } from '../../src/app/compare/alternatives.ts';
+import {
+  availabilitySteps,
+  divergenceSteps,
+  latencyPoints,
+} from '../../src/wording/chart-series.ts';
+import { availabilityText } from '../../src/wording/figures.ts';
+import { exactSeconds } from '../../src/i18n/format.ts';
+import { measureMetrics } from '../../src/worker/run/figures.ts';
+import { renderApp, renderFreePlay } from '../shell/render-app.tsx';
+import type { RenderedApp } from '../shell/render-app.tsx';
+import { ISLAND, ms, pay, runOf } from '../shell/runs.ts';
+import { change, click, get } from '../shell/user.ts';
+import { openSettings } from '../features/protocol-settings/protocol-settings.ts';
+import { findInspect, listedRequests } from '../features/inspect/inspect.ts';
+
+const TRAFFIC = [{ path: 'crowd.size', value: 12 }];
+const DELHI = builtIn('india')!.cuts[0]!.fibres;
+const NAMES: Record<string, string> = {
+  south: 'South',
+  north: 'North',
+  delhi: 'Delhi',
+  'mumbai-and-bengaluru': 'Mumbai and Bengaluru',
+};
+
+const cut = (fibres: readonly string[]): Intervention => ({
+  kind: 'cut',
+  at: ms(2500),
+  fibres: [...fibres],
+});
+
+function waitForPlayhead(house: RenderedApp): void {
+  house.until(
+    ({ replaying, rewinding, slice, playhead, otherMode }) =>
+      replaying === null &&
+      !rewinding &&
+      slice.time === playhead &&
+      otherMode?.metrics.time === playhead,
+  );
+  house.settle();
+}
+
+async function pausedAt(until: number, run: Partial<Run>): Promise<RenderedApp> {
+  const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
+  act(() => {
+    house.actions.showRun(runOf({ settings: TRAFFIC, ...run }), ms(until));
+    house.actions.play(false);
+  });
+  waitForPlayhead(house);
+  return house;
+}
+
+async function simulated(house: RenderedApp, ...options: string[]): Promise<RunReport> {
+  const { fragment } = house.actions.link({});
+  const until = `${exactSeconds(house.state().playhead)}s`;
+  const printed = await simulate([`#${fragment}`, '--json', '--until', until, ...options]);
+  return JSON.parse(typeof printed === 'string' ? printed : printed.text) as RunReport;
+}
+
+const row = (name: string): HTMLElement => get.region(name);
+const plain = (element: Element): string => element.textContent.replaceAll('\u00a0', ' ');
+const figures = (name: string): string[] => within(row(name)).getAllByRole('button').map(plain);
+const texts = (name: string, selector: string): string[] =>
+  [...row(name).querySelectorAll(selector)].map(plain);
+const otherFigures = (name: string): string[] => texts(name, '.live-other');
+const openOptions = (): void => click(/^(During|Whole run|So far)/);
+const lines = (name: string, style: string): string[] =>
+  [...row(name).querySelectorAll(`.live-line${style}`)]
+    .map((line) => line.getAttribute('d')!)
+    .toSorted();
+const DASHED = '[data-style="other"]';
+const SOLID = ':not([data-style="other"])';
+
+const percent = (share: Availability): string => availabilityText(share).replace('\u00a0', ' ');
+const millis = (value: number | null): string =>
+  `${value! < 9.95 ? Math.round(value! * 10) / 10 : Math.round(value!)} ms`;
+const outOf = ({ answered, closed }: Availability): string => `${answered} of ${closed}`;
+type Counts = NonNullable<RunReport['outcomes']['latestFault']>;
+/** Availability on each side of the partition, in the dashboard's order (larger side first). */
+const sidesIn = ({ bySide }: Counts) =>
+  Object.entries(NAMES)
+    .flatMap(([id, name]) => (bySide[id] ? { name, ...bySide[id] } : []))
+    .toReversed();
+const sideFigures = (counts: Counts): string[] =>
+  sidesIn(counts).map((side) => `${percent(side)} ${side.name} ${outOf(side)}`);
+const inFault = async (house: RenderedApp, ...options: string[]): Promise<Counts> =>
+  (await simulated(house, ...options)).outcomes.latestFault!;
+
+describe.each([
+  ['mumbai', ISLAND],
+  ['india', DELHI],
+])('the dashboard during a partition in the %s scenario', (scenario, fibres) => {
+  test.each([
+    ['cp', 'ap'],
+    ['ap', 'cp'],
+    ['tunable', 'cp'],
+  ] as [Mode, Mode][])(
+    'its figures in mode %s match the CLI’s, and its dashed lines show mode %s for comparison',
+    async (mode, other) => {
+      const house = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
+      const ours = await inFault(house);
+      expect(get.button(/^During the partition · 4\ss$/)).toBeVisible();
+      expect(sidesIn(ours)).toHaveLength(2);
+      expect(figures('Availability').map((text) => text.split(/ [AC]P /)[0])).toEqual(
+        sideFigures(ours),
+      );
+      expect(figures('Consistency')[0]).toMatch(new RegExp(`^${ours.anomalies} anomal`));
+      expect(texts('Consistency', '.live-main')).toEqual([
+        house.words.outcomes.verdict[ours.verdict],
+      ]);
+      expect(figures('Latency')[0]!.split(' p99')[0]).toBe(millis(ours.latencyMs.p50));
+      expect(plain(row('Latency')).includes('delays are stretched')).toBe(scenario === 'mumbai');
+
+      const theirs = await inFault(house, '--mode', other);
+      const name = other.toUpperCase();
+      expect(otherFigures('Availability')).toEqual(
+        sidesIn(theirs).map((side) => `${name} ${percent(side)}`),
+      );
+      expect(texts('Consistency', '.live-end')).toEqual(
+        ours.anomalies > 0 ? [`${ours.anomalies}`] : [],
+      );
+      expect(otherFigures('Consistency')).toEqual([`${name} ${theirs.anomalies}`]);
+      expect(otherFigures('Latency')).toEqual([`${name} ${millis(theirs.latencyMs.p50)}`]);
+
+      const { run, playhead, otherMode } = house.state();
+      const alone = createSimulation({ ...run, mode: other });
+      alone.runUntil(playhead);
+      expect(otherMode).toEqual({ mode: other, metrics: measureMetrics(alone) });
+      // The charts' dashed lines show the same run simulated in the comparison mode, `other`.
+      const charts =
+        mode === 'tunable' ? ['Availability'] : ['Availability', 'Consistency', 'Latency'];
+      const dashed = charts.map((chart) => lines(chart, DASHED));
+      expect(dashed[0]).toHaveLength(2);
+      expect(dashed).not.toEqual(charts.map((chart) => lines(chart, SOLID)));
+      fireEvent.click(get.radio(new RegExp(`^${name}`)));
+      house.until((state) => state.mode === other);
+      waitForPlayhead(house);
+      expect(charts.map((chart) => lines(chart, SOLID))).toEqual(dashed);
+    },
+  );
+});
+
+test('before the first fault, the dashboard counts “So far” and draws no other mode', async () => {
+  await pausedAt(2400, { interventions: [cut(ISLAND)] });
+  expect(get.button('So far')).toBeVisible();
+  expect(document.querySelector(DASHED)).toBeNull();
+});
+
+test('after a repair the window stays, the charts say how things are now, and the whole run can be chosen', async () => {
+  const interventions: Intervention[] = [
+    cut(ISLAND),
+    { kind: 'heal', at: ms(6500), fibres: ISLAND },
+  ];
+  const house = await pausedAt(11_000, { mode: 'cp', interventions });
+  const { outcomes } = await simulated(house);
+  expect(get.button(/^During the partition · 4\ss, ended$/)).toBeVisible();
+  expect(figures('Availability')).toEqual(
+    sideFigures(outcomes.latestFault!).map((own) => `${own} AP 100 %`),
+  );
+  expect(get.button(/South/, row('Availability'))).toHaveAttribute('data-grade', 'bad');
+  expect(texts('Availability', '.live-end')).toEqual(['now 100 %', 'now 100 %']);
+  openOptions();
+  fireEvent.click(screen.getByRole('checkbox', { name: 'Count the whole run' }));
+  expect(figures('Availability')[0]).toBe(
+    `${percent(outcomes.availability)} ${outOf(outcomes.availability)} AP 100 %`,
+  );
+  const theirs = await simulated(house, '--mode', 'ap');
+  expect(otherFigures('Consistency')).toEqual([`AP ${theirs.outcomes.anomalies}`]);
+  fireEvent.keyDown(document.body, { key: 'Escape' });
+  expect(get.button('Whole run')).toHaveFocus();
+  expect(get.button('Whole run')).toHaveAttribute('aria-expanded', 'false');
+});
+
+const LIGHT = [{ path: 'traffic', value: 'light' }];
+
+test('the chart of anomalies says how many of them were found after the repair', async () => {
+  const interventions: Intervention[] = [
+    cut(ISLAND),
+    { kind: 'heal', at: ms(6200), fibres: ISLAND },
+  ];
+  const house = await pausedAt(8000, { mode: 'ap', settings: LIGHT, interventions });
+  const { anomalies } = await inFault(house);
+  const atRepair = createSimulation(house.state().run);
+  atRepair.runUntil(ms(6200));
+  const later = anomalies - measureMetrics(atRepair).outcomes.anomalies;
+  expect(texts('Consistency', '.live-end')).toEqual([
+    `${anomalies} including ${later} found after the repair`,
+  ]);
+});
+
+test('a request that a crash interrupts is not drawn as an outage, and the latency line ends at its figure', () => {
+  const interventions: Intervention[] = [{ kind: 'crash', at: ms(6200), host: 'bkc' }];
+  const simulation = createSimulation(runOf({ mode: 'cp', settings: LIGHT, interventions }));
+  simulation.runUntil(ms(12_000));
+  const metrics = measureMetrics(simulation);
+  const lowest = Math.min(...availabilitySteps(metrics, undefined).map(({ value }) => value));
+  expect(lowest).toBeGreaterThan(0.9);
+  expect(lowest).toBeLessThan(1);
+  expect(latencyPoints(metrics, metrics.outcomes).at(-1)!.value).toBe(metrics.outcomes.latency.p50);
+});
+
+test('requests to a crashed replica are listed apart from availability', async () => {
+  const house = await pausedAt(6000, {
+    mode: 'ap',
+    interventions: [{ kind: 'crash', at: ms(2000), host: 'vashi' }],
+  });
+  const { availability, down } = await inFault(house);
+  expect(figures('Availability')).toEqual([
+    `100 % ${outOf(availability)}`,
+    `Not counted: ${down} to a replica that was down`,
+  ]);
+});
+
+test('when a later fault stops the answers, the chart’s end says so beside a high share', async () => {
+  const interventions = Object.entries({ vashi: 2000, bkc: 9000, andheri: 9000 }).map(
+    ([host, at]): Intervention => ({ kind: 'crash', at: ms(at), host }),
+  );
+  await pausedAt(12_500, { interventions });
+  expect(figures('Availability')[0]).toMatch(/^[6-8]\d %/);
+  expect(texts('Availability', '.live-end')).toEqual(['now 0 %']);
+});
+
+test('when Raft serves reads locally, the dashboard says “Local reads may be stale”', async () => {
+  const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
+  const run = runOf({ scenario: 'whatsapp' });
+  expect(new Alternatives({ run, parked: [], shown: null, switchedTo: null }).at(0)).toBeNull();
+  act(() => house.theatre.app.actions.showRun(run, ms(2000)));
+  house.until(({ scenario }) => scenario.name === 'whatsapp');
+  expect(await screen.findByText('Only Mumbai’s posts', {}, { timeout: 20_000 })).toBeVisible();
+  expect(row('Consistency')).toHaveTextContent('Local reads may be stale');
+});
+
+test('while a newly opened run is still being simulated, the dashboard already shows its site names', async () => {
+  const house = await renderFreePlay({ lookMs: 2, mailsPerFrame: 4 });
+  const run = runOf({ scenario: 'india', settings: TRAFFIC, interventions: [cut(DELHI)] });
+  act(() => house.actions.showRun(run, ms(30_000)));
+  house.until(({ replayed }) => (replayed?.metrics.time ?? 0) > ms(3000));
+  const { scenario, replayed } = house.state();
+  expect([scenario.name, replayed?.scenario.name]).toEqual(['mumbai', 'india']);
+  expect(document.querySelector('.live-lanes')).toHaveTextContent(/Bengaluru.*Delhi/);
+});
+
+test('after a switch to CP, the caption stops explaining earlier AP violations', async () => {
+  const interventions: Intervention[] = [
+    { kind: 'switch', at: ms(6000), service: 'main', mode: 'cp' },
+  ];
+  const house = await renderApp({ free: true });
+  act(() =>
+    house.actions.showRun(runOf({ mode: 'ap', settings: TRAFFIC, interventions }), ms(8000)),
+  );
+  house.until(({ slice }) => slice.switched === 'cp' && slice.violations.length > 0);
+  expect(document.querySelector('.caption')).toHaveTextContent(/Drag across cables to partition/);
+});
+
+test.each([
+  [0, 0, '–'],
+  [3, 19, '3/19'],
+  [3, 20, '15 %'],
+  [999, 1000, '99.9 %'],
+  [1, 1000, '0.1 %'],
+])('when %i of %i requests are answered, availability is shown as %s', (answered, closed, text) => {
+  expect(availabilityText({ answered, closed }).replace('\u00a0', ' ')).toBe(text);
+});
+
+test('anomalies are the sum of their parts, and each number opens the requests that it counts', async () => {
+  const house = await pausedAt(6000, { mode: 'ap', interventions: [cut(ISLAND)] });
+  const { anomalies, staleRead, bySide } = await inFault(house);
+  const parts = texts('Consistency', '.live-finding button').map((text) => Number.parseInt(text));
+  expect(parts.length).toBeGreaterThan(1);
+  expect(parts.reduce((sum, part) => sum + part)).toBe(anomalies);
+  for (const [name, total] of [
+    [/South \d+ of/, `${bySide['south']!.closed} requests · South`],
+    [/^\d+ anomalies$/, `${anomalies} anomalies`],
+    [/^\d+ stale reads$/, `${staleRead} stale reads`],
+  ] as const) {
+    click(name);
+    await house.eventually(() => expect(screen.getByRole('dialog')).toHaveTextContent(total));
+    act(() => house.actions.openPanel(null));
+  }
+});
+
+test('latency matches the CLI’s p50 and p99, and opens exactly the answers that it is measured from', async () => {
+  const house = await pausedAt(14_000, { mode: 'cp', interventions: [cut(ISLAND)] });
+  const { latencyMs, availability } = await inFault(house);
+  expect(availability.answered).toBeLessThan(availability.closed);
+  expect(figures('Latency')).toEqual([`${millis(latencyMs.p50)} p99 ${millis(latencyMs.p99)}`]);
+  fireEvent.click(get.button(/p99/, row('Latency')));
+  await listedRequests(house);
+  const [list, details] = [screen.getByRole('grid'), get.region('Selected request')];
+  expect(list).toHaveAttribute('aria-rowcount', String(availability.answered + 1));
+  const times = Array.from({ length: availability.answered }, (_, index) => {
+    fireEvent.keyDown(list, { key: index === 0 ? 'Home' : 'ArrowDown' });
+    return Number(/took ([\d.]+) ms · No anomaly found/.exec(plain(details))![1]);
+  }).toSorted((a, b) => a - b);
+  const percentile = (share: number): string => millis(times[Math.ceil(share * times.length) - 1]!);
+  expect([0.5, 0.99].map(percentile)).toEqual([latencyMs.p50, latencyMs.p99].map(millis));
+});
+
+test('without a partition, every place with the worst grade is named', async () => {
+  const pairs = ['worli', 'nariman-point'].flatMap((from) =>
+    ['bkc', 'andheri', 'vashi'].map((to): [string, string] => [from, to]),
+  );
+  await pausedAt(8000, { mode: 'cp', interventions: [{ kind: 'block', at: ms(2500), pairs }] });
+  expect(row('Availability')).toHaveTextContent(/Nariman Point 0.*Worli 0/);
+});
+
+test('after the repair, “See why” begins with the user’s own lost payment', async () => {
+  const heal = { kind: 'heal', at: ms(8000), fibres: ISLAND } as const;
+  const interventions = [cut(ISLAND), pay(ms(6930), 'asha', 400), pay(ms(7270), 'ravi', 300), heal];
+  const house = await pausedAt(11_000, {
+    mode: 'ap',
+    settings: [{ path: 'traffic', value: 'light' }],
+    interventions,
+  });
+  expect(house.state().slice.outcomes.example).toMatchObject({
+    outcome: 'lostWrite',
+    record: { byHand: true },
+  });
+  click('See why');
+  const why = await findInspect();
+  expect(why.querySelector('p:not(.proof-others)')).toHaveTextContent(/Asha|Ravi/);
+});
+
+test('“See why” explains the violation that the user caused, even if background traffic caused an earlier one', async () => {
+  const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
+  const house = await pausedAt(6000, { mode: 'ap', interventions });
+  expect(house.state().slice.violations[0]!.time).toBeLessThan(ms(4000));
+  click('See why');
+  const why = await findInspect();
+  expect(why.querySelector('.panel-lead')).toHaveTextContent('₹700 was paid from ₹600.');
+});
+
+test.each([
+  ['cp', /Drag across cables to partition/],
+  ['ap', /^Replication lag causes stale reads/],
+  ['tunable', /^A quorum is not a lock/],
+] as const)(
+  'without a partition, the dashboard’s caption reports a healthy network or explains the violations: %s mode, %s',
+  async (mode, caption) => {
+    await pausedAt(8000, { mode });
+    expect(document.querySelector('.caption')).toHaveTextContent(caption);
+  },
+);
+
+test('clicking a chart seeks to that time without rescaling the time axis', async () => {
+  const house = await pausedAt(12_000, { interventions: [cut(ISLAND)] });
+  const chart = within(row('Latency')).getByRole('img');
+  vi.spyOn(chart, 'getBoundingClientRect').mockReturnValue(new DOMRect(100, 0, 200, 50));
+  for (const [clientX, at] of [
+    [150, 3750],
+    [250, 9250],
+  ] as const) {
+    fireEvent.click(chart, { clientX });
+    waitForPlayhead(house);
+    expect(house.state().playhead).toBe(ms(at));
+  }
+});
+
+test('in CP mode, unticking “Same run under AP” hides the dashboard’s comparison with AP mode', async () => {
+  const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
+  openOptions();
+  click('The charts as a table');
+  const panel = await findInspect();
+  const third = (): string[] => [...get.row(/^3\ss/, panel).children].map(plain);
+  const { series, outcomes } = house.state().slice;
+  const [south, north] = outcomes.sides.map(
+    ({ id }) => series.find(({ at }) => at === ms(3000))!.sides[id],
+  );
+  const own = `South 0/${south!.closed}, North ${north!.answered}/${north!.closed}`;
+  expect(third()[1]).toMatch(new RegExp(`^${own} AP: South (\\d+)/\\1,`));
+  expect(third()[2]).toMatch(/^0 AP: [1-9]/);
+  fireEvent.click(within(panel).getByRole('checkbox', { name: 'Same run under AP' }));
+  expect(third()[1]!.trim()).toBe(own);
+  expect(document.querySelector(DASHED)).toBeNull();
+});
+
+test('in Tunable mode, the user can set N, R and W, and the page shows whether the quorums overlap', async () => {
+  const house = await pausedAt(5000, { mode: 'tunable', interventions: [cut(ISLAND)] });
+  const choose = (letter: string, value: number): void => {
+    const select = screen.getByRole('combobox', { name: new RegExp(`\\(${letter}\\)$`) });
+    change(select, String(value));
+    house.settle();
+    waitForPlayhead(house);
+  };
+  await screen.findByText('R + W > N: quorums overlap');
+  expect(figures('Availability')[1]).toMatch(/^0 % South/);
+  await openSettings('Quorums');
+  choose('R', 2);
+  choose('W', 2);
+  expect(screen.getByText('R + W ≤ N: quorums may miss')).toBeVisible();
+  expect(figures('Availability')[1]).toMatch(/^(9\d|100) % South/);
+  choose('N', 3);
+  expect(screen.getByText('R + W > N: quorums overlap')).toBeVisible();
+  expect(screen.getByText('N 3, R 2, W 2')).toBeVisible();
+});
+
+test('the dashboard does not compare a run with another mode if the run switches mode partway through', () => {
+  const otherModeUnder = (value: string) =>
+    new Alternatives({
+      run: runOf({ scenario: 'monsoon-2023', settings: [{ path: 'strategy', value }] }),
+      parked: [],
+      shown: null,
+      switchedTo: null,
+    }).at(0)?.mode;
+  expect(['story', 'stay', 'hands-off'].map(otherModeUnder)).toEqual([undefined, undefined, 'ap']);
+});
+
+test('the lagging-replicas chart counts only the replicas of the service being viewed', () => {
+  const simulation = createSimulation(runOf({ scenario: 'merging' }));
+  simulation.runUntil(ms(14_000));
+  const metrics = measureMetrics(simulation);
+  const most = (service: string): number =>
+    Math.max(...divergenceSteps(metrics, service).map(({ value }) => value));
+  expect(Math.max(...metrics.samples.list.map(({ behind }) => behind))).toBeGreaterThan(3);
+  expect([most('likes'), most('seats')]).toEqual([3, 3]);
+});
+
+test('one press on “Both pay at once” makes overlapping quorums lose an update', async () => {
+  const house = await renderFreePlay();
+  fireEvent.click(get.radio(/^Tunable/));
+  house.settleAfter(({ mode, replaying }) => mode === 'tunable' && replaying === null);
+  click('Both pay at once');
+  house.settleAfter(({ slice }) => slice.outcomes.lostWrite > 0);
+  expect(get.button('1 lost write')).toBeVisible();
+  expect(row('Consistency').querySelector('.live-main')).toHaveAttribute('data-grade', 'bad');
+});
+
+test('where traffic shares the wallet, a phone shows a balance only once it has asked', async () => {
+  const settings = [{ path: 'traffic', value: 'light' }];
+  await pausedAt(3000, { settings, interventions: [pay(ms(2100), 'asha', 400)] });
+  expect(get.button(/^Asha was told ₹8,5/)).toBeVisible();
+  expect(get.region(/^Ravi/)).toHaveTextContent('—not asked yet');
+});
+
+test('overdue requests and the first try stand beside availability, which is then not green', async () => {
+  const house = await pausedAt(3000, { mode: 'ap' });
+  expect(get.button(/^100\s%/)).toHaveAttribute('data-grade', 'good');
+  const { slice } = house.state();
+  const outcomes = {
+    ...slice.outcomes,
+    waiting: 9,
+    overdue: 7,
+    firstTry: { answered: 20, closed: 40 },
+  };
+  act(() => house.theatre.app.store.setState({ slice: { ...slice, outcomes } }));
+  expect(figures('Availability').slice(1)).toEqual([
+    '7 waiting past the deadline',
+    '50 % at the first try',
+  ]);
+  expect(get.button(/^100\s%/)).toHaveAttribute('data-grade', 'partial');
+});

@@ -1,0 +1,246 @@
+import { screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it, vi } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
+import type { Scenario } from '../../src/engine/index.ts';
+import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import type { Language } from '../../src/engine/internal.ts';
+import { LiveMap } from '../../src/screen/map/map-wiring.tsx';
+import { loadFlowWords } from '../../src/i18n/flows/load.ts';
+import { renderStage } from '../shell/render-app.tsx';
+import type { RenderedApp } from '../shell/render-app.tsx';
+import { find, get, press } from '../shell/user.ts';
+import { findInspect } from '../features/inspect/inspect.ts';
+
+async function open(stage: string | Scenario, language: Language = 'en'): Promise<RenderedApp> {
+  const house = await renderStage(stage, { language, map: <LiveMap /> });
+  const { actions } = house;
+  actions.setSpeed(10);
+  actions.play(true);
+  house.until(({ playhead }) => playhead > 2 * SECOND);
+  return house;
+}
+
+async function openUpi(): Promise<RenderedApp> {
+  const house = await open('upi');
+  await find.button('Meera: Pay Divya ₹300');
+  await waitFor(() => expect(caption()).toMatch(/^One bank debits, another credits/));
+  await find.button(/^Delhi bank.*Kabir’s account/);
+  return house;
+}
+
+const phone = (name = 'Meera') => get.region(new RegExp(`^${name}’s phone`));
+/** The region that lists a payment's calls. Without CSS, both its wide and narrow variants match, so take the first. */
+const trail = (name = 'What the phone cannot see') => screen.getAllByRole('region', { name })[0]!;
+const calls = (): string[] =>
+  within(trail())
+    .getAllByRole('listitem')
+    .map(({ textContent }) => textContent.replaceAll('\u00a0', ' '));
+const caption = (): string =>
+  document.querySelector('p.caption')?.textContent.replaceAll('\u00a0', ' ') ?? '';
+const tag = (name: string | RegExp) => screen.findByRole('img', { name });
+const trailOf = ({ slice }: ReturnType<RenderedApp['state']>, client = 'meera') =>
+  slice.flows?.trails[client];
+
+it('a payment made during a partition shows as Pending and ends as paid', async () => {
+  const house = await openUpi();
+  press('1');
+  house.until(({ slice }) => slice.groups.length > 1);
+  expect(caption()).toBe('Network partition: Bengaluru bank is cut off. The others go on.');
+  await tag('Bengaluru bank: cut off');
+  expect(screen.getAllByRole('img', { name: /: cut off$/ })).toHaveLength(1);
+  press('q');
+  house.until((state) => trailOf(state)?.heard != null);
+  expect(phone()).toHaveTextContent(
+    /Pending · ₹300 to Divya Don’t pay again\. Debited\. The credit to Divya is not confirmed\. Next check in \d+\ss\./,
+  );
+  expect(calls()).toEqual([
+    'debit ₹300 Mumbai bank done',
+    expect.stringMatching(/^credit ₹300 Bengaluru bank has not arrived · 2 attempts · retry in/),
+  ]);
+  expect(caption()).toBe('Bengaluru bank timed out. Credited or not? The switch cannot know.');
+  await tag(/: ₹300 in flight$/);
+  await tag('Bengaluru bank: 1 call unanswered');
+  get.button(/^Mumbai bank.*₹4,700, Meera’s account/);
+  get.button(/^Switch, Chennai.*1, unfinished/);
+  house.until((state) => trailOf(state)!.calls[1]!.attempts === 3);
+  press('0');
+  house.until(({ slice }) => slice.groups.length === 1);
+  expect(caption()).toBe('All is repaired. The next retry will get through.');
+  house.until((state) => trailOf(state)?.stage === 'paid');
+  expect(calls()[1]).toBe('credit ₹300 Bengaluru bank done · 4 attempts');
+  expect(phone()).toHaveTextContent('Pending');
+  expect(caption()).toBe('The outcome is known, but the phone has yet to ask for it.');
+  house.until((state) => trailOf(state)?.lateReply === 'ok');
+  expect(phone()).toHaveTextContent(/Paid after 46\.\d\ss/);
+});
+
+it('the payment view shows that money was created if the payer is refunded although the payee was credited', async () => {
+  const user = userEvent.setup();
+  const house = await openUpi();
+  house.actions.tune([{ path: 'strategy', value: 'hasty' }]);
+  await waitFor(() => expect(house.state().run.settings).toHaveLength(1));
+  house.until(({ replaying }) => replaying === null);
+  press('2');
+  house.until(({ slice }) => slice.faults.blocked.length > 0);
+  expect(caption()).toBe('One-way partition: Bengaluru bank gets calls, but its replies are lost.');
+  await user.click(get.button('Meera: Pay Divya ₹300'));
+  house.until((state) => trailOf(state)?.operation.outcome === 'declined');
+  expect(calls()).toEqual([
+    'debit ₹300 Mumbai bank rolled back',
+    'credit ₹300 Bengaluru bank done · no reply',
+    'refund Mumbai bank done',
+  ]);
+  await tag(/: ₹300 from nowhere$/);
+  await user.click(get.button('All calls', trail()));
+  const panel = await findInspect();
+  const row = await within(panel).findByRole('row', { name: /Bengaluru bank: credit ₹300/ });
+  expect(row).toHaveTextContent('none yet');
+  expect(panel).toHaveTextContent('may pay the same rupees twice');
+});
+
+it('a client’s Pay button sends the chosen amount to the chosen payee', async () => {
+  const user = userEvent.setup();
+  const house = await openUpi();
+  await user.selectOptions(
+    screen.getByRole('combobox', { name: 'Meera: Whom to pay, and how much' }),
+    'Pay Kabir ₹9,000',
+  );
+  press('q');
+  house.until((state) => trailOf(state)?.operation.outcome === 'declined');
+  expect(phone()).toHaveTextContent('Not paid · ₹9,000 to Kabir There is not enough');
+  press('w');
+  house.until((state) => trailOf(state, 'kabir')?.operation.outcome === 'ok');
+  expect(trail()).toHaveTextContent('Kabir: ₹300 to Divya');
+  await user.selectOptions(within(phone('Kabir')).getAllByRole('combobox')[0]!, 'Meera');
+  expect(calls()).toEqual(['debit ₹9,000 Mumbai bank declined']);
+});
+
+it('an open circuit breaker is marked on the map and reported to the payer', async () => {
+  const house = await openUpi();
+  const path = 'services.switch.raft.breaker';
+  house.actions.tune([
+    { path: `${path}.after`, value: 1 },
+    { path: `${path}.pause`, value: 30 * SECOND },
+  ]);
+  await waitFor(() => expect(house.state().run.settings).toHaveLength(2));
+  const becomes = (state: string) =>
+    house.until(({ slice }) => slice.flows?.links.at(-1)?.breaker === state);
+  becomes('closed');
+  press('1');
+  house.until(({ slice }) => slice.groups.length > 1);
+  press('q');
+  becomes('open');
+  await tag('Bengaluru bank: circuit breaker open');
+  house.until((state) => trailOf(state)?.operation.outcome === 'unknown');
+  press('q');
+  house.until((state) => trailOf(state)?.operation.outcome === 'failed');
+  expect(phone()).toHaveTextContent(/Failed.*a circuit breaker is open.*Pending: 1\./);
+  becomes('half-open');
+  await tag('Bengaluru bank: circuit breaker half-open');
+  press('0');
+  becomes('closed');
+  expect(screen.queryByRole('img', { name: /circuit breaker/ })).toBeNull();
+});
+
+it.each(['hi-Latn', 'hi'] as const)(
+  'the payment view shows translated names for a payment’s service calls (language %s)',
+  async (language) => {
+    const house = await open('upi', language);
+    press('q');
+    house.until((state) => trailOf(state)?.operation.outcome === 'ok');
+    const { trail: says } = await loadFlowWords(language);
+    await waitFor(() => {
+      expect(trail(says.title)).toHaveTextContent(`${says.acts.give} ₹300`);
+      expect(trail(says.title)).not.toHaveTextContent(/bank-|undefined/);
+    });
+  },
+);
+
+it('the payment view can show a multi-step transaction whose stages and services were defined by the user', async () => {
+  const errors = vi.spyOn(console, 'error');
+  const flow = {
+    request: 'pay',
+    calls: { charge: { act: 'take', service: 'till' } },
+    start: 'sending',
+    stages: {
+      sending: { call: ['charge'], reply: 'ok', atRisk: true, onOk: 'paid', onDeclined: 'paid' },
+      paid: { reply: 'ok' },
+    },
+  };
+  const at = (host: string, first: number, keys: object) => ({
+    mode: 'cp',
+    hosts: [host],
+    initial: { wallet: first },
+    keys: { wallet: keys },
+  });
+  const house = await open({
+    ...mumbai,
+    name: 'outbox',
+    services: {
+      main: at('worli', 0, { kind: 'flow', flow }),
+      till: at('bkc', 600, { kind: 'account' }),
+    },
+    clients: [{ ...mumbai.clients[0]!, site: 'worli', host: 'worli' }],
+    invariants: [],
+    strategies: {},
+  } as Scenario);
+  house.actions.cut(mumbai.fibres.map(({ id }) => id));
+  house.until(({ slice }) => slice.groups.length > 1);
+  house.actions.pay('asha', 200);
+  house.until((state) => (trailOf(state, 'asha')?.calls[0]?.attempts ?? 0) > 1);
+  await waitFor(() => {
+    expect(caption()).toBe('Stage “sending”: debit ₹200 → till.');
+    expect(phone('Asha')).toHaveTextContent('Accepted · ₹200 Not debited yet.');
+    expect(calls()[0]).toMatch(/^debit ₹200 till has not arrived/);
+  });
+  press('0');
+  house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
+  await find.button(/₹400, till/);
+  // React must log no errors, such as a warning about duplicate keys.
+  expect(errors).not.toHaveBeenCalled();
+});
+
+it('for a CRDT wallet, the UI shows how much each city’s payments have changed the balance', async () => {
+  const house = await open('paytm');
+  press('1');
+  house.until(({ slice }) => slice.groups.length > 1);
+  house.actions.pay('divya', 200);
+  house.actions.pay('kabir', 150);
+  house.until(({ slice }) => Object.keys(slice.lacking ?? {}).length === 5);
+  expect(house.state().slice).toMatchObject({
+    contributions: { bengaluru: -200, delhi: -150 },
+    lacking: { mumbai: 200, delhi: 200, bengaluru: 150, chennai: 150, hyderabad: 150 },
+  });
+  await tag('Delhi: −₹150 here');
+  await screen.findByText(/^₹300 − ₹(200 − ₹150|150 − ₹200) = -₹50$/);
+  press('0');
+  house.until(({ slice }) => slice.belowZero?.['mumbai']?.includes('wallet') === true);
+  await tag(/^Mumbai: .*below zero$/);
+  await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
+});
+
+it('the saga view shows a lost refund in the same column as the charge that it should have undone', async () => {
+  const house = await open('microservices');
+  house.actions.tune([{ path: 'strategy', value: 'refund-once' }]);
+  await waitFor(() => expect(house.state().run.settings).toHaveLength(1));
+  house.until(({ replaying }) => replaying === null);
+  await waitFor(() => expect(calls()[3]).toBe('reward Points not yet'));
+  house.actions.pay('kabir', 200);
+  house.until((state) => trailOf(state, 'kabir')?.stage === 'cooking');
+  house.actions.cut(['pay-line']);
+  house.until((state) => trailOf(state, 'kabir')?.stage === 'cancelled');
+  expect(calls()).toEqual([
+    'save Orders rolled back',
+    'charge Payment done',
+    'cook Kitchen declined',
+    'refund Payment lost, no retry',
+    'cancel Orders done',
+    'reward Points not reached',
+  ]);
+  const columns = within(trail())
+    .getAllByRole('listitem')
+    .map(({ style }) => style.gridColumn);
+  expect(columns).toEqual(['1', '2', '3', '2', '1', '4']);
+  expect(phone('Kabir')).toHaveTextContent('Ordered');
+});

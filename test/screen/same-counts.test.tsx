@@ -1,0 +1,158 @@
+import { act, render, screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import type { RunReport } from '../../src/cli/report.ts';
+import { simulate } from '../../src/cli/simulate.ts';
+import { LESSONS } from '../../src/engine/index.ts';
+import type { Mode } from '../../src/engine/index.ts';
+import { incidentIn } from '../../src/engine/internal.ts';
+import { wordingIn } from '../../src/cli/incident.ts';
+import { summaryOf } from '../../src/formats/report/operate/incident-report.ts';
+import { rendered } from '../../src/kit/report.tsx';
+import { below } from '../../src/features/share/export/picture.ts';
+import { measureMetrics } from '../../src/worker/run/figures.ts';
+import { availabilitySteps } from '../../src/wording/chart-series.ts';
+import { availabilityText } from '../../src/wording/figures.ts';
+import { renderLessonApp } from '../features/learn/render-lesson.ts';
+import { renderApp } from '../shell/render-app.tsx';
+import type { RenderedApp } from '../shell/render-app.tsx';
+import { ISLAND, SECOND, check, ms, outage, partition, pay, runOf, simulated } from '../shell/runs.ts';
+import { click, get } from '../shell/user.ts';
+import { listedRequests } from '../features/inspect/inspect.ts';
+
+const [CUT, HEAL] = partition(ISLAND, ms(2200), ms(8000));
+const UNTIL = 12 * SECOND;
+
+async function paused(run: Parameters<typeof runOf>[0]): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
+  act(() => {
+    house.actions.showRun(runOf(run), UNTIL);
+    house.actions.play(false);
+  });
+  house.until(({ slice, replaying }) => replaying === null && slice.time === UNTIL);
+  house.settle();
+  return house;
+}
+
+/** Each count that `text` gives with its name, such as "12 stale reads". */
+function countsIn(text: string) {
+  const before = (name: string): number =>
+    Number(new RegExp(`(\\d+) ${name}`).exec(text)?.[1] ?? 0);
+  return {
+    staleRead: before('stale read'),
+    lostWrite: before('lost write'),
+    otherAnomaly: before('answers? that fit'),
+  };
+}
+
+test.each([
+  ['ap', false],
+  ['ap', true],
+  ['cp', false],
+] as [Mode, boolean][])(
+  'under %s (whole run: %s), dashboard, side by side, picture and incident report give the counts of simulate --json',
+  async (mode, isWholeRun) => {
+    const interventions = [CUT!, ...outage('vashi', ms(6000), ms(7000)), HEAL!];
+    const house = await paused({
+      mode,
+      interventions,
+      settings: [{ path: 'traffic', value: 'light' }],
+    });
+    act(() => house.actions.setShowWholeRun(isWholeRun));
+    const printed = await simulate([
+      `#${house.actions.link({}).fragment}`,
+      '--json',
+      '--until',
+      '12s',
+    ]);
+    const { outcomes } = JSON.parse(
+      typeof printed === 'string' ? printed : printed.text,
+    ) as RunReport;
+    const json = isWholeRun ? outcomes : outcomes.latestFault!;
+    const { staleRead, lostWrite, otherAnomaly, anomalies, availability } = json;
+    const shares = isWholeRun ? [availability] : Object.values(json.bySide);
+    const name = isWholeRun ? 'Whole run' : 'During the faults';
+    expect(json.down * (mode === 'ap' ? staleRead * lostWrite : json.refused)).toBeGreaterThan(0);
+    const down = house.words.outcomes.count.down({ n: json.down });
+    const expectSame = (text: string, ...more: string[]): void => {
+      expect(countsIn(text)).toEqual({ staleRead, lostWrite, otherAnomaly });
+      for (const part of [name, down, ...more]) expect(text).toContain(part);
+    };
+    const ratios = shares.map(({ answered, closed }) => `${answered} of ${closed}`);
+
+    expectSame(get.region('Live metrics').textContent, `${anomalies} anomalies`, ...ratios);
+    expectSame(
+      below(house.words, house.state())
+        .map(({ text }) => text)
+        .join('\n'),
+      ...ratios,
+    );
+
+    const incident = incidentIn({ run: house.state().run, until: UNTIL })!;
+    const { container } = render(rendered(summaryOf(wordingIn('en'), incident)));
+    const line = within(container).getByText(new RegExp(`^${name}`)).parentElement!.textContent;
+    expectSame(
+      line,
+      `${json.requests} requests`,
+      `${availability.answered} of ${availability.closed}`,
+    );
+    expect(incident).toMatchObject({
+      inconsistent: outcomes.anomalies,
+      wrong: outcomes.requests - outcomes.correct,
+    });
+
+    click(house.words.bar.beside);
+    const lane = await screen.findByRole('region', { name: 'System 1 of 3' });
+    house.settle();
+    const sum = `anomalies${anomalies}= stale reads${staleRead}+ lost writes${lostWrite}+ others${otherAnomaly}Latency`;
+    for (const part of [name, down, sum, ...shares.map(availabilityText)])
+      expect(lane.textContent).toContain(part);
+  },
+);
+
+test('a number opens its requests, each with what was wrong and what was expected', async () => {
+  const acts = [pay(ms(3000), 'asha', 400), check(ms(3500), 'ravi'), pay(ms(4000), 'ravi', 300)];
+  const house = await paused({ mode: 'ap', interventions: [CUT!, ...acts, HEAL!] });
+  click(/^\d anomalies/);
+  const rows = await listedRequests(house);
+  expect(rows).toHaveLength(house.state().slice.outcomes.anomalies);
+  expect(rows[1]).toMatch(/Ravicheck₹600Stale read Missed Asha’s write in Nariman Pt$/);
+  expect(rows[0]).toMatch(/Ashapay ₹400.*Lost write Ravi’s write replaced it$/);
+  const details = screen.getByRole('region', { name: 'Selected request' });
+  act(() => screen.getByRole('row', { name: /Stale read/ }).click());
+  expect(details).toHaveTextContent('at 3.00 s, which made the value there ₹200');
+  act(() => screen.getAllByRole('row')[1]!.click());
+  expect(details).toHaveTextContent('Ravi’s write at 4.00 s replaced it');
+});
+
+test('a lesson’s own window counts the payment made just before the cut, and ends with the lesson', async () => {
+  const { house, player, start, skip, settle } = await renderLessonApp();
+  await start(
+    LESSONS.find(({ id }) => id === 'pending')!,
+    1,
+  );
+  skip();
+  house.until(({ slice }) => slice.wholeRun.timedOut > 0);
+  expect(house.state().slice.outcomes).toMatchObject({ window: { kind: 'named' }, timedOut: 1 });
+  act(() => player.leave());
+  await settle();
+  expect(house.state().slice.outcomes).toMatchObject({ window: { kind: 'fault' }, timedOut: 0 });
+});
+
+test.each([3000, 3400, 3990])(
+  'the chart of a side that answers nothing is at zero from the cut at %i ms to the repair',
+  (cutAt) => {
+    const interventions = partition(ISLAND, ms(cutAt), ms(7500));
+    const metrics = measureMetrics(
+      simulated(
+        { mode: 'cp', interventions, settings: [{ path: 'traffic', value: 'light' }] },
+        UNTIL,
+      ),
+    );
+    const south = metrics.outcomes.sides.find(({ answered }) => answered === 0)!;
+    const during = availabilitySteps(metrics, south.id).filter(
+      ({ at }) => at >= ms(cutAt) && at < ms(7500),
+    );
+    expect(during[0]?.at).toBe(ms(cutAt));
+    expect(during.filter(({ value }) => value > 0)).toEqual([]);
+  },
+);

@@ -1,0 +1,140 @@
+/** Renders the real app without the map, running store, worker code and engine in one process. */
+import { act, render, screen, waitFor } from '@testing-library/react';
+import { Profiler } from 'react';
+import type { ReactNode } from 'react';
+import { expect, onTestFinished } from 'vitest';
+import { attachKeys } from '../../src/shell/keys/attach-keys.ts';
+import { enterPresenterOnPageDown } from '../../src/features/teach/presenter/presenter.ts';
+import { fetchPanels } from '../../src/screen/panels.tsx';
+import { AppShell } from '../../src/shell/app-shell.tsx';
+import { createScreen } from '../../src/kit/screen.ts';
+import type { Language } from '../../src/engine/internal.ts';
+import { isPage } from '../../src/app/state/destinations.ts';
+import type { PanelId, State } from '../../src/app/state/state.ts';
+import { loadWords } from '../../src/i18n/load.ts';
+import type { Micros, Run } from '../../src/engine/index.ts';
+import { openAppHarness } from '../app/app-harness.ts';
+import type { AppHarness, AppHarnessOptions } from '../app/app-harness.ts';
+import { click, find } from './user.ts';
+
+export type RenderedApp = Awaited<ReturnType<typeof renderApp>>;
+
+type Done = (state: State) => boolean;
+type Options = AppHarnessOptions & {
+  language?: Language;
+  free?: boolean;
+  map?: ReactNode;
+  onCommit?: () => void;
+  prepare?: (theatre: AppHarness) => void;
+};
+
+export function playThrough(house: RenderedApp): void {
+  house.until((state) => {
+    if (state.asked !== null && state.asked !== 'doors') house.theatre.app.actions.proceed();
+    return state.asked === 'doors';
+  });
+}
+
+export function openMenu({ words }: RenderedApp): void {
+  click(words.bar.settings);
+}
+
+/** Renders the app in free play (without the guided intro) and waits for the worker's first messages. */
+export async function renderFreePlay(options: Options = {}): Promise<RenderedApp> {
+  const house = await renderApp({ free: true, ...options });
+  house.settle();
+  return house;
+}
+
+export async function renderStage(
+  stage: Run['scenario'],
+  options: Options = {},
+): Promise<RenderedApp> {
+  const house = await renderApp({ free: true, ...options });
+  house.actions.openStage(stage);
+  house.untilScenario(typeof stage === 'string' ? stage : stage.name);
+  return house;
+}
+
+/** Opens the run from a file, plays it past `time` and pauses. */
+export async function renderPlayed(run: Run, time: Micros): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
+  house.actions.openFile(JSON.stringify(run));
+  house.until((state) => state.run.interventions.length === run.interventions.length);
+  house.actions.setSpeed(1);
+  house.playUntil(({ slice }) => slice.time > time);
+  return house;
+}
+
+export async function renderApp(options: Options = {}) {
+  const theatre = openAppHarness(options);
+  options.prepare?.(theatre);
+  const language = options.language ?? 'en';
+  const words = await loadWords(language);
+  await fetchPanels(language);
+  if (options.free === true) theatre.app.actions.skipOpening();
+  theatre.frame();
+  const shown = createScreen();
+  const detach = [
+    attachKeys(theatre.app, shown),
+    enterPresenterOnPageDown({ app: theatre.app, screen: shown }),
+  ];
+  onTestFinished(() => {
+    // Leaves presenter view so that it does not leak into the next test.
+    shown.setState({ room: false });
+    for (const undo of detach) undo();
+    theatre.app.stop();
+  });
+  const shell = { app: theatre.app, words, language, screen: shown };
+  render(
+    <Profiler id="page" onRender={() => options.onCommit?.()}>
+      <AppShell shell={shell} map={options.map} />
+    </Profiler>,
+  );
+  const { actions } = theatre.app;
+  const until = (done: Done): void => act(() => void theatre.until(done, 120_000));
+  const settle = (): void =>
+    act(() => {
+      for (let i = 0; i < 20; i++) theatre.frame();
+    });
+  return {
+    theatre,
+    actions,
+    words,
+    language,
+    state: theatre.state,
+    until,
+    settle,
+    settleAfter: (done: Done): void => {
+      until(done);
+      settle();
+    },
+    untilScenario: (name: string): void =>
+      until(({ scenario, replaying }) => scenario.name === name && replaying === null),
+    untilAnswered: (count: number): void =>
+      until(
+        ({ slice }) => slice.operations.filter(({ outcome }) => outcome !== null).length >= count,
+      ),
+    playUntil: (done: Done): void => {
+      actions.play(true);
+      until(done);
+      actions.play(false);
+      settle();
+    },
+    /** Delivers worker messages until the assertions pass. */
+    eventually: (check: () => void) =>
+      waitFor(() => {
+        settle();
+        check();
+      }),
+    expectAnnounced: async (sentence: string): Promise<void> => {
+      settle();
+      expect(await screen.findByText(sentence)).toBeInTheDocument();
+    },
+    openPanel: (panel: PanelId, name?: string): Promise<HTMLElement> => {
+      act(() => actions.openPanel(panel));
+      if (isPage(panel)) return find.page(name ?? /./);
+      return screen.findByRole('dialog', name === undefined ? {} : { name });
+    },
+  };
+}

@@ -1,0 +1,85 @@
+import { act, screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import type { Change } from '../../src/engine/index.ts';
+import { renderApp } from '../shell/render-app.tsx';
+import type { RenderedApp } from '../shell/render-app.tsx';
+import { click } from '../shell/user.ts';
+import { findInspect, inspect, listedRequests } from '../features/inspect/inspect.ts';
+
+async function openFocusedOn(service: string, key: string): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
+  act(() => house.actions.openStage('merging'));
+  house.until(({ slice, scenario }) => scenario.name === 'merging' && slice.traceHash !== '');
+  act(() => house.actions.lookAt({ service, key }));
+  return house;
+}
+
+async function panel(house: RenderedApp, id: 'why' | 'ladder' | 'measures') {
+  await house.openPanel(id);
+  return findInspect();
+}
+
+test('for a CRDT list, the panels report convergence instead of linearizability', async () => {
+  const house = await openFocusedOn('shared', 'list');
+  const does = (client: string, name: string, item: string): void => {
+    const change: Change = { kind: 'act', name, fields: { item } };
+    const before = house.state().slice.operations.length;
+    act(() => house.actions.change(client, change));
+    house.until(({ slice }) => slice.operations.length > before);
+    house.until(({ slice }) => slice.operations.every(({ outcome }) => outcome !== null));
+  };
+  house.until(({ slice }) => slice.phones.some(({ client }) => client === 'meera'));
+  does('meera', 'add', 'milk');
+  house.until(({ slice }) => slice.agree);
+  does('kabir', 'remove', 'milk');
+  house.until(({ slice }) => slice.agree);
+  act(() => house.actions.play(false));
+  house.settle();
+  expect(screen.getByText('added milk')).toBeVisible();
+  expect(screen.getAllByText('removed milk')[0]).toBeVisible();
+  const why = await panel(house, 'why');
+  expect(await within(why).findByText('Meera added milk')).toBeVisible();
+  expect(within(why).getByText('Kabir took milk off')).toBeVisible();
+  const { operations, meters } = house.state().slice;
+  expect(meters.compared).toBeGreaterThan(3);
+  expect(why).toHaveTextContent(
+    `held, all ${meters.compared} times two replicas could be compared`,
+  );
+  expect(why).toHaveTextContent(`Confirmed: ${operations.length} writes. Lost: none.`);
+  expect(why).not.toHaveTextContent(/add 0|one order explains|respects real time/);
+  const ladder = await panel(house, 'ladder');
+  expect(await within(ladder).findByText(/linearizability is not checked/)).toBeVisible();
+  expect(ladder).not.toHaveTextContent(/0 answers|0 of/);
+  await inspect(house, 'Requests');
+  expect((await listedRequests(house)).join()).toContain('take milk off');
+});
+
+test('the dashboard, the “See why” panel and the metrics all report that seats were oversold during a partition', async () => {
+  const house = await openFocusedOn('seats', 'seats');
+  const { actions } = house;
+  act(() => actions.cut(['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru']));
+  actions.setSpeed(10);
+  house.settleAfter(({ slice }) => slice.time > 15_000_000);
+  await screen.findByText('270 seats promised, there were 90.');
+  const board = screen.getByLabelText('Live metrics');
+  expect(within(board).getByText('Oversold')).toHaveAttribute('data-grade', 'bad');
+  expect(house.state().slice.meters.belowZero).toBe(0);
+  act(() => actions.repairAll());
+  house.until(({ slice }) => slice.agree && slice.meters.belowZero !== 0);
+  act(() => actions.play(false));
+  house.settle();
+  expect(board).toHaveTextContent('270 seats promised, there were 90.');
+  for (const id of ['why', 'measures'] as const) {
+    const dialog = await panel(house, id);
+    expect(await within(dialog).findByText('270 seats promised, there were 90.')).toBeVisible();
+    expect(dialog).toHaveTextContent('merged, the stock stood at −180');
+  }
+  act(() => actions.openPanel(null));
+  act(() => actions.lookAt({ service: 'likes', key: 'likes' }));
+  house.settleAfter(({ slice }) => slice.phones.some(({ client }) => client === 'sunita'));
+  expect(house.state().slice.meters.belowZero).toBe(0);
+  expect(board).not.toHaveTextContent('promised');
+  expect(board).toHaveTextContent('data that merges');
+  click('See why', board);
+  expect(await screen.findByText(/linearizability is not checked/)).toBeVisible();
+});

@@ -1,0 +1,114 @@
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import type { Language } from '../../src/engine/internal.ts';
+import { mapModel } from '../../src/screen/map/map-model.ts';
+import { stableMapSummary } from '../../src/screen/map/stable-summary.ts';
+import { renderApp } from '../shell/render-app.tsx';
+import type { RenderedApp } from '../shell/render-app.tsx';
+import { change, click, find, get } from '../shell/user.ts';
+
+async function lookAt(key: 'list' | 'page', language: Language = 'en'): Promise<RenderedApp> {
+  const house = await renderApp({ free: true, language });
+  act(() => house.actions.openStage('merging'));
+  house.until(({ slice, scenario }) => scenario.name === 'merging' && slice.traceHash !== '');
+  act(() => house.actions.lookAt({ service: 'shared', key }));
+  house.until(({ slice }) => slice.phones.some(({ client }) => client === 'meera'));
+  return house;
+}
+
+const sheetOf = (name: string) => screen.findByRole('region', { name: `What ${name} saw last` });
+const answered = (house: RenderedApp, client: string): void =>
+  house.until(
+    ({ slice }) => slice.phones.find((one) => one.client === client)?.last?.outcome === 'ok',
+  );
+const signs = ({ state }: RenderedApp) =>
+  state().slice.signs?.flatMap((sign) => (sign ? [sign.items.join('\n')] : []));
+
+function send(sheet: HTMLElement, label: string, text: string): void {
+  const field = within(sheet).getByLabelText(label);
+  change(field, text);
+  fireEvent.submit(field);
+}
+
+test('a list item removed during a partition is removed on all replicas after the partition heals', async () => {
+  const house = await lookAt('list');
+  const steady = stableMapSummary();
+  const empty = steady(house.state().slice);
+  const [meera, kabir] = [await sheetOf('Meera'), await sheetOf('Kabir')];
+  send(meera, 'What to add', '  ');
+  expect(house.state().run.interventions).toEqual([]);
+  send(meera, 'What to add', 'marigolds, 2 kg');
+  answered(house, 'meera');
+  expect(within(meera).getByLabelText('What to add')).toHaveValue('');
+  const off = { name: 'Take off: marigolds, 2 kg' };
+  expect(within(meera).getByRole('button', off)).toBeVisible();
+  // Client Kabir has not read the list yet, so he has no item to remove.
+  expect(within(kabir).queryByRole('button', off)).toBeNull();
+  house.until(({ slice }) => slice.signs?.every((sign) => !sign || sign.items.length > 0) === true);
+  expect(steady(house.state().slice)).not.toBe(empty);
+  const drawn = mapModel(house.words, house.state(), [], false).signs;
+  expect(drawn.map(({ value }) => value)).toContain('marigolds, 2 kg');
+  expect(drawn[0]!.label).toContain('marigolds, 2 kg');
+  fireEvent.click(await find.button('Kabir: Look up'));
+  answered(house, 'kabir');
+  const fibres = house.state().scenario.cuts[0]!.fibres;
+  act(() => house.actions.cut(fibres));
+  fireEvent.click(within(kabir).getByRole('button', off));
+  house.until(() => new Set(signs(house)).size === 2);
+  expect(within(kabir).queryByRole('button', off)).toBeNull();
+  expect(within(meera).getByRole('button', off)).toBeVisible();
+  act(() => house.actions.heal(fibres));
+  house.until(() => new Set(signs(house)).size === 1);
+  expect(signs(house)!.join()).not.toContain('marigolds');
+  const acts = house.state().run.interventions.filter(({ kind }) => kind === 'invoke');
+  expect(acts).toHaveLength(3);
+  click(house.words.bar.undo);
+  house.settle();
+  expect(house.state().run.interventions.some(({ kind }) => kind === 'heal')).toBe(false);
+});
+
+test('in a shared document, successive insertions by one client appear in the order in which they were typed', async () => {
+  const house = await lookAt('page');
+  const meera = await sheetOf('Meera');
+  for (const text of ['दीये', 'and sweets']) {
+    send(meera, 'What to write next', text);
+    house.settle();
+    answered(house, 'meera');
+  }
+  await waitFor(() => expect(meera).toHaveTextContent('दीये and sweets'));
+  send(meera, 'What to write next', 'x'.repeat(2000));
+  house.until(({ slice }) => slice.phones.some(({ last }) => last?.why === 'size-limit'));
+  await waitFor(() => expect(meera).toHaveTextContent('Failed · size limit reached'));
+});
+
+test('removing an item from conflicting versions of a list merges them into one list without that item', async () => {
+  const house = await lookAt('list');
+  const { actions } = house;
+  act(() => actions.tune([{ path: 'strategy', value: 'decided-by-hand' }]));
+  house.settle();
+  const fibres = house.state().scenario.cuts[0]!.fibres;
+  act(() => actions.cut(fibres));
+  for (const [client, item] of [
+    ['meera', 'lamps'],
+    ['kabir', 'sweets, 1 kg'],
+  ] as const) {
+    act(() => actions.change(client, { kind: 'act', name: 'add', fields: { item } }));
+    answered(house, client);
+  }
+  act(() => actions.heal(fibres));
+  house.until(({ slice }) => slice.signs?.every((sign) => sign?.as !== 'list') === true);
+  act(() => actions.check('meera'));
+  const waitUntilShownAs = (as: string): void =>
+    house.until(
+      ({ slice }) => slice.phones.find(({ client }) => client === 'meera')?.shown?.as === as,
+    );
+  waitUntilShownAs('versions');
+  const meera = await sheetOf('Meera');
+  expect(get.button('Keep it all', meera)).toBeVisible();
+  expect(get.button('Take off: lamps', meera)).toBeVisible();
+  click('Take off: sweets, 1 kg', meera);
+  waitUntilShownAs('list');
+  expect(within(meera).queryByRole('button', { name: 'Keep it all' })).toBeNull();
+  expect(get.button('Take off: lamps', meera)).toBeVisible();
+  expect(within(meera).queryByRole('button', { name: 'Take off: sweets, 1 kg' })).toBeNull();
+});

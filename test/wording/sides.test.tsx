@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest';
+import { builtIn, sidesOf } from '../../src/engine/index.ts';
+import { answeredRows } from '../../src/wording/counts.ts';
+import { sideName } from '../../src/wording/sides.ts';
+import { en } from '../../src/i18n/en.ts';
+import { renderApp } from '../shell/render-app.tsx';
+
+const india = builtIn('india')!;
+const mumbai = builtIn('mumbai')!;
+const called = (scenario: typeof india, cut: readonly string[]): string[] =>
+  sidesOf(scenario, cut).map(({ name }) => sideName(en, scenario, [name]));
+
+describe('the sides of a partition, as labelled in the UI', () => {
+  it('each side is named by its cities, with a host count for a city that is split', () => {
+    expect(called(india, ['mumbai-1-link', 'mumbai-2-link']).toSorted()).toEqual([
+      'Mumbai (1/3), Delhi and Bengaluru',
+      'Mumbai 1',
+      'Mumbai 2',
+    ]);
+  });
+
+  it('each side is named by its actual compass direction, regardless of the names in the scenario', () => {
+    // This predefined cut is called "western-suburbs", but it isolates the northernmost site, so the sides are North
+    // and South.
+    const cut = mumbai.cuts.find(({ id }) => id === 'western-suburbs')!;
+    expect(called(mumbai, cut.fibres).toSorted()).toEqual(['North', 'South']);
+    expect(called(mumbai, mumbai.cuts[0]!.fibres).toSorted()).toEqual(['North', 'South']);
+    // A side with no clear compass direction is named after its sites instead. Here that is the central site, BKC.
+    const odd = { ...cut, groups: [{ name: 'west', hosts: ['bkc'] }] };
+    const around = mumbai.fibres.filter(({ a, b }) => [a, b].includes('bkc')).map(({ id }) => id);
+    expect(called({ ...mumbai, cuts: [odd] }, around)).toContain('BKC');
+  });
+
+  it('on the map of India, a side is named by its cities even if the scenario calls it north', () => {
+    const [cut] = india.cuts;
+    const groups = cut!.groups.map((group, i) => ({ ...group, name: ['north', 'south'][i]! }));
+    expect(called({ ...india, cuts: [{ ...cut!, groups }] }, cut!.fibres)).toEqual([
+      'Mumbai and Bengaluru',
+      'Delhi',
+    ]);
+  });
+
+  it('an isolated site is called by its name, without a host count, when all hosts are in one city', () => {
+    const west = mumbai.fibres.filter(({ a, b }) => [a, b].includes('worli')).map(({ id }) => id);
+    expect(called(mumbai, west)).toContain('Worli');
+    expect(called(mumbai, west).join()).not.toContain('/');
+  });
+});
+
+it('in the India scenario, the availability table keeps its per-city rows during a partition', async () => {
+  const house = await renderApp({ free: true });
+  house.actions.openStage('india');
+  house.until(({ scenario }) => scenario.name === 'india');
+  const names = (): string[] => answeredRows(en, house.state()).map(({ name }) => name);
+  const before = names();
+  expect(before.length).toBeGreaterThan(1);
+  house.actions.cut(india.cuts[0]!.fibres);
+  house.until(({ slice }) => slice.groups.length > 1);
+  expect(names()).toEqual(before);
+});
