@@ -26,13 +26,7 @@ import type { AppPorts } from './ports.ts';
 import { playgroundOpener } from './playground.ts';
 import { Replays } from './replays.ts';
 import { RunSession } from './run/session.ts';
-import type {
-  ShareLinkOptions,
-  ShareLinkResult,
-  Actions,
-  State,
-  Switched,
-} from './state/state.ts';
+import type { ShareLinkOptions, ShareLinkResult, Actions, State, Switched } from './state/state.ts';
 import { lazyTimeline } from './lazy-timeline.ts';
 import { chooseTraffic } from './traffic-choice.ts';
 import type { LazyFeatures } from './lazy-features.ts';

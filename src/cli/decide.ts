@@ -15,7 +15,12 @@ import type { DecideMessages } from '../i18n/decide/en.ts';
 import { hi } from '../i18n/decide/hi.ts';
 import { hiLatn } from '../i18n/decide/hi-latn.ts';
 import { decisionCsv, decisionData } from '../formats/report/decision/data.ts';
-import { loadLines, priceLines, rupeeLines, trafficText } from '../formats/report/decision/parts.ts';
+import {
+  loadLines,
+  priceLines,
+  rupeeLines,
+  trafficText,
+} from '../formats/report/decision/parts.ts';
 import type { LoadPoints } from '../formats/report/decision/parts.ts';
 import { decisionReport } from '../formats/report/decision/report.ts';
 import {
@@ -38,7 +43,11 @@ import { extraSiteText, siteLossWarnings } from '../formats/report/decision/site
 import { recommendationText, stepNotes, stepRows } from '../formats/report/decision/verdict.ts';
 import type { WordedNote, MeasuredGrid } from '../formats/report/decision/text.ts';
 import { htmlOf } from '../formats/report/html.ts';
-import { isDecisionText, readDecisionFile, resolveDecision } from '../formats/scenario/decision-file.ts';
+import {
+  isDecisionText,
+  readDecisionFile,
+  resolveDecision,
+} from '../formats/scenario/decision-file.ts';
 import { withTable } from '../formats/scenario/decision-file.ts';
 import { failed } from '../formats/scenario/decision-notes.ts';
 import type { DecisionNote, Noted } from '../formats/scenario/decision-notes.ts';

@@ -13,7 +13,9 @@ type CatalogueFile<T> =
 
 /** Each language of a catalogue is a separate chunk. The `__NO_SIDE_EFFECTS__` annotation lets the bundler drop unused loaders. */
 /* @__NO_SIDE_EFFECTS__ */
-export function catalogueLoader<T>(files: Readonly<Record<Language, () => Promise<CatalogueFile<T>>>>) {
+export function catalogueLoader<T>(
+  files: Readonly<Record<Language, () => Promise<CatalogueFile<T>>>>,
+) {
   return async (language: Language, kind: ValueKind = 'rupees'): Promise<T> => {
     const file = await files[language]();
     if (file.about) return file.about(kind);

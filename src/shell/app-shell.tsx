@@ -85,7 +85,9 @@ function BugBannerSlot() {
 }
 
 const loadSharedLink: Load<ComponentType> = async (language) =>
-  (await import('../features/share/shared-link/shared-link-banner.tsx')).loadSharedLinkBanner(language);
+  (await import('../features/share/shared-link/shared-link-banner.tsx')).loadSharedLinkBanner(
+    language,
+  );
 
 function SharedLinkSlot() {
   const hasLine = useApp(
@@ -102,7 +104,8 @@ function SharedLinkSlot() {
   return hasLine && !failed && <div className="lent-awaited" />;
 }
 
-const loadEnd: Load<ComponentType> = async () => (await import('../features/opening/end-card.tsx')).EndCard;
+const loadEnd: Load<ComponentType> = async () =>
+  (await import('../features/opening/end-card.tsx')).EndCard;
 
 /**
  * Renders the guided intro's closing screen, and preloads it a few steps earlier. If loading fails, the intro just ends

@@ -92,10 +92,13 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
     fetch: async () => (await import('../features/systems/sheet/system-panel.tsx')).SystemPanel,
   },
   decisions: {
-    fetch: async () => (await import('../features/systems/decisions/decisions-panel.tsx')).DecisionsPanel,
+    fetch: async () =>
+      (await import('../features/systems/decisions/decisions-panel.tsx')).DecisionsPanel,
   },
   grid: { fetch: async () => (await import('../features/systems/grid/grid-panel.tsx')).GridPanel },
-  maker: { fetch: async () => (await import('../features/learn/sheets/maker-panel.tsx')).MakerPanel },
+  maker: {
+    fetch: async () => (await import('../features/learn/sheets/maker-panel.tsx')).MakerPanel,
+  },
   intro: { fetch: async () => (await import('../features/learn/sheets/all.ts')).IntroPanel },
   recap: { fetch: async () => (await import('../features/learn/sheets/all.ts')).RecapPanel },
   parts: { fetch: async () => (await import('../features/learn/sheets/all.ts')).PartsPanel },

@@ -4,7 +4,10 @@ import { en as problems } from '../../src/i18n/problems/en.ts';
 import { decisionProblemText } from '../../src/formats/report/decision/text.ts';
 import { isDecisionText } from '../../src/formats/scenario/decision-file.ts';
 import type { Noted } from '../../src/formats/scenario/decision-notes.ts';
-import { readRoundTripTable, roundTripsAmong } from '../../src/formats/scenario/round-trip-table.ts';
+import {
+  readRoundTripTable,
+  roundTripsAmong,
+} from '../../src/formats/scenario/round-trip-table.ts';
 import { roundTripIn } from '../../src/formats/scenario/table/cell.ts';
 import { searchSites } from '../../src/formats/scenario/table/sites.ts';
 

@@ -9,7 +9,12 @@ import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Intervention, Run, Scenario } from '../../src/engine/scenario/types.ts';
 import { fromBase64Url, toBase64Url } from '../../src/formats/link/bytes.ts';
 import { BRANCHES_MAX, COMPARED_MAX } from '../../src/formats/link/others.ts';
-import { LINK_LENGTH_MAX, LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/formats/link/link.ts';
+import {
+  LINK_LENGTH_MAX,
+  LINK_DEFAULTS,
+  decodeLink,
+  encodeLink,
+} from '../../src/formats/link/link.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
 import { forAll } from '../for-all.ts';
 import { pay, runOf, valueOf } from '../engine/runs.ts';

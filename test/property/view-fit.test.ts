@@ -5,7 +5,13 @@ import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
 import { INDIA_CUTS, india } from '../../src/engine/scenario/library/india.ts';
 import { countryAtlasOf } from '../../src/map/components/country-atlas.ts';
 import { crowdSpots } from '../../src/map/render/crowd.ts';
-import { contains, distance, holds, overlaps, squareAround } from '../../src/map/render/geometry.ts';
+import {
+  contains,
+  distance,
+  holds,
+  overlaps,
+  squareAround,
+} from '../../src/map/render/geometry.ts';
 import type { Rect } from '../../src/map/render/geometry.ts';
 import { layOut } from '../../src/map/render/layout.ts';
 import type { PresenterScale } from '../../src/map/render/layout.ts';

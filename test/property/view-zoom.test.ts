@@ -18,7 +18,14 @@ import { placeChips, placeCounter } from '../../src/map/render/plates.ts';
 import type { Plates } from '../../src/map/render/plates.ts';
 import { obstaclesOf } from '../../src/map/render/spots.ts';
 import { crossings, strokeCuts, SNAP } from '../../src/map/render/stroke.ts';
-import { CLOSEST, isWholeMap, moved, panned, WHOLE, zoomedView } from '../../src/map/render/view.ts';
+import {
+  CLOSEST,
+  isWholeMap,
+  moved,
+  panned,
+  WHOLE,
+  zoomedView,
+} from '../../src/map/render/view.ts';
 import type { MapViewTransform } from '../../src/map/render/view.ts';
 import { misplacedNodes } from '../map/misplaced-nodes.ts';
 import { carriedPlates, settledPlates } from '../../src/map/render/zoomed-plates.ts';

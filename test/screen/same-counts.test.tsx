@@ -15,7 +15,17 @@ import { availabilityText } from '../../src/wording/figures.ts';
 import { renderLessonApp } from '../features/learn/render-lesson.ts';
 import { renderApp } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
-import { ISLAND, SECOND, check, ms, outage, partition, pay, runOf, simulated } from '../shell/runs.ts';
+import {
+  ISLAND,
+  SECOND,
+  check,
+  ms,
+  outage,
+  partition,
+  pay,
+  runOf,
+  simulated,
+} from '../shell/runs.ts';
 import { click, get } from '../shell/user.ts';
 import { listedRequests } from '../features/inspect/inspect.ts';
 

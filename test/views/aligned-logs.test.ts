@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
 import type { RaftInspection } from '../../src/engine/index.ts';
-import { alignedLogs, firstColumn, lastColumn } from '../../src/views/protocols/raft/aligned-logs.ts';
+import {
+  alignedLogs,
+  firstColumn,
+  lastColumn,
+} from '../../src/views/protocols/raft/aligned-logs.ts';
 
 function log(terms: readonly number[], commitIndex: number, from = 0): RaftInspection {
   return {

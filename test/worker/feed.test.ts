@@ -6,7 +6,12 @@ import type { DynamoInspection, LogEvent, Intervention, Run } from '../../src/en
 import { FeedReceiver, FeedSender } from '../../src/worker/shared/feed-delta.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { simulated } from '../engine/runs.ts';
-import { OPENING_INTERVENTIONS, runWith, hostOf, clockOf } from '../features/opening/opening-run.ts';
+import {
+  OPENING_INTERVENTIONS,
+  runWith,
+  hostOf,
+  clockOf,
+} from '../features/opening/opening-run.ts';
 
 /**
  * A `RunHost` that sends the event log. Its fake clock advances 250 ms on every call, so rate limits never delay

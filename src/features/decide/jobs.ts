@@ -1,9 +1,5 @@
 import { createDraft } from './state/decision-draft.ts';
-import {
-  createExtraSiteRuns,
-  createGridRuns,
-  createLoadRuns,
-} from './state/decision-runs.ts';
+import { createExtraSiteRuns, createGridRuns, createLoadRuns } from './state/decision-runs.ts';
 
 /** Module-level, so that the form's inputs and results survive closing the panel. */
 export const draft = createDraft();

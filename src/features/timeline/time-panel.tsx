@@ -19,7 +19,12 @@ import {
 } from '../../wording/time-kit.ts';
 import type { Catalogues } from '../../wording/time-kit.ts';
 import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
-import { interventionTimes, evenScale, foldedScale, timelineSpan } from '../../views/timeline/scale.ts';
+import {
+  interventionTimes,
+  evenScale,
+  foldedScale,
+  timelineSpan,
+} from '../../views/timeline/scale.ts';
 import type { Scale } from '../../views/timeline/scale.ts';
 import { TimeSlider } from '../../views/timeline/slider.tsx';
 import { StepRows } from './step-rows.tsx';

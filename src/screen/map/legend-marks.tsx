@@ -18,7 +18,13 @@ import type { LegendMessages } from './legend-text/en.ts';
 import { personInitial, placeName } from '../../i18n/names.ts';
 import { useMessages } from '../../kit/context.ts';
 import { MapCables } from '../../map/components/map-cables.tsx';
-import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../map/components/map-crowd.tsx';
+import {
+  ClientMarks,
+  QueueTag,
+  TextTag,
+  queueSize,
+  textTagSize,
+} from '../../map/components/map-crowd.tsx';
 import type { Tone } from '../../map/components/map-crowd.tsx';
 import { LagRing } from '../../map/components/map-lag.tsx';
 import { MapHulls } from '../../map/components/map-hulls.tsx';

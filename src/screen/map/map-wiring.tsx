@@ -27,7 +27,8 @@ import { sideName } from '../../wording/sides.ts';
 import { useFlowWords } from '../../wording/use-flows.ts';
 import { useReplicas } from '../../wording/use-replicas.ts';
 
-const loadHighlight = async () => (await import('../../map/components/look-here.tsx')).highlightSign;
+const loadHighlight = async () =>
+  (await import('../../map/components/look-here.tsx')).highlightSign;
 
 const loadTraffic = () => import('./traffic.tsx');
 

@@ -15,7 +15,13 @@ import type { SignModel } from '../../map/render/map-model.ts';
 import { buttonCentre, tagSpot } from '../../map/render/tags.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useApp, useShell } from '../../kit/context.ts';
-import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../map/components/map-crowd.tsx';
+import {
+  ClientMarks,
+  QueueTag,
+  TextTag,
+  queueSize,
+  textTagSize,
+} from '../../map/components/map-crowd.tsx';
 import type { TrafficProps } from '../../map/components/map-stage.tsx';
 import { AS_IMAGE } from '../../map/components/roles.ts';
 import { ownerOf } from '../../wording/flow-text.ts';

@@ -5,7 +5,11 @@ import type { Problem } from '../../../engine/index.ts';
 import { DEFAULT_DECISION, DEFAULT_SITE, cityNamed } from '../../../engine/internal.ts';
 import type { DecisionFile, DecisionInput } from '../../../engine/internal.ts';
 import { decoded } from '../../../formats/scenario/decode.ts';
-import { isDecisionText, readDecisionFile, withTable } from '../../../formats/scenario/decision-file.ts';
+import {
+  isDecisionText,
+  readDecisionFile,
+  withTable,
+} from '../../../formats/scenario/decision-file.ts';
 import { failed } from '../../../formats/scenario/decision-notes.ts';
 import type { DecisionNote, Noted } from '../../../formats/scenario/decision-notes.ts';
 import { readRoundTripTable } from '../../../formats/scenario/round-trip-table.ts';

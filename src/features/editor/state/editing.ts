@@ -10,7 +10,12 @@ import type { DraftRevision, DraftEntity } from './names.ts';
 import { syncStrategyPaths } from '../../../app/editor/strategies.ts';
 import { LISTED, stillUnfolded, unfolding } from './unfolded.ts';
 import type { Listed, Unfolded, Unfolding } from './unfolded.ts';
-import { draftFromRun, problemsOf, smallDraft, unfinishedDraft } from '../../../app/editor/draft.ts';
+import {
+  draftFromRun,
+  problemsOf,
+  smallDraft,
+  unfinishedDraft,
+} from '../../../app/editor/draft.ts';
 import { isPlayground } from '../../../app/state/destinations.ts';
 import type { WorkDocument, WorkItem } from '../../../app/state/work.ts';
 import { scenarioContent } from '../../../app/my-work/scenario-content.ts';

@@ -12,7 +12,11 @@ import { follower } from '../../../app/editor/edits.ts';
 import { keepersOf, limitsNaming, withCalls, withPayees } from './addresses.ts';
 import { renameHostsInService } from '../../../app/editor/service-hosts.ts';
 import { fitStrategiesToHosts } from '../../../app/editor/strategy-hosts.ts';
-import { longestPrefix, renameInStrategies, renameKeyInStrategies } from '../../../app/editor/strategies.ts';
+import {
+  longestPrefix,
+  renameInStrategies,
+  renameKeyInStrategies,
+} from '../../../app/editor/strategies.ts';
 
 export type DraftActionForm = ReturnType<typeof keyActForms>[number];
 type DatatypeAction = Extract<

@@ -4,7 +4,12 @@ import { useShell } from '../../../kit/context.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { usePlayer } from '../../../views/lessons/kit.ts';
 import { Tick } from '../sheets/tick.tsx';
-import { betQuestionText, optionText, readingText, lessonTextOf } from '../../../views/lessons/lesson-text.ts';
+import {
+  betQuestionText,
+  optionText,
+  readingText,
+  lessonTextOf,
+} from '../../../views/lessons/lesson-text.ts';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 

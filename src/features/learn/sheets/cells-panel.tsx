@@ -4,7 +4,12 @@ import { isMet } from '../../../engine/index.ts';
 import { isSpaceTried, stepOf } from '../../../app/lesson/progress.ts';
 import { useActions } from '../../../kit/context.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
-import { readingName, readingText, lessonTextOf, wantedText } from '../../../views/lessons/lesson-text.ts';
+import {
+  readingName,
+  readingText,
+  lessonTextOf,
+  wantedText,
+} from '../../../views/lessons/lesson-text.ts';
 import { useLessonTextContext, usePlayer, useProgress } from '../../../views/lessons/kit.ts';
 import { NoLesson } from './no-lesson.ts';
 import { Tick } from './tick.tsx';

@@ -4,11 +4,7 @@ import type { Lesson, LessonDraft } from '../../../engine/index.ts';
 import { LESSON_LIMITS } from '../../../engine/index.ts';
 import { fragmentOf } from '../../../app/lesson/links.ts';
 import { interventionGroups, makeLesson, subjectsOf } from '../state/maker.ts';
-import type {
-  InterventionGroup,
-  MadeLesson,
-  LessonSourceRun,
-} from '../state/maker.ts';
+import type { InterventionGroup, MadeLesson, LessonSourceRun } from '../state/maker.ts';
 import { loadProblems } from '../../../i18n/problems/load.ts';
 import { problemText } from '../../../i18n/problems.ts';
 import { useActions, useApp, useShell } from '../../../kit/context.ts';

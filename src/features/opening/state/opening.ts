@@ -11,7 +11,12 @@ import type { RunSummary } from '../../../worker/shared/slice-types.ts';
 import type { OpeningPrompt, Notice, OpeningFacts } from '../../../app/state/state.ts';
 
 export { ASHA_AMOUNT } from './opening-steps.ts';
-export { CURTAIN, OPENING_LEADER, OPENING_SCENARIO, OPENING_SEED } from '../../../app/run/first-run.ts';
+export {
+  CURTAIN,
+  OPENING_LEADER,
+  OPENING_SCENARIO,
+  OPENING_SEED,
+} from '../../../app/run/first-run.ts';
 export const REWIND_MS = 600;
 
 /** If the result that an intro step describes has not happened yet, the step runs this much longer. */

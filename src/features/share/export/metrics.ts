@@ -10,7 +10,12 @@ import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { personName } from '../../../i18n/names.ts';
 import { levelsInForce, modeWithLevelsText } from '../../../wording/caption-text.ts';
 import { columnsOf } from '../../../views/charts/buckets.ts';
-import { divergenceSeries, latencySeries, messagesOf, stripsOf } from '../../../views/charts/series.ts';
+import {
+  divergenceSeries,
+  latencySeries,
+  messagesOf,
+  stripsOf,
+} from '../../../views/charts/series.ts';
 import { answeredRows, violatingOperationIds } from '../../../wording/counts.ts';
 import { convergenceAfterRepair } from '../../../views/meters/convergence.ts';
 import { amountAsked } from '../../../wording/phone-text.ts';

@@ -9,13 +9,7 @@ import { useLazy } from '../../../kit/lazy.ts';
 import { loadTexts } from '../../../kit/load-system.ts';
 import { loadCatalogues, useCreateTimelineText } from '../../../wording/time-kit.ts';
 import type { Catalogues } from '../../../wording/time-kit.ts';
-import {
-  goBack,
-  goOn,
-  presenterStore,
-  nextDemoStep,
-  priceOf,
-} from './presenter-navigation.ts';
+import { goBack, goOn, presenterStore, nextDemoStep, priceOf } from './presenter-navigation.ts';
 import { demoStepText } from './demo-steps.ts';
 import { useSaid } from '../../../views/systems/use-said.ts';
 import { useStepText } from '../../../views/timeline/use-step-text.ts';

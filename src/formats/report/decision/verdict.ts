@@ -1,5 +1,11 @@
 /** The recommendation in words, and the three steps that lead to it. */
-import { SERVED, TROUBLES, columnHoursOf, totalRateOf, twoFigures } from '../../../engine/internal.ts';
+import {
+  SERVED,
+  TROUBLES,
+  columnHoursOf,
+  totalRateOf,
+  twoFigures,
+} from '../../../engine/internal.ts';
 import type { CellSummary, Standing } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { count } from '../../../i18n/format.ts';

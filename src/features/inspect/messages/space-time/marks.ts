@@ -1,10 +1,5 @@
 import type { OperationRecord } from '../../../../engine/index.ts';
-import type {
-  DiagramSelection,
-  Diagram,
-  DiagramMessage,
-  DiagramNote,
-} from './diagram-store.ts';
+import type { DiagramSelection, Diagram, DiagramMessage, DiagramNote } from './diagram-store.ts';
 import {
   distanceTo,
   layoutDiagramRows,

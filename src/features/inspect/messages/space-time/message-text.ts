@@ -11,10 +11,7 @@ import type {
   PaxosMessage,
   TendermintMessage,
 } from '../../../../engine/internal.ts';
-import type {
-  DiagramMessageDetails,
-  DiagramMessage,
-} from './diagram-store.ts';
+import type { DiagramMessageDetails, DiagramMessage } from './diagram-store.ts';
 import { list } from '../../../../i18n/format.ts';
 import { fibreName } from '../../../../i18n/names.ts';
 import { shortHash } from '../../../../wording/block-sentence.ts';

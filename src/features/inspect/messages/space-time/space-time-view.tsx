@@ -3,12 +3,7 @@ import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import type { ReactNode } from 'react';
 import type { MessageClass } from '../../../../engine/index.ts';
-import {
-  SPAN_MAX,
-  SPAN_MIN,
-  lastScene,
-  diagramStoreOf,
-} from './diagram-store.ts';
+import { SPAN_MAX, SPAN_MIN, lastScene, diagramStoreOf } from './diagram-store.ts';
 import type { DiagramStore } from './diagram-store.ts';
 import { loadInside } from '../../../../i18n/inspector/load.ts';
 import { loadSpaceTime } from './text/load.ts';

@@ -2,11 +2,7 @@ import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { shownUntil } from './diagram-store.ts';
-import type {
-  DiagramSelection,
-  DiagramStore,
-  DiagramStoreState,
-} from './diagram-store.ts';
+import type { DiagramSelection, DiagramStore, DiagramStoreState } from './diagram-store.ts';
 import { bandsOf } from '../../../../views/charts/bands.ts';
 import { useApp, useShell } from '../../../../kit/context.ts';
 import { ConflictCaptions } from './conflict-parts.tsx';

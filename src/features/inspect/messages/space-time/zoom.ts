@@ -1,9 +1,5 @@
 import { SPAN_MAX, SPAN_MIN } from './diagram-store.ts';
-import type {
-  DiagramSettings,
-  MarkDetails,
-  DiagramStoreState,
-} from './diagram-store.ts';
+import type { DiagramSettings, MarkDetails, DiagramStoreState } from './diagram-store.ts';
 import { timeScale } from '../../../../map/render/space-time.ts';
 
 const MIDDLE = 0.5;
