@@ -26,10 +26,10 @@ export function checkOut(root: string, folder: string, more: readonly string[] =
   );
 }
 
-async function bundleEngine(tree: string, folder: string): Promise<Engine> {
+async function bundleEngine(benchmarks: string, folder: string): Promise<Engine> {
   const { build } = await import('vite');
   const entry = join(folder, 'engine.ts');
-  const modules = ['saturated.ts', 'unwatched.ts'].map((name) => join(tree, 'test/bench', name));
+  const modules = ['saturated.ts', 'unwatched.ts'].map((name) => join(benchmarks, name));
   mkdirSync(folder);
   writeFileSync(entry, modules.map((path) => `export * from ${JSON.stringify(path)};`).join('\n'));
   await build({
@@ -53,8 +53,8 @@ export async function bothEngines(root: string): Promise<readonly [Engine, Engin
     if (!checkOut(root, folder)) return null;
     symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
     return [
-      await bundleEngine(root, join(folder, 'today')),
-      await bundleEngine(folder, join(folder, 'then')),
+      await bundleEngine(join(root, 'test/bench'), join(folder, 'today')),
+      await bundleEngine(join(folder, 'src/cli/bench'), join(folder, 'then')),
     ];
   } finally {
     rmSync(folder, { recursive: true, force: true });
