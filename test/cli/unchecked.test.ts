@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { checkedJson, checkedText } from '../../src/cli/check-text.ts';
 import { reportText } from '../../src/cli/text.ts';
 import { domainOfRun } from '../../src/engine/index.ts';
-import { findingOf, judgeRecord } from '../../src/history-io/check.ts';
-import { runText } from '../../src/history-io/run-histories.ts';
+import { findingOf, judgeRecord } from '../../src/formats/history/check.ts';
+import { runText } from '../../src/formats/history/run-histories.ts';
 import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
 import { en as judge } from '../../src/i18n/consistency/en.ts';
 import { en } from '../../src/i18n/history-io/en.ts';
 import { changes, isolation, pays, reported, triangle } from '../engine/small.ts';
-import { read } from '../history-io/history-files.ts';
+import { read } from '../formats/history/history-files.ts';
 
 const MIXED = triangle({
   initial: { stock: 900, till: 50 },

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { builtIn, nameProblem, parseScenario } from '../../src/engine/index.ts';
-import { decodeLink, encodeLink } from '../../src/share/link.ts';
-import { problemsOf, runOfDraft } from '../../src/store/editor/draft.ts';
-import { withName } from '../../src/store/editor/names.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
+import { problemsOf, runOfDraft } from '../../src/app/editor/draft.ts';
+import { withName } from '../../src/features/editor/state/names.ts';
 import { simulated } from './runs.ts';
 
 test.each(['Head Office', 'मुंबई सेंट्रल', 'Café 2', 'bkc', 'worli-2_a', 'क्\u200dष'])(

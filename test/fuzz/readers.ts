@@ -9,17 +9,17 @@ import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
-import { readJson } from '../../src/scenario-io/json.ts';
-import { systemText } from '../../src/scenario-io/system-file.ts';
-import { judgeRecord, recordVerdict } from '../../src/history-io/check.ts';
-import { decompress, fromBase64Url, toBase64Url } from '../../src/share/bytes.ts';
-import { DICTIONARY_1 } from '../../src/share/dictionary.ts';
-import { encodeLink } from '../../src/share/link.ts';
-import type { LinkProblem } from '../../src/share/link.ts';
-import { openFragment, openText } from '../../src/store/persistence/documents.ts';
-import type { OpenResult } from '../../src/store/persistence/documents.ts';
+import { readJson } from '../../src/formats/scenario/json.ts';
+import { systemText } from '../../src/formats/scenario/system-file.ts';
+import { judgeRecord, recordVerdict } from '../../src/formats/history/check.ts';
+import { decompress, fromBase64Url, toBase64Url } from '../../src/formats/link/bytes.ts';
+import { DICTIONARY_1 } from '../../src/formats/link/dictionary.ts';
+import { encodeLink } from '../../src/formats/link/link.ts';
+import type { LinkProblem } from '../../src/formats/link/link.ts';
+import { openFragment, openText } from '../../src/app/persistence/documents.ts';
+import type { OpenResult } from '../../src/app/persistence/documents.ts';
 import { RICH } from '../links/rich.ts';
-import { NOTATIONS, historyArbitrary, read } from '../history-io/history-files.ts';
+import { NOTATIONS, historyArbitrary, read } from '../formats/history/history-files.ts';
 import { corruptData, corruptText } from './corrupt.ts';
 
 export interface Reader {

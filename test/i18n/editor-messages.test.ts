@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Problem } from '../../src/engine/index.ts';
-import { openText } from '../../src/store/persistence/documents.ts';
-import { runOfDraft } from '../../src/store/editor/draft.ts';
-import { draftProblemText, refusalText } from '../../src/ui/text/problem-text.ts';
-import { loadEditor, loadProblems } from '../../src/i18n/catalogues.ts';
+import { openText } from '../../src/app/persistence/documents.ts';
+import { runOfDraft } from '../../src/app/editor/draft.ts';
+import { draftProblemText, refusalText } from '../../src/wording/problem-text.ts';
+import { loadEditor } from '../../src/i18n/editor/load.ts';
+import { loadProblems } from '../../src/i18n/problems/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { fibreName } from '../../src/i18n/names.ts';
 import { RICH } from '../links/rich.ts';

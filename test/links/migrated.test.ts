@@ -5,17 +5,17 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { sourceRun } from '../../src/cli/source.ts';
 import { ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { readRunFile } from '../../src/scenario-io/run-file.ts';
-import { compress, toBase64Url } from '../../src/share/bytes.ts';
-import { DICTIONARY_1 } from '../../src/share/dictionary.ts';
-import { decodeLink } from '../../src/share/link.ts';
-import { openSavedRun } from '../../src/store/persistence/documents.ts';
+import { readRunFile } from '../../src/formats/scenario/run-file.ts';
+import { compress, toBase64Url } from '../../src/formats/link/bytes.ts';
+import { DICTIONARY_1 } from '../../src/formats/link/dictionary.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
+import { openSavedRun } from '../../src/app/persistence/documents.ts';
 import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
 import { revisionText } from '../../src/i18n/revisions.ts';
 import { en } from '../../src/i18n/revisions/en.ts';
 import { runOf } from '../engine/runs.ts';
 import { triangle } from '../engine/small.ts';
-import { openAppHarness } from '../worker/app-harness.ts';
+import { openAppHarness } from '../app/app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 

@@ -1,15 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { loadTexts } from '../../src/ui/base/load-system.ts';
+import { loadTexts } from '../../src/kit/load-system.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { count, duration, factor, list, moment, rupees } from '../../src/i18n/format.ts';
-import {
-  loadBugMessages,
-  loadPanels,
-  loadProblems,
-  loadShare,
-  loadTunable,
-} from '../../src/i18n/catalogues.ts';
+import { loadBugMessages } from '../../src/i18n/bugs/load.ts';
+import { loadPanels } from '../../src/i18n/panels/load.ts';
+import { loadProblems } from '../../src/i18n/problems/load.ts';
+import { loadShare } from '../../src/i18n/share/load.ts';
+import { loadTunable } from '../../src/features/protocol-settings/quorums/text/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { groupName, personName, placeName } from '../../src/i18n/names.ts';

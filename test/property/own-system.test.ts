@@ -9,15 +9,14 @@ import {
   textIn,
   withoutVariant,
 } from '../../src/engine/internal.ts';
-import { firstRun } from '../../src/scenario-io/run-file.ts';
-import { systemText } from '../../src/scenario-io/system-file.ts';
+import { firstRun } from '../../src/formats/scenario/run-file.ts';
+import { systemText } from '../../src/formats/scenario/system-file.ts';
 import { playableRun } from '../../src/engine/systems/playable-run.ts';
-import { encodeLink } from '../../src/share/link.ts';
-import { draftLink, draftFromRun, draftText, reducedIn } from '../../src/store/editor/draft.ts';
-import { removeEntity } from '../../src/store/editor/edits.ts';
-import { withName } from '../../src/store/editor/names.ts';
-import { openFragment, openText, runFileText } from '../../src/store/persistence/documents.ts';
-import type { OpenResult } from '../../src/store/persistence/documents.ts';
+import { encodeLink } from '../../src/formats/link/link.ts';
+import { draftLink, draftFromRun, draftText, reducedIn } from '../../src/app/editor/draft.ts';
+import { removeEntity } from '../../src/app/editor/edits.ts';
+import { withName } from '../../src/features/editor/state/names.ts';
+import { openFragment, openText, runFileText, type OpenResult } from '../../src/app/persistence/documents.ts';
 import { simulated } from '../engine/runs.ts';
 import { byTier, oneIn } from '../tiers.ts';
 

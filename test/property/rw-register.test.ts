@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { historyOf, JUDGED_MODELS } from '../../src/cli/bench/workloads.ts';
+import { historyOf, JUDGED_MODELS } from '../bench/workloads.ts';
 import { judgePromised } from '../../src/engine/checker/promised-models.ts';
 import { strongestDespite, weaker } from '../../src/engine/checker/serial/anomalies.ts';
 import { transactionOf } from '../../src/engine/checker/steps.ts';
@@ -12,8 +12,8 @@ import {
   operationsOf,
 } from '../../src/engine/index.ts';
 import type { RecordedEvent } from '../../src/engine/index.ts';
-import { writeHistories } from '../../src/history-io/write.ts';
-import { judged } from '../history-io/history-files.ts';
+import { writeHistories } from '../../src/formats/history/write.ts';
+import { judged } from '../formats/history/history-files.ts';
 import { recordedFrom } from './random-histories.ts';
 import { forAll } from '../for-all.ts';
 

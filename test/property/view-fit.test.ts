@@ -1,18 +1,24 @@
 import { describe, expect, test } from 'vitest';
-import { BANK_DRAWING } from '../../src/atlas/india.ts';
+import { BANK_DRAWING } from '../../src/map/atlas/india.ts';
 import { builtIn } from '../../src/engine/index.ts';
-import { MUMBAI } from '../../src/atlas/mumbai.ts';
+import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
 import { INDIA_CUTS, india } from '../../src/engine/scenario/library/india.ts';
-import { countryAtlasOf } from '../../src/ui/map/country-atlas.ts';
-import { crowdSpots } from '../../src/render/crowd.ts';
-import { contains, distance, holds, overlaps, squareAround } from '../../src/render/geometry.ts';
-import type { Rect } from '../../src/render/geometry.ts';
-import { layOut } from '../../src/render/layout.ts';
-import type { PresenterScale } from '../../src/render/layout.ts';
-import type { DotModel } from '../../src/render/map-model.ts';
-import { namedAt } from '../../src/render/message-names.ts';
-import type { NamesShown } from '../../src/render/message-names.ts';
-import { strokeCuts, sparingRacks } from '../../src/render/stroke.ts';
+import { countryAtlasOf } from '../../src/map/components/country-atlas.ts';
+import { crowdSpots } from '../../src/map/render/crowd.ts';
+import {
+  contains,
+  distance,
+  holds,
+  overlaps,
+  squareAround,
+} from '../../src/map/render/geometry.ts';
+import type { Rect } from '../../src/map/render/geometry.ts';
+import { layOut } from '../../src/map/render/layout.ts';
+import type { PresenterScale } from '../../src/map/render/layout.ts';
+import type { DotModel } from '../../src/map/render/map-model.ts';
+import { namedAt } from '../../src/map/render/message-names.ts';
+import type { NamesShown } from '../../src/map/render/message-names.ts';
+import { strokeCuts, sparingRacks } from '../../src/map/render/stroke.ts';
 import { en } from '../../src/i18n/en.ts';
 import { placeName, shortPlaceName } from '../../src/i18n/names.ts';
 

@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
 import { openPastedLink } from '../../src/features/my-work/open.ts';
-import { decodeLink } from '../../src/share/link.ts';
-import { editorOf } from '../../src/store/editor/editing.ts';
-import { draft as decisionDraft } from '../../src/ui/panels/decide/jobs.ts';
-import { demoOf, readDemo } from '../../src/store/lesson/draft-storage.ts';
-import { Finished } from '../../src/store/lesson/finished.ts';
-import { isShown, openAppHarness } from '../worker/app-harness.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
+import { editorOf } from '../../src/features/editor/state/editing.ts';
+import { draft as decisionDraft } from '../../src/features/decide/jobs.ts';
+import { demoOf, readDemo } from '../../src/features/learn/state/draft-storage.ts';
+import { Finished } from '../../src/app/lesson/finished.ts';
+import { isShown, openAppHarness } from '../app/app-harness.ts';
 import { released } from './fixture.ts';
 
 /** Opens the app in a browser whose local storage holds the entries of the file. */

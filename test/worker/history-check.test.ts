@@ -1,15 +1,15 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { judgeRecord } from '../../src/history-io/check.ts';
-import { runText } from '../../src/history-io/run-histories.ts';
-import { createHistoryCheck } from '../../src/store/jobs/history-check.ts';
-import type { HistoryCheck, HistoryCheckState } from '../../src/store/jobs/history-check.ts';
-import { runFile, sendOperations } from '../../src/store/jobs/run-file.ts';
-import type { WrittenFormat } from '../../src/store/jobs/run-file.ts';
+import { judgeRecord } from '../../src/formats/history/check.ts';
+import { runText } from '../../src/formats/history/run-histories.ts';
+import { createHistoryCheck } from '../../src/app/jobs/history-check.ts';
+import type { HistoryCheck, HistoryCheckState } from '../../src/app/jobs/history-check.ts';
+import { runFile, sendOperations } from '../../src/app/jobs/run-file.ts';
+import type { WrittenFormat } from '../../src/app/jobs/run-file.ts';
 import type { ToJudge } from '../../src/worker/check/messages.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
-import { read } from '../history-io/history-files.ts';
+import { read } from '../formats/history/history-files.ts';
 import { openCheckHarness } from './check-harness.ts';
-import { openAppHarness } from './app-harness.ts';
+import { openAppHarness } from '../app/app-harness.ts';
 
 const line = (id: string, last: number, model = '"model":"register",'): string =>
   `{"id":"${id}",${model}"init":0,"events":[[0,"invoke","write",1],[0,"ok","write",1],[1,"invoke","read",null],[1,"ok","read",${last}]]}\n`;

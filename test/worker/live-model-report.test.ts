@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { watchConsistency } from '../../src/store/jobs/run-consistency.ts';
-import type { RunConsistencyReport } from '../../src/store/jobs/run-consistency.ts';
+import { watchConsistency } from '../../src/features/inspect/why/run-consistency.ts';
+import type { RunConsistencyReport } from '../../src/features/inspect/why/run-consistency.ts';
 import type { ToJudge } from '../../src/worker/check/messages.ts';
 import type { OpenJudge } from '../../src/worker/check/client.ts';
 import { openCheckHarness } from './check-harness.ts';
-import { openAppHarness } from './app-harness.ts';
+import { openAppHarness } from '../app/app-harness.ts';
 
 test('the consistency report is recomputed only after new operations', async () => {
   vi.useFakeTimers();

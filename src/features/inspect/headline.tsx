@@ -1,11 +1,11 @@
 /** The mode and the dashboard's figures, which the drawer would otherwise cover. */
-import { useApp, useMessages } from '../../ui/base/context.ts';
-import { SystemLabel } from '../../ui/base/panel/panel.tsx';
-import { Replaying } from '../../ui/base/replaying.tsx';
-import { ModeRow } from '../../ui/page/mode/mode.tsx';
-import { windowName } from '../../ui/text/outcomes.ts';
+import { useApp, useMessages } from '../../kit/context.ts';
+import { SystemLabel } from '../../kit/panel/panel.tsx';
+import { Replaying } from '../../kit/replaying.tsx';
+import { ModeRow } from '../../screen/mode/mode.tsx';
+import { windowName } from '../../wording/outcomes.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';
-import { HeadlineFigures } from '../../ui/panels/meters/headline-figures.tsx';
+import { HeadlineFigures } from '../../views/meters/headline-figures.tsx';
 
 export function Headline() {
   const words = useMessages();

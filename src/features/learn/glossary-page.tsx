@@ -1,15 +1,15 @@
 /** All glossary entries, collapsible and filterable. `?glossary=quorum` expands that entry. */
 import { useEffect, useRef, useState } from 'react';
-import { PAGES } from '../../store/state/destinations.ts';
+import { PAGES } from '../../app/state/destinations.ts';
 import { GLOSSARY_TERMS, findTerms } from '../../i18n/glossary/terms.ts';
 import type { Term } from '../../i18n/glossary/terms.ts';
-import { loadGlossary } from '../../i18n/catalogues.ts';
+import { loadGlossary } from '../../i18n/glossary/load.ts';
 import type { GlossaryMessages } from '../../i18n/glossary/en.ts';
-import { useMessages } from '../../ui/base/context.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { useMessages } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
 import { LearnPage } from './learn-page.tsx';
-import { ENTRIES } from '../../ui/panels/glossary/entries.ts';
-import { GlossaryEntry, Name } from '../../ui/panels/glossary/entry.tsx';
+import { ENTRIES } from './glossary/entries.ts';
+import { GlossaryEntry, Name } from './glossary/entry.tsx';
 
 /** Normalises text for search: ignores case, hyphens and the Devanagari nukta dot, which many keyboards lack. */
 const plain = (text: string): string =>

@@ -1,21 +1,21 @@
 import { useState } from 'react';
 import type { Lesson, Problem } from '../../engine/index.ts';
-import { textOfFile } from '../../store/persistence/documents.ts';
-import { readLessonText } from '../../store/lesson/links.ts';
-import { BEGINNER_PATH, NUMBERED } from '../../store/lesson/talks.ts';
-import { loadProblems } from '../../i18n/catalogues.ts';
+import { textOfFile } from '../../app/persistence/documents.ts';
+import { readLessonText } from '../../app/lesson/links.ts';
+import { BEGINNER_PATH, NUMBERED } from '../../app/lesson/talks.ts';
+import { loadProblems } from '../../i18n/problems/load.ts';
 import { problemText } from '../../i18n/problems.ts';
-import { useActions, useShell } from '../../ui/base/context.ts';
-import { useLazy } from '../../ui/base/lazy.ts';
+import { useActions, useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
 import { CoreTerms } from './core-terms.tsx';
 import { LearnPage } from './learn-page.tsx';
-import { lessonTextOf, titleOf } from '../../ui/text/lesson-text.ts';
-import { Button, QuietButton } from '../../ui/base/buttons.tsx';
-import { FileButton } from '../../ui/base/inputs.tsx';
+import { lessonTextOf, titleOf } from '../../views/lessons/lesson-text.ts';
+import { Button, QuietButton } from '../../kit/buttons.tsx';
+import { FileButton } from '../../kit/inputs.tsx';
 import { CardButton, PageSection } from '../../kit/page.tsx';
-import { useLessonTextContext, usePlayer } from '../../ui/panels/learn/kit.ts';
-import type { LessonTextProps } from '../../ui/panels/learn/kit.ts';
-import { Tick } from '../../ui/panels/learn/tick.tsx';
+import { useLessonTextContext, usePlayer } from '../../views/lessons/kit.ts';
+import type { LessonTextProps } from '../../views/lessons/kit.ts';
+import { Tick } from './sheets/tick.tsx';
 
 export function LessonsPage() {
   const context = useLessonTextContext();

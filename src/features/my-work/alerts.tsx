@@ -1,11 +1,11 @@
 /** Says when work could not be saved, or was saved as a copy. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { loadWork } from '../../i18n/catalogues.ts';
+import { loadWork } from './text/load.ts';
 import { Banner } from '../../kit/banner.tsx';
-import type { WorkItem } from '../../store/state/work.ts';
-import { useShell } from '../../ui/base/context.ts';
-import { useLazy } from '../../ui/base/lazy.ts';
+import type { WorkItem } from '../../app/state/work.ts';
+import { useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
 import { exportItem, nameOf } from './export.ts';
 
 const askBeforeLeaving = (event: Event): void => event.preventDefault();

@@ -1,9 +1,9 @@
 import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { WorkMessages } from '../../i18n/my-work/en.ts';
-import type { WorkItem } from '../../store/state/work.ts';
-import { Button, LinkButton } from '../../ui/base/buttons.tsx';
-import { useShell } from '../../ui/base/context.ts';
+import type { WorkMessages } from './text/en.ts';
+import type { WorkItem } from '../../app/state/work.ts';
+import { Button, LinkButton } from '../../kit/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
 import { exportItem, nameOf } from './export.ts';
 import { openItem } from './open.ts';
 import type { OpenProblem } from './open.ts';

@@ -1,12 +1,12 @@
 /** A button that searches for a run in which the injected bug causes a failure. Unmounting stops the search. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { bugSearchOf } from '../../store/jobs/bug-search.ts';
-import type { InjectedBugName } from '../../store/run/bugs.ts';
+import { bugSearchOf } from './state/bug-search.ts';
+import type { InjectedBugName } from '../../app/run/bugs.ts';
 import type { BugMessages } from '../../i18n/bugs/en.ts';
-import { evidenceText } from '../../ui/text/bug-text.ts';
-import { useShell } from '../../ui/base/context.ts';
-import { QuietButton } from '../../ui/base/buttons.tsx';
+import { evidenceText } from '../../wording/bug-text.ts';
+import { useShell } from '../../kit/context.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
 
 export function BugSearchControl(props: {
   readonly says: BugMessages;

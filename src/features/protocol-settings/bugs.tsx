@@ -1,14 +1,14 @@
 import { Fragment, useId, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { enableBugChanges, injectedBugGroups, paxosSetupFor } from '../../store/run/bugs.ts';
-import type { InjectedBugGroup, InjectedBugName } from '../../store/run/bugs.ts';
+import { enableBugChanges, injectedBugGroups, paxosSetupFor } from '../../app/run/bugs.ts';
+import type { InjectedBugGroup, InjectedBugName } from '../../app/run/bugs.ts';
 import { list } from '../../i18n/format.ts';
-import { loadBugMessages } from '../../i18n/catalogues.ts';
+import { loadBugMessages } from '../../i18n/bugs/load.ts';
 import type { BugMessages } from '../../i18n/bugs/en.ts';
-import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
 import { BugSearchControl } from './bug-search.tsx';
-import { linkTerms } from '../../ui/base/terms.tsx';
+import { linkTerms } from '../../kit/terms.tsx';
 import './bugs.css';
 
 export function InjectedBugs() {

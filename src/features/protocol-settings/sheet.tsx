@@ -1,10 +1,10 @@
 import { useId } from 'react';
-import { loadTunable } from '../../i18n/catalogues.ts';
+import { loadTunable } from './quorums/text/load.ts';
 import { Tabs } from '../../kit/tabs.tsx';
-import { slidersOf } from '../../store/run/choices.ts';
-import { useApp, useShell } from '../../ui/base/context.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
-import { Panel } from '../../ui/base/panel/panel.tsx';
+import { slidersOf } from '../../app/run/choices.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { Panel } from '../../kit/panel/panel.tsx';
 import { InjectedBugs } from './bugs.tsx';
 import { ModelLimits } from './model-card.tsx';
 import { Quorums } from './quorums/quorums.tsx';
@@ -13,7 +13,7 @@ import { SwitchMode } from './switch-mode.tsx';
 import { SystemSettings } from './system-settings.tsx';
 import { Timeouts } from './timeouts.tsx';
 import { TunableWords } from './words.ts';
-import { WithPinnedFigures } from '../../ui/panels/meters/pinned-figures.tsx';
+import { WithPinnedFigures } from '../../views/meters/pinned-figures.tsx';
 import './sheet.css';
 
 /** The keys are released panel ids. */

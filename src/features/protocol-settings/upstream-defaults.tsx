@@ -1,15 +1,15 @@
 /** Compares the simulator's defaults with etcd's and Cassandra's, and offers to switch to the real defaults. */
 import { useMemo } from 'react';
-import { compareDefaults, shippedChange } from '../../store/run/as-shipped.ts';
+import { compareDefaults, shippedChange } from '../../app/run/as-shipped.ts';
 import type { Original } from '../../engine/index.ts';
-import type { DefaultsComparison } from '../../store/run/as-shipped.ts';
+import type { DefaultsComparison } from '../../app/run/as-shipped.ts';
 import { isAsShipped } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
 import { list } from '../../i18n/format.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
-import { PROTOCOL_UI } from '../../ui/protocols/index.ts';
-import { useActions, useApp, useMessages } from '../../ui/base/context.ts';
-import { Button } from '../../ui/base/buttons.tsx';
+import { PROTOCOL_UI } from '../../views/protocols/index.ts';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { Button } from '../../kit/buttons.tsx';
 
 export function UpstreamDefaultsSection({ inside }: { readonly inside: InsideMessages }) {
   const words = inside.asShipped;

@@ -1,8 +1,8 @@
-import type { Load } from '../../ui/base/lazy.ts';
-import { runFileText } from '../../store/persistence/documents.ts';
-import type { App } from '../../store/state/app.ts';
-import { PAGES } from '../../store/state/destinations.ts';
-import type { PagePanel } from '../../store/state/destinations.ts';
+import type { Load } from '../../kit/lazy.ts';
+import { runFileText } from '../../app/persistence/documents.ts';
+import type { App } from '../../app/state/app.ts';
+import { PAGES } from '../../app/state/destinations.ts';
+import type { PagePanel } from '../../app/state/destinations.ts';
 
 /** What the user has put on a page, as a link and a file. */
 export interface PageContent {
@@ -27,8 +27,8 @@ const plain: Load<Reader> = async () => (app) => {
 /** Each page's code is imported on demand, so that sharing a run does not load it. */
 const READERS: Partial<Record<PagePanel, Load<Reader>>> = {
   decide: async () => {
-    const { draft } = await import('../../ui/panels/decide/jobs.ts');
-    const { decisionText, encodeDecision } = await import('../../store/jobs/decision-draft.ts');
+    const { draft } = await import('../decide/jobs.ts');
+    const { decisionText, encodeDecision } = await import('../decide/state/decision-draft.ts');
     return () => {
       const { file } = draft.store.getState();
       return {
@@ -39,8 +39,8 @@ const READERS: Partial<Record<PagePanel, Load<Reader>>> = {
     };
   },
   editor: async () => {
-    const { editorOf, editorProblems } = await import('../../store/editor/editing.ts');
-    const { draftLink, draftText } = await import('../../store/editor/draft.ts');
+    const { editorOf, editorProblems } = await import('../editor/state/editing.ts');
+    const { draftLink, draftText } = await import('../../app/editor/draft.ts');
     return (app) => {
       const editing = editorOf(app).store.getState();
       const file = { name: 'scenario.json', text: draftText(editing.draft) };

@@ -1,17 +1,17 @@
 import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { loadShare } from '../../i18n/catalogues.ts';
+import { loadShare } from '../../i18n/share/load.ts';
 import type { ShareMessages } from '../../i18n/share/en.ts';
-import { ExportOptions } from '../../ui/panels/export/export-options.tsx';
+import { ExportOptions } from './export/export-options.tsx';
 import { PageShare } from './page-share.tsx';
-import { useActions, useApp } from '../../ui/base/context.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
-import { Panel } from '../../ui/base/panel/panel.tsx';
+import { useActions, useApp } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { Panel } from '../../kit/panel/panel.tsx';
 import { ReproduceSection } from './share-engineers.tsx';
 import { ShareForm } from './share-form.tsx';
 import type { ShareOptions } from './share-form.tsx';
-import { ShareEmbed, ShareLink } from '../../ui/panels/share/share-link.tsx';
-import '../../ui/panels/share/share.css';
+import { ShareEmbed, ShareLink } from '../../views/share/share-link.tsx';
+import '../../views/share/share.css';
 
 export function SharePanel() {
   const text = usePanelChunk(loadShare);

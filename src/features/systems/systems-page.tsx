@@ -1,15 +1,15 @@
 import { useEffect } from 'react';
 import { BUILT_IN_SYSTEMS, TOPICS } from '../../engine/internal.ts';
 import type { Topic } from '../../engine/internal.ts';
-import { loadGallery } from '../../i18n/catalogues.ts';
+import { loadGallery } from '../../i18n/gallery/load.ts';
 import type { GalleryMessages } from '../../i18n/gallery/en.ts';
 import { CardButton, Page, PageSection } from '../../kit/page.tsx';
-import { SCRIPTED } from '../../store/run/systems.ts';
-import { useApp, useShell } from '../../ui/base/context.ts';
-import { usePanelChunk } from '../../ui/base/lazy.ts';
-import { loadTexts } from '../../ui/base/load-system.ts';
-import type { Texts } from '../../ui/base/load-system.ts';
-import { openSystem } from '../../ui/panels/systems/open-system.ts';
+import { SCRIPTED } from '../../app/run/systems.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { loadTexts } from '../../kit/load-system.ts';
+import type { Texts } from '../../kit/load-system.ts';
+import { openSystem } from '../../views/systems/open-system.ts';
 import { PICTURES } from './pictures.tsx';
 import './gallery.css';
 
@@ -35,7 +35,7 @@ export function SystemsPage() {
   const systems = usePanelChunk(loadTexts);
   // The user is likely to open a system next.
   useEffect(() => {
-    void import('../../ui/page/system/fetch-system.ts')
+    void import('./story/fetch-system.ts')
       .then(({ fetchSystem }) => fetchSystem({ words, language }))
       .catch(() => undefined);
   }, [words, language]);

@@ -1,24 +1,24 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Lesson, StepResult } from '../../engine/index.ts';
-import { shortFragmentOf } from '../../store/persistence/short-address.ts';
+import { shortFragmentOf } from '../../app/persistence/short-address.ts';
 import { readingsIn, scenesOf } from '../../engine/index.ts';
-import { fragmentOf } from '../../store/lesson/links.ts';
-import { gradeLessons } from '../../store/lesson/questions.ts';
-import { minutesOf, talkRows } from '../../store/lesson/talks.ts';
-import type { Stop } from '../../store/lesson/talks.ts';
+import { fragmentOf } from '../../app/lesson/links.ts';
+import { gradeLessons } from '../../app/lesson/questions.ts';
+import { minutesOf, talkRows } from '../../app/lesson/talks.ts';
+import type { Stop } from '../../app/lesson/talks.ts';
 import {
   betQuestionText,
   optionText,
   readingText,
   lessonTextOf,
   titleOf,
-} from '../../ui/text/lesson-text.ts';
-import { findPageAddress } from '../../ui/panels/share/page-address.ts';
-import { QR_MAX_LENGTH, qrDataUrl } from '../../ui/panels/share/share-qr.tsx';
+} from '../../views/lessons/lesson-text.ts';
+import { findPageAddress } from '../../views/share/page-address.ts';
+import { QR_MAX_LENGTH, qrDataUrl } from '../../views/share/share-qr.tsx';
 import { HandoutBack } from './handout-back.tsx';
-import { usePlayer } from '../../ui/panels/learn/kit.ts';
-import type { LessonTextProps } from '../../ui/panels/learn/kit.ts';
+import { usePlayer } from '../../views/lessons/kit.ts';
+import type { LessonTextProps } from '../../views/lessons/kit.ts';
 import { PaperMap } from './paper-map.tsx';
 import './handout.css';
 

@@ -1,15 +1,15 @@
 import { Fragment } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
-import { markedIds } from '../../../store/run/marked.ts';
-import type { RunSummary } from '../../../store/state/state.ts';
+import { markedIds } from '../../../app/run/marked.ts';
+import type { RunSummary } from '../../../app/state/state.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
-import { windowName } from '../../../ui/text/outcomes.ts';
-import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
-import { RowButton } from '../../../ui/base/buttons.tsx';
-import { OperationsLink } from '../../../ui/panels/meters/operations-link.tsx';
+import { windowName } from '../../../wording/outcomes.ts';
+import { useActions, useApp, useMessages } from '../../../kit/context.ts';
+import { RowButton } from '../../../kit/buttons.tsx';
+import { OperationsLink } from '../../../views/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
-import { idsOf } from '../../../ui/panels/meters/ids.ts';
+import { idsOf } from '../../../views/meters/ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
 
 /** The availability definitions, from strongest to weakest. */

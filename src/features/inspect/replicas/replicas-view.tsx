@@ -1,16 +1,16 @@
 import { useEffect, useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { InspectedReplica } from '../../../store/state/state.ts';
-import type { TextContext } from '../../../ui/text/parts.ts';
-import { placesOf } from '../../../ui/text/places.ts';
+import type { InspectedReplica } from '../../../app/state/state.ts';
+import type { TextContext } from '../../../wording/parts.ts';
+import { placesOf } from '../../../wording/places.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
-import { useActions, useApp, useMessages, useShell } from '../../../ui/base/context.ts';
-import { PROTOCOL_UI } from '../../../ui/protocols/index.ts';
-import type { InspectorContext } from '../../../ui/protocols/inspector-context.ts';
-import { ToggleButton } from '../../../ui/base/buttons.tsx';
-import { loadInside } from '../../../i18n/catalogues.ts';
-import { usePanelChunk } from '../../../ui/base/lazy.ts';
-import '../../../ui/base/panel/inside.css';
+import { useActions, useApp, useMessages, useShell } from '../../../kit/context.ts';
+import { PROTOCOL_UI } from '../../../views/protocols/index.ts';
+import type { InspectorContext } from '../../../views/protocols/inspector-context.ts';
+import { ToggleButton } from '../../../kit/buttons.tsx';
+import { loadInside } from '../../../i18n/inspector/load.ts';
+import { usePanelChunk } from '../../../kit/lazy.ts';
+import '../../../kit/panel/inside.css';
 import './replicas.css';
 
 export function ReplicasView() {

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { REQUEST_OUTCOMES } from '../../../engine/internal.ts';
 import type { RequestFilter, RequestList } from '../../../engine/internal.ts';
-import { loadProof } from '../../../i18n/catalogues.ts';
+import { loadProof } from '../../../i18n/proof/load.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
-import { useActions, useApp, useMessages } from '../../../ui/base/context.ts';
-import { usePanelChunk } from '../../../ui/base/lazy.ts';
-import { windowName } from '../../../ui/text/outcomes.ts';
-import { sideName } from '../../../ui/text/sides.ts';
+import { useActions, useApp, useMessages } from '../../../kit/context.ts';
+import { usePanelChunk } from '../../../kit/lazy.ts';
+import { windowName } from '../../../wording/outcomes.ts';
+import { sideName } from '../../../wording/sides.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
 import type { ViewProps } from '../tab.ts';
 import { PaymentCalls } from './payment-calls.tsx';

@@ -2,15 +2,15 @@ import { useMemo } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
-import { useApp, useMessages } from '../../../ui/base/context.ts';
-import { OutcomeMark } from '../../../ui/base/icons/icons.tsx';
-import { linkTerms } from '../../../ui/base/terms.tsx';
-import { linearizationOf } from '../../../ui/proof/linearization.ts';
-import { operationMarkKind } from '../../../ui/text/counts.ts';
-import { operationsWithReplies, evidenceContext, clientName } from '../../../ui/text/evidence.ts';
-import type { EvidenceContext } from '../../../ui/text/evidence.ts';
-import { amountAsked, balanceInReply } from '../../../ui/text/phone-text.ts';
-import '../../../ui/proof/good-run.css';
+import { useApp, useMessages } from '../../../kit/context.ts';
+import { OutcomeMark } from '../../../kit/icons/icons.tsx';
+import { linkTerms } from '../../../kit/terms.tsx';
+import { linearizationOf } from '../../../views/proof/linearization.ts';
+import { operationMarkKind } from '../../../wording/counts.ts';
+import { operationsWithReplies, evidenceContext, clientName } from '../../../wording/evidence.ts';
+import type { EvidenceContext } from '../../../wording/evidence.ts';
+import { amountAsked, balanceInReply } from '../../../wording/phone-text.ts';
+import '../../../views/proof/good-run.css';
 
 /** Number of operations listed as a sample of a linearizable run's order. */
 const LISTED = 8;

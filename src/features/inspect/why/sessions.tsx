@@ -1,18 +1,18 @@
 /** Shows whether each of the four session guarantees held, was violated or was never tested, per client. */
 import { useEffect, useMemo, useRef } from 'react';
 import type { SessionStatus } from '../../../engine/index.ts';
-import type { Phone } from '../../../store/state/state.ts';
-import { loadMeters } from '../../../i18n/catalogues.ts';
+import type { Phone } from '../../../app/state/state.ts';
+import { loadMeters } from '../../../i18n/meters/load.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { personName } from '../../../i18n/names.ts';
-import { useShell, useMessages } from '../../../ui/base/context.ts';
-import { usePanelChunk } from '../../../ui/base/lazy.ts';
-import { evidenceContext, clientName } from '../../../ui/text/evidence.ts';
-import type { EvidenceContext } from '../../../ui/text/evidence.ts';
-import { OperationsLink } from '../../../ui/panels/meters/operations-link.tsx';
+import { useShell, useMessages } from '../../../kit/context.ts';
+import { usePanelChunk } from '../../../kit/lazy.ts';
+import { evidenceContext, clientName } from '../../../wording/evidence.ts';
+import type { EvidenceContext } from '../../../wording/evidence.ts';
+import { OperationsLink } from '../../../views/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
-import { useThrottledRun } from '../../../ui/panels/meters/use-throttled-run.ts';
-import { DISPLAYED_GUARANTEES } from '../../../ui/panels/meters/displayed.ts';
+import { useThrottledRun } from '../../../views/meters/use-throttled-run.ts';
+import { DISPLAYED_GUARANTEES } from '../../../views/meters/displayed.ts';
 import './sessions.css';
 
 type Guarantee = (typeof DISPLAYED_GUARANTEES)[number];

@@ -3,24 +3,20 @@ import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import type { ReactNode } from 'react';
 import type { MessageClass } from '../../../../engine/index.ts';
-import {
-  SPAN_MAX,
-  SPAN_MIN,
-  lastScene,
-  diagramStoreOf,
-} from '../../../../store/jobs/diagram-store.ts';
-import type { DiagramStore } from '../../../../store/jobs/diagram-store.ts';
-import { loadInside, loadSpaceTime } from '../../../../i18n/catalogues.ts';
+import { SPAN_MAX, SPAN_MIN, lastScene, diagramStoreOf } from './diagram-store.ts';
+import type { DiagramStore } from './diagram-store.ts';
+import { loadInside } from '../../../../i18n/inspector/load.ts';
+import { loadSpaceTime } from './text/load.ts';
 import type { Language } from '../../../../i18n/load.ts';
-import { focusOf } from '../../../../store/run/focus.ts';
-import { placesOf } from '../../../../ui/text/places.ts';
-import { slotsOf } from '../../../../ui/text/slots.ts';
-import { FocusNote } from '../../../../ui/panels/focus-notes.tsx';
-import { useApp, useShell, useMessages } from '../../../../ui/base/context.ts';
-import { usePanelChunk } from '../../../../ui/base/lazy.ts';
-import { linkTerms } from '../../../../ui/base/terms.tsx';
-import { QuietButton, ToggleButton } from '../../../../ui/base/buttons.tsx';
-import { Select } from '../../../../ui/base/inputs.tsx';
+import { focusOf } from '../../../../app/run/focus.ts';
+import { placesOf } from '../../../../wording/places.ts';
+import { slotsOf } from '../../../../wording/slots.ts';
+import { FocusNote } from '../../focus-notes.tsx';
+import { useApp, useShell, useMessages } from '../../../../kit/context.ts';
+import { usePanelChunk } from '../../../../kit/lazy.ts';
+import { linkTerms } from '../../../../kit/terms.tsx';
+import { QuietButton, ToggleButton } from '../../../../kit/buttons.tsx';
+import { Select } from '../../../../kit/inputs.tsx';
 import { Save } from './save.tsx';
 import { DiagramViewport, useDiagramPanZoom } from './viewport.tsx';
 import { MarkTable } from './table.tsx';

@@ -1,10 +1,6 @@
-import { SPAN_MAX, SPAN_MIN } from '../../../../store/jobs/diagram-store.ts';
-import type {
-  DiagramSettings,
-  MarkDetails,
-  DiagramStoreState,
-} from '../../../../store/jobs/diagram-store.ts';
-import { timeScale } from '../../../../render/space-time.ts';
+import { SPAN_MAX, SPAN_MIN } from './diagram-store.ts';
+import type { DiagramSettings, MarkDetails, DiagramStoreState } from './diagram-store.ts';
+import { timeScale } from '../../../../map/render/space-time.ts';
 
 const MIDDLE = 0.5;
 

@@ -1,0 +1,114 @@
+/** Persists preferences, the run and the playhead across reloads, in storage and in the URL. */
+import type { Run } from '../engine/index.ts';
+import type { LinkContent } from '../formats/link/link.ts';
+import type { AppPorts } from './ports.ts';
+import {
+  NOTHING_SAVED,
+  ownFirst,
+  readRunText,
+  readSaved,
+  isRunUnchanged,
+  savedFrom,
+  mergeSaved,
+  writeRunText,
+  writeSaved,
+} from './persistence/saved.ts';
+import type { Saved } from './persistence/saved.ts';
+import type { Storage } from './state/storage.ts';
+import type { State } from './state/state.ts';
+import type { LazyFeatures } from './lazy-features.ts';
+import type { WorkLibrary } from './state/work.ts';
+import { createWorkLibrary } from './my-work/library.ts';
+import { importReleasedDrafts } from './my-work/released-drafts.ts';
+
+export class Autosave {
+  readonly saved: Saved;
+  readonly isNew: boolean;
+  /** Storage for runs and drafts saved as text. */
+  readonly storage: Storage;
+  readonly work: WorkLibrary;
+  private readonly ports: Pick<AppPorts, 'storage' | 'tab' | 'address' | 'workshop'>;
+  /** The state that this tab last saved. */
+  private last: Saved;
+  private savedAsText: Run | null | undefined = undefined;
+  /** The URL fragments of runs that the user navigated away from, which Back and Forward can return to. */
+  private readonly visited: Set<string | null>;
+
+  constructor(ports: Autosave['ports']) {
+    this.ports = ports;
+    this.storage = ownFirst(ports.tab, ports.storage);
+    this.work = createWorkLibrary(ports.storage);
+    for (const place of [ports.storage, ports.tab]) importReleasedDrafts(this.work, place);
+    const shared = readSaved(ports.storage);
+    const { fragment, playhead } = readSaved(ports.tab);
+    this.saved = fragment === null ? shared : { ...shared, fragment, playhead };
+    this.last = this.saved;
+    this.isNew = this.saved === NOTHING_SAVED;
+    this.visited = new Set([this.saved.fragment]);
+  }
+
+  turn(): void {
+    this.ports.address.turn?.();
+    this.visited.add(this.last.fragment);
+  }
+
+  isUnvisited(fragment: string): boolean {
+    this.visited.add(this.last.fragment);
+    return !this.visited.has(fragment);
+  }
+
+  /** The run and playhead of the last visit, or null. */
+  lastSession(features: LazyFeatures): LinkContent | null {
+    const { fragment, playhead } = this.saved;
+    if (fragment === '') return features.openSavedRun(readRunText(this.storage), playhead);
+    const opened = fragment === null ? null : features.openFragment(fragment);
+    return opened?.ok ? opened.link : null;
+  }
+
+  /** Saves the session. `fragmentOf` encodes the run as a URL fragment; pass null during the guided intro. */
+  save(
+    state: State,
+    openingSeen: boolean,
+    fragmentOf: ((features: LazyFeatures) => string) | null,
+  ): void {
+    const features = fragmentOf && this.ports.workshop.now();
+    if (fragmentOf && !features) {
+      // The share link encoder has not loaded yet. Start loading it, and keep the previously saved run for now.
+      this.ports.workshop.load().catch(() => undefined);
+      const { fragment, playhead } = this.last;
+      this.write({ ...savedFrom(state, openingSeen, fragment), playhead });
+      return;
+    }
+    const fragment = features && fragmentOf ? fragmentOf(features) : null;
+    const before = this.last;
+    this.write(savedFrom(state, openingSeen, fragment));
+    const moved = !isRunUnchanged(before, this.last);
+    this.saveRunText(features && fragment === '' ? features : null, state.run, moved);
+    // Update the URL too; a stale one would make a reload open a different run.
+    if (fragment !== null) this.ports.address.write(fragment);
+  }
+
+  private write(now: Saved): void {
+    const { storage, tab } = this.ports;
+    writeSaved(storage, mergeSaved(readSaved(storage), this.last, now));
+    writeSaved(tab, now);
+    this.last = now;
+  }
+
+  /**
+   * Saves a run that is too large for a URL as text in storage. If `features` is null, clears this tab's saved text
+   * instead. Overwrites another tab's text only if this tab's run has changed (`moved`).
+   */
+  private saveRunText(features: LazyFeatures | null, shown: Run, moved: boolean): void {
+    const run = features && shown;
+    if (run === null && this.savedAsText === null) return;
+    const { storage, tab } = this.ports;
+    const isOurs = readRunText(storage) === readRunText(tab);
+    if (run === this.savedAsText && (isOurs || !moved)) return;
+    this.savedAsText = run;
+    const text = features && run ? features.runFileText(run) : '';
+    // Write to the per-tab and the shared storage separately, since one may be full while the other is not.
+    writeRunText(tab, text);
+    if (run || isOurs) writeRunText(storage, text);
+  }
+}

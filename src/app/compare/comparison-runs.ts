@@ -1,0 +1,237 @@
+/** Manages side-by-side runs, which share their interventions and a playhead that waits for the slowest run. */
+import { isSameRun } from '../../engine/index.ts';
+import type { Micros, Run } from '../../engine/index.ts';
+import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { UntimedIntervention, Outlook } from '../../worker/shared/messages.ts';
+import type { App } from '../state/app.ts';
+import { COMPARED_MAX } from '../../formats/link/others.ts';
+import { syncInterventions, syncComparedRun, hasSameScenario } from './sync-run.ts';
+import { ComparisonRun } from './comparison-run.ts';
+import { isOfOneRun } from '../state/panels.ts';
+import type { Limits } from '../run/session-ports.ts';
+import type { Actions, State, Switched } from '../state/state.ts';
+import { isWaiting } from '../run/focus.ts';
+import { switched, tuned } from '../run/tuning.ts';
+
+export interface ComparisonRunsPorts {
+  readonly page: App;
+  readonly openChannel: OpenChannel;
+  readonly playhead: () => Micros;
+  /** Applies interventions made in a compared run to the main run. */
+  readonly adopt: (interventions: Run['interventions'], playhead: Micros) => void;
+  readonly runs: (run: Run) => boolean;
+}
+
+const earliest = (a: Micros | null, b: Micros | null): Micros | null =>
+  a !== null && b !== null ? Math.min(a, b) : (a ?? b);
+
+/** Merges two runs' upcoming activity, so that automatic playback speed suits the busier run. */
+export const combineOutlooks = (a: Outlook, b: Outlook): Outlook => ({
+  until: Math.min(a.until, b.until),
+  userOperationOpen: a.userOperationOpen || b.userOperationOpen,
+  userMessageInFlight: a.userMessageInFlight || b.userMessageInFlight,
+  nextMoment: earliest(a.nextMoment, b.nextMoment),
+  nextUserMoment: earliest(a.nextUserMoment, b.nextUserMoment),
+});
+
+export class ComparisonRuns {
+  private readonly ports: ComparisonRunsPorts;
+  private compared: readonly ComparisonRun[] = [];
+
+  constructor(ports: ComparisonRunsPorts) {
+    this.ports = ports;
+    ports.page.store.subscribe((now, before) => {
+      if (this.compared.length > 0) this.onPageChange(now, before);
+    });
+  }
+
+  get apps(): readonly App[] {
+    return this.compared;
+  }
+
+  /** Sets the compared runs. Ignores runs whose scenario differs from the main run's. */
+  show(systems: readonly Switched[]): void {
+    const { page } = this.ports;
+    const here = page.store.getState();
+    const { engineRevision } = here.run;
+    const wanted = (here.openingStep === null ? systems : [])
+      .filter(({ run }) => hasSameScenario(run, here.run))
+      .slice(0, COMPARED_MAX)
+      .map(({ run, parked }) => ({ run: { ...run, engineRevision }, parked }));
+    const before = this.compared;
+    for (const compared of before.slice(wanted.length)) compared.stop();
+    this.compared = wanted.map((system, i) => {
+      const known = before[i];
+      if (known && !isSameRun(known.run, system.run)) known.show(system);
+      return known ?? this.open(system);
+    });
+    this.publishRuns();
+  }
+
+  limits(): Partial<Limits> {
+    return {
+      behind: this.compared.some((compared) => compared.behind),
+      ahead: (own) =>
+        this.compared.reduce(
+          (all, { outlook }) => (outlook ? combineOutlooks(all, outlook) : all),
+          own,
+        ),
+    };
+  }
+
+  /** Call once per animation frame, after the main run has moved the playhead. */
+  tick(elapsedMs: number): void {
+    for (const compared of this.compared) compared.tick(elapsedMs);
+  }
+
+  /** Lists the side-by-side runs in which this client awaits a reply, by 1-based position, e.g. "1 3". */
+  waits(client: string): string {
+    if (this.compared.length === 0) return '';
+    const isOpen = ({ store }: App): boolean =>
+      store.getState().slice.phones.some((phone) => phone.client === client && isWaiting(phone));
+    const systems = [
+      this.ports.page,
+      ...this.compared.map((compared) => (compared.failed ? null : compared)),
+    ];
+    return systems.flatMap((app, index) => (app && isOpen(app) ? [index + 1] : [])).join(' ');
+  }
+
+  get trying(): boolean {
+    return this.compared.some((compared) => compared.asked);
+  }
+
+  /**
+   * Tries on the side-by-side runs an intervention that had no effect on the main run. If it affects any run, all runs
+   * get it; if not, calls `otherwise`. Returns false for a client request, or if no runs are being compared.
+   */
+  tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
+    if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;
+    this.ask(0, intervention, otherwise);
+    return true;
+  }
+
+  close(): void {
+    for (const compared of this.compared) compared.stop();
+    this.compared = [];
+  }
+
+  private ask(
+    index: number,
+    intervention: UntimedIntervention | null,
+    otherwise: () => void,
+  ): void {
+    const compared = this.compared[index];
+    if (!compared) return otherwise();
+    const askNext = (): void => this.ask(index + 1, intervention, otherwise);
+    if (compared.failed) return askNext();
+    const before = compared.run.interventions;
+    compared.intervene(intervention, (checkpoint) => {
+      if (!checkpoint) return askNext();
+      const { run } = this.ports.page.store.getState();
+      const { playhead } = checkpoint;
+      this.publishRuns();
+      this.ports.adopt(
+        syncInterventions(run.interventions, before, checkpoint.run.interventions),
+        playhead,
+      );
+    });
+  }
+
+  private open(beginning: Switched): ComparisonRun {
+    const { page, openChannel, playhead } = this.ports;
+    return new ComparisonRun(
+      { page, openChannel, playhead, actionsOf: (compared) => this.actionsOf(compared) },
+      beginning,
+    );
+  }
+
+  private publishRuns(): void {
+    this.ports.page.store.setState({ comparedRuns: this.compared.map((compared) => compared.run) });
+  }
+
+  private onPageChange(now: State, before: State): void {
+    if (now.openingStep !== null || !hasSameScenario(now.run, before.run)) {
+      this.show([]);
+      return;
+    }
+    if (now.run !== before.run) this.follow(before.run, now.run);
+    for (const compared of this.compared) {
+      // Only one panel is open at a time across all runs.
+      if (now.panel !== null && now.panel !== before.panel)
+        compared.store.setState({ panel: null });
+      compared.publish();
+    }
+  }
+
+  private follow(before: Run, now: Run): void {
+    let changed = false;
+    for (const compared of this.compared) {
+      const { run, parked } = compared.store.getState();
+      const next = syncComparedRun(run, before, now);
+      if (isSameRun(next, run)) continue;
+      compared.show({ run: next, parked });
+      changed = true;
+    }
+    if (changed) this.publishRuns();
+  }
+
+  /** Builds a compared run's actions. Mode, setting and panel changes affect that run; all else goes to the main run. */
+  private actionsOf(compared: ComparisonRun): Actions {
+    const { actions } = this.ports.page;
+    const change = (next: Switched): void => {
+      if (!this.ports.runs(next.run)) {
+        this.ports.page.store.setState({ notice: { key: 'cannotTune', parameters: {} } });
+        return;
+      }
+      compared.show(next);
+      this.publishRuns();
+    };
+    const open = (panel: State['panel'], listed: readonly number[] = []): void => {
+      actions.openPanel(isOfOneRun(panel) ? null : panel, listed);
+      const own = isOfOneRun(panel) ? panel : null;
+      compared.store.setState({ panel: own, listed, figure: null });
+    };
+    return {
+      ...actions,
+      // Allowed even from a read-only share link, whose recipient may still choose which modes to compare.
+      setMode: (mode) => {
+        const { run, parked, scenario } = compared.store.getState();
+        change(switched(run, mode, parked, scenario.shown));
+      },
+      tune: (changes, mode) => {
+        const { lock } = this.ports.page.store.getState();
+        if (lock === 'none') {
+          const state = compared.store.getState();
+          change(tuned(state, changes, mode, state.scenario.shown));
+        } else this.ports.page.store.setState({ notice: { key: 'locked', parameters: {} } });
+      },
+      openPanel: open,
+      openRequests: (figure) => {
+        actions.openPanel(null);
+        compared.store.setState({ panel: 'operations', figure });
+      },
+      requestTimeline: (trip) =>
+        trip.kind === 'readings' ? compared.wanted.change(trip) : actions.requestTimeline(trip),
+      cannotOpen: () => {
+        compared.store.setState({ panel: null });
+        actions.cannotOpen();
+      },
+      inspect: (inspected) => {
+        compared.store.setState({ inspected });
+        open('inspector');
+      },
+      /** Abandons a slow seek by removing this run from the comparison. */
+      giveUp: () => {
+        const others = this.compared.filter((one) => one !== compared);
+        actions.compare(others.map(({ store }) => store.getState()));
+      },
+      leaveMoment: () => {
+        const { moment } = compared.store.getState();
+        const { cameFrom } = this.ports.page.store.getState();
+        compared.store.setState({ moment: null });
+        if (cameFrom !== null) actions.look(cameFrom);
+        if (moment?.resume === true) actions.play(true);
+      },
+    };
+  }
+}

@@ -1,0 +1,402 @@
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import { ENGINE_REVISION } from '../engine/index.ts';
+import type { InterventionRefusal, Run } from '../engine/index.ts';
+import type { LinkContent } from '../formats/link/link.ts';
+import { InterventionController } from './interventions.ts';
+import type { App } from './state/app.ts';
+import { LinkRestore } from './link-restore.ts';
+import { preferenceActions } from './preferences.ts';
+import { Director } from '../features/opening/state/director.ts';
+import type { OpenResult } from './persistence/documents.ts';
+import { firstState, freshStart } from './fresh.ts';
+import { withLockGuard } from './guarded.ts';
+import { followPage } from './routes/follow-page.ts';
+import { wantsWholeRun } from './follow-window.ts';
+import { IdlePause } from './idle-pause.ts';
+import { freshCheckpoint } from './run/initial.ts';
+import { Autosave } from './autosave.ts';
+import type { ComparisonRuns } from './compare/comparison-runs.ts';
+import { FeatureLoader } from './feature-loader.ts';
+import { leaveMoment, stepBy } from './run/moments.ts';
+import { isHopByHop } from './run/watched.ts';
+import { OPENING_SCENARIO, OPENING_SEED } from './run/first-run.ts';
+import { GAP_MS } from './run/pacing.ts';
+import type { AppPorts } from './ports.ts';
+import { playgroundOpener } from './playground.ts';
+import { Replays } from './replays.ts';
+import { RunSession } from './run/session.ts';
+import type { ShareLinkOptions, ShareLinkResult, Actions, State, Switched } from './state/state.ts';
+import { lazyTimeline } from './lazy-timeline.ts';
+import { chooseTraffic } from './traffic-choice.ts';
+import type { LazyFeatures } from './lazy-features.ts';
+
+const SAVE_EVERY_MS = 3000;
+const IN_ADDRESS = ['run', 'comparedRuns', 'playing', 'lesson'] as const;
+
+class Application implements App {
+  readonly store: StoreApi<State>;
+  readonly actions: Actions;
+  readonly storage: App['storage'];
+  readonly work: App['work'];
+  private readonly ports: AppPorts;
+  private readonly session: RunSession;
+  private readonly director: Director;
+  private readonly replays: Replays;
+  private readonly interventions: InterventionController;
+  private readonly idle: IdlePause;
+  private openingSeen: boolean;
+  /** The OS's reduced-motion preference. The guided intro may temporarily override it in the store. */
+  private reducedMotion: boolean;
+  private drawing = false;
+  /** True once a run has been chosen, from saved state, a share link or a user action. */
+  private begun = false;
+  private sinceSaveMs = 0;
+  /** True if the run or play state has changed since the last save. */
+  private unsaved = false;
+  private readonly linkRestore: LinkRestore;
+  private readonly features: FeatureLoader;
+  private stopFrames: (() => void) | null = null;
+  private comparisons: ComparisonRuns | null = null;
+  private readonly autosave: Autosave;
+
+  constructor(ports: AppPorts) {
+    const autosave = new Autosave(ports);
+    const { saved } = autosave;
+    this.ports = ports;
+    this.storage = autosave.storage;
+    this.work = autosave.work;
+    this.openingSeen = saved.openingSeen;
+    this.reducedMotion = ports.reducedMotion;
+    this.autosave = autosave;
+    this.store = createStore<State>(() => firstState(autosave, ports));
+    followPage(this.store);
+    const reports = {
+      onRefusal: (refusal: InterventionRefusal): void => this.interventions.refused(refusal),
+      onIntervened: (): void => this.interventions.applied(),
+      onLoad: (): void => {
+        this.begun = true;
+        this.interventions.forget();
+      },
+      onRetreat: (): void => {
+        this.linkRestore.forget();
+        this.director.leave();
+      },
+    };
+    this.session = new RunSession(this.store, ports.openChannel, reports, freshCheckpoint());
+    // Restore the playback speed only on a reload; a new visit starts with automatic speed.
+    if (ports.reloaded === true && saved.speed) this.session.setSpeed(saved.speed);
+    this.features = new FeatureLoader(ports.workshop, () =>
+      this.session.say({ key: 'notFetched', parameters: {} }),
+    );
+    this.linkRestore = new LinkRestore(this.store, this.session, this.features.now);
+    this.director = new Director(this.store, this.session);
+    this.replays = new Replays({
+      store: this.store,
+      session: this.session,
+      director: this.director,
+      beside: () => this.comparisons,
+      withWorkshop: (then) => this.features.with(then),
+      prefetch: () => this.features.now()?.createPrefetcher(this.store, this.session, ports),
+      save: this.save,
+    });
+    this.interventions = new InterventionController({
+      store: this.store,
+      session: this.session,
+      director: this.director,
+      replays: this.replays,
+      beside: () => this.comparisons,
+    });
+    this.idle = new IdlePause(this.store);
+    this.actions = withLockGuard(
+      this.idle.watch(this.makeActions()),
+      () => this.state.lock !== 'none' || this.state.stopAt !== null,
+      () => this.session.say({ key: 'locked', parameters: {} }),
+    );
+    this.store.subscribe((now, before) => {
+      if (now.panel !== before.panel || isHopByHop(now) !== isHopByHop(before))
+        this.session.attend(now);
+      // A reload restores the state from the URL, so request an immediate save when a field kept in the URL changes.
+      if (IN_ADDRESS.some((field) => now[field] !== before[field])) this.unsaved = true;
+      const showWholeRun = wantsWholeRun(now, before);
+      if (showWholeRun !== now.showWholeRun) this.patch({ showWholeRun });
+    });
+  }
+
+  readonly frame: App['frame'] = () => this.session.frame;
+  readonly onFrame: App['onFrame'] = (listener) => this.session.onFrame(listener);
+  readonly comparedApps: App['comparedApps'] = () => this.comparisons?.apps ?? [];
+
+  readonly start = (): void => {
+    const fragment = this.ports.address.read();
+    const nothingSaved = !this.openingSeen || this.autosave.saved.fragment === null;
+    if (fragment === '' && nothingSaved) this.begin(null, '');
+    else {
+      // Show a loading state until the code that decodes saved and shared runs has downloaded.
+      this.patch({ replaying: 'blank' });
+      this.features.with(
+        (features) => this.begin(features, fragment),
+        () => this.begin(null, ''),
+      );
+    }
+    this.stopFrames ??= this.ports.everyFrame(this.tick);
+  };
+
+  private begin(features: LazyFeatures | null, fragment: string): void {
+    // On a slow connection, the user may already have begun a run while the lazy-loaded features were downloading.
+    if (this.begun) return;
+    const { panel = null, playground, embedded, languages = [] } = this.ports;
+    if (features && fragment !== '' && this.openSent(features, fragment)) {
+      if (embedded || this.autosave.isNew)
+        this.linkRestore.applyLanguage(embedded ? [] : languages);
+      this.openingSeen = true;
+      if (this.ports.reloaded === true) this.linkRestore.markRestored();
+    } else if (playground) this.freePlay(playground);
+    else if (!this.openingSeen && !embedded && !panel) {
+      const { notice } = this.state;
+      this.director.start(OPENING_SEED);
+      // Starting the guided intro clears all notices, so restore any notice about an invalid share link.
+      this.patch({ notice });
+    } else {
+      const left = features && this.autosave.lastSession(features);
+      if (left) {
+        this.openLinkValue(left);
+        this.linkRestore.markRestored();
+      } else this.freePlay();
+    }
+    if (panel) this.patch({ panel });
+  }
+
+  readonly stop = (): void => {
+    this.stopFrames?.();
+    this.stopFrames = null;
+    this.save();
+    this.session.close();
+    this.comparisons?.close();
+    this.replays.close();
+  };
+
+  private readonly tick = (elapsedMs: number): void => {
+    // Skip this tick if the browser needs time to paint a newly selected run, or if the tab was hidden or stalled.
+    if (this.replays.prefetch?.paints() || elapsedMs > GAP_MS) return;
+    const limits = { ...this.director.limits(), ...this.comparisons?.limits() };
+    const hold = limits.hold || this.drawing || this.state.page !== null;
+    this.session.tick(elapsedMs, { ...limits, hold });
+    this.comparisons?.tick(elapsedMs);
+    if (!this.drawing) this.director.tick(elapsedMs);
+    this.linkRestore.check();
+    this.replays.tick(elapsedMs);
+    if (this.state.page === null) this.idle.tick(elapsedMs);
+    if (this.state.openingStep === 'end') this.openingSeen = true;
+    this.sinceSaveMs += elapsedMs;
+    // When paused, delay saving until the run's trace hash is known, because the URL includes it.
+    const isDue = this.unsaved && (this.state.playing || this.session.settled);
+    if (isDue || this.sinceSaveMs >= SAVE_EVERY_MS) this.save();
+  };
+
+  private get state(): State {
+    return this.store.getState();
+  }
+
+  private patch(state: Partial<State>): void {
+    this.store.setState(state);
+  }
+
+  private choose(state: Partial<State>): void {
+    this.patch(state);
+    this.save();
+  }
+
+  readonly save = (): void => {
+    this.sinceSaveMs = 0;
+    // If paused, save again once the worker catches up, because only then is the URL's trace hash known.
+    this.unsaved = !this.state.playing && !this.session.settled;
+    const fragmentOf = (features: LazyFeatures): string => this.offer(features, {}).fragment;
+    this.autosave.save(this.state, this.openingSeen, this.director.playing ? null : fragmentOf);
+  };
+
+  private offer(features: LazyFeatures | null, choice: ShareLinkOptions): ShareLinkResult {
+    const { playhead, hash } = this.session;
+    return features?.offerOf(this.state, playhead, hash, choice) ?? { fragment: '', leftOut: 0 };
+  }
+
+  private openSent(features: LazyFeatures, fragment: string): boolean {
+    const isNews = this.autosave.isUnvisited(fragment);
+    const isOpen = this.open(features.openFragment(fragment));
+    if (isOpen && isNews) this.linkRestore.markShared();
+    return isOpen;
+  }
+
+  private open(opened: OpenResult): boolean {
+    if (!opened.ok) {
+      this.patch({ notice: opened.notice });
+      return false;
+    }
+    this.patch({ notice: null });
+    this.openLinkValue(opened.link);
+    return true;
+  }
+
+  /** Opens a run from a file and starts playing it. */
+  private run(opened: OpenResult): void {
+    if (this.open(opened)) this.patch({ playing: true });
+    if (opened.ok && opened.doubt) this.patch({ notice: opened.doubt });
+  }
+
+  private openLinkValue(link: LinkContent): void {
+    const keep = !this.director.playing;
+    this.director.leave();
+    this.restoreMotion();
+    this.replays.forget();
+    const { title, lock, lesson } = link;
+    this.patch({ playing: false, panel: null, title, lock, lesson, sent: null });
+    // Use the current engine revision, even if another revision created the share link.
+    const run = { ...link.run, engineRevision: ENGINE_REVISION };
+    this.linkRestore.expect(link, run);
+    this.replays.show('run', { run, parked: [] }, link.playhead, { keep, blank: true });
+    this.actions.compare(link.compare.map((run) => ({ run, parked: [] })));
+    if (link.branches.length > 0)
+      this.features.with(({ withLinkBranches }) =>
+        this.session.keepBranches(withLinkBranches(this.state.branches, link.branches)),
+      );
+  }
+
+  private freePlay(scenario = OPENING_SCENARIO, carried: Partial<Run> = {}): void {
+    const keep = !this.director.playing;
+    this.openingSeen = true;
+    this.director.leave();
+    this.restoreMotion();
+    this.replays.forget();
+    this.linkRestore.forget();
+    this.patch({ playing: true, panel: null, inspected: null, sent: null });
+    const { run, at, blank } = freshStart(scenario, this.ports.tab);
+    this.replays.show('run', { run: { ...run, ...carried }, parked: [] }, at, { keep, blank });
+    this.save();
+  }
+
+  private readonly openScenario = (scenario: string, carried?: Partial<Run>): void => {
+    this.autosave.turn();
+    this.patch({ notice: null });
+    this.freePlay(scenario, carried);
+  };
+
+  /** Resets `reducedMotion` to the system's preference, after the step-by-step guided intro has forced it on. */
+  private restoreMotion(): void {
+    this.patch({ reducedMotion: this.reducedMotion });
+  }
+
+  private startOpening(reducedMotion: boolean): void {
+    this.patch({ reducedMotion });
+    this.replays.forget();
+    this.director.start(OPENING_SEED);
+  }
+
+  private proceed(): void {
+    if (this.state.asked === 'doors') this.freePlay();
+    else {
+      // The user may have paused the guided intro, so resume playback too.
+      this.patch({ playing: true, notice: null });
+      this.director.event({ kind: 'proceed' });
+    }
+  }
+
+  private compare({ ComparisonRuns, isRunnable }: LazyFeatures, wanted: readonly Switched[]): void {
+    this.comparisons ??= new ComparisonRuns({
+      page: this,
+      openChannel: this.ports.openChannel,
+      playhead: () => this.session.playhead,
+      adopt: (interventions, playhead) => this.session.adopt(interventions, playhead),
+      runs: isRunnable,
+    });
+    this.comparisons.show(wanted);
+  }
+
+  private makeActions(): Actions {
+    return {
+      ...this.interventions.actions,
+      ...preferenceActions({
+        choose: (choice) => this.choose(choice),
+        reread: () => this.director.event({ kind: 'reread' }),
+        wishMotion: (reducedMotion) => {
+          this.reducedMotion = reducedMotion;
+          this.patch({ reducedMotion });
+        },
+      }),
+      setMode: (mode) => this.replays.setMode(mode),
+      lookAt: (shown) => this.session.lookAt(shown),
+      tune: (changes, mode) => this.replays.tune(changes, mode),
+      compare: (systems) => this.features.with((features) => this.compare(features, systems)),
+      giveUp: () => {
+        this.linkRestore.forget();
+        this.replays.forget();
+        this.replays.giveUp(() => this.freePlay());
+      },
+      startAgain: () => this.replays.startAgain(),
+      openStage: (scenario) =>
+        typeof scenario === 'string'
+          ? this.openScenario(scenario)
+          : this.openScenario(scenario.name, { scenario, settings: [] }),
+      // Wait for the lazy-loaded URL encoder, which is needed to save the current run in the browser history.
+      openPlayground: (map) => this.features.with(playgroundOpener(this, this.openScenario, map)),
+      afterActions: (then) => this.replays.later(then),
+      beginEntry: () => this.autosave.turn(),
+      refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
+      setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
+      play: (playing) => {
+        // If the guided intro has rewound to show a violation, Play first returns to the time before the rewind.
+        const resumesOpening = playing && this.director.playing;
+        if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
+      },
+      step: (direction) => {
+        if (!this.director.playing) stepBy(this.store, this.session, direction);
+      },
+      look: (time) => this.session.look(time),
+      requestTimeline: lazyTimeline(this.store, this.session, this.replays),
+      leaveMoment: () => leaveMoment(this.store, this.session),
+      inspect: (inspected) => this.patch({ panel: 'inspector', inspected }),
+      setSpeed: (factor) => this.session.setSpeed(factor),
+      holdFor: (drawing) => void (this.drawing = drawing),
+      proceed: () => this.proceed(),
+      skipOpening: () => this.freePlay(),
+      startOpening: () => this.startOpening(this.reducedMotion),
+      // Restarts the guided intro in reduced-motion mode, where it advances one step at a time.
+      learnOpening: () => this.startOpening(true),
+      anotherSeed: () => this.replays.anotherSeed(),
+      openPanel: (panel, operations) => {
+        const show = (): void => this.patch({ panel, listed: operations ?? [], figure: null });
+        // Dismiss a notice about an intervention, since it would cover the panel. The toolbar still offers Undo.
+        if (panel !== null && this.state.notice?.intervention) this.patch({ notice: null });
+        if (panel === 'share') this.features.with(show);
+        else show();
+      },
+      openRequests: (figure) => this.patch({ panel: 'operations', figure, notice: null }),
+      setShowWholeRun: (showWholeRun) => this.patch({ showWholeRun }),
+      cannotOpen: () => this.patch({ panel: null, notice: { key: 'notFetched', parameters: {} } }),
+      openLink: (fragment, story, panel) =>
+        this.features.with((features) => {
+          const opened = features.openFragment(fragment);
+          if (story === undefined || !opened.ok) this.openSent(features, fragment);
+          else {
+            this.openLinkValue({ ...opened.link, playing: true });
+            this.patch({ notice: { key: 'told', parameters: { story } }, panel: panel ?? null });
+          }
+        }),
+      showRun: (run, at) => this.replays.show('run', { run, parked: [] }, at, { keep: false }),
+      openRun: (run, at) => {
+        if (this.state.page !== null) this.patch({ panel: null });
+        this.replays.show('run', { run, parked: [] }, at);
+      },
+      openFile: (text) => this.features.with(({ openText }) => this.run(openText(text))),
+      openTextFile: async (file) => {
+        const features = await this.features.fetch();
+        if (features) this.run(await features.openAndSave(file, this.work));
+      },
+      link: (choice) => this.offer(this.features.now(), choice),
+      playSent: (play) => this.linkRestore.playSent(play),
+      unlock: () => this.choose({ lock: 'none', notice: null }),
+      dismissNotice: () => this.patch({ notice: null }),
+    };
+  }
+}
+
+export const createApp = (ports: AppPorts): App => new Application(ports);

@@ -1,0 +1,27 @@
+/** Initial state of the app, and of a run of a built-in scenario. */
+import { preferredLanguage } from './persistence/browser-language.ts';
+import { CURTAIN, OPENING_SCENARIO } from './run/first-run.ts';
+import { initialState } from './run/initial.ts';
+import type { State } from './state/state.ts';
+import type { Autosave } from './autosave.ts';
+import type { AppPorts } from './ports.ts';
+import { playgroundRun } from './traffic-choice.ts';
+
+/** Simulated time (µs) by which every built-in scenario has elected a leader. */
+const LED_BY = 2_000_000;
+
+/** Builds the app's initial state. A first visit uses the browser's language, unless the app is embedded in a site. */
+export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
+  const { embedded, reducedMotion, languages = [] } = ports;
+  const language = (isNew && !embedded && preferredLanguage(languages)) || saved.language;
+  return { ...initialState({ ...saved, language }, reducedMotion), embedded };
+}
+
+/**
+ * Returns a new run of a built-in scenario, and its start time (`at`). `blank` is true if the prerendered map must be
+ * hidden while the run loads, because it shows a different scenario.
+ */
+export function freshStart(scenario: string, tab: AppPorts['tab']) {
+  const blank = scenario !== OPENING_SCENARIO;
+  return { run: playgroundRun(scenario, tab), at: blank ? LED_BY : CURTAIN, blank };
+}

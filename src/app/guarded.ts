@@ -1,0 +1,33 @@
+/** Enforces read-only share links: the recipient can play the run and compare modes, but cannot change the run. */
+import type { Actions } from './state/state.ts';
+
+export const CHANGING: ReadonlySet<string> = new Set<keyof Actions>([
+  'cut',
+  'heal',
+  'repairAll',
+  'intervene',
+  'pay',
+  'payTogether',
+  'change',
+  'check',
+  'setMode',
+  'tune',
+  'openRun',
+  'undo',
+  'redo',
+  'anotherSeed',
+  'refit',
+  'setTraffic',
+]);
+
+export function withLockGuard(
+  actions: Actions,
+  isLocked: () => boolean,
+  refuse: () => void,
+): Actions {
+  const guard = ([name, act]: [string, (...all: unknown[]) => unknown]) => [
+    name,
+    CHANGING.has(name) ? (...all: unknown[]) => (isLocked() ? refuse() : act(...all)) : act,
+  ];
+  return Object.fromEntries(Object.entries(actions).map(guard)) as Actions;
+}

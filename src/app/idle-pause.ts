@@ -1,0 +1,62 @@
+/** Pauses playback when the user is idle, to save battery and to keep an unattended run from reaching its end. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { Actions, State } from './state/state.ts';
+import { CHANGING } from './guarded.ts';
+
+export const IDLE_PAUSE_MS = 180_000;
+
+/** Actions that the app also calls automatically, so they do not count as user activity. */
+const AUTOMATIC: ReadonlySet<string> = new Set<keyof Actions>([
+  'requestTimeline',
+  'dismissNotice',
+  'reread',
+  'link',
+]);
+
+/** Actions that resume playback after an idle pause, because their effect shows only as time passes. */
+const RESUMING: ReadonlySet<string> = new Set([...CHANGING, 'compare', 'startAgain', 'setSpeed']);
+
+export class IdlePause {
+  private readonly store: StoreApi<State>;
+  private idleMs = 0;
+  /** True if paused for idleness rather than by the user. */
+  private paused = false;
+
+  constructor(store: StoreApi<State>) {
+    this.store = store;
+  }
+
+  watch(actions: Actions): Actions {
+    const watched = ([name, act]: [string, (...all: unknown[]) => unknown]) => [
+      name,
+      (...all: unknown[]) => {
+        if (!AUTOMATIC.has(name)) this.idleMs = 0;
+        if (this.paused && RESUMING.has(name)) this.resume();
+        // Do not call `resume` here: a share link specifies whether its run starts playing.
+        if (name === 'openLink') this.paused = false;
+        return act(...all);
+      },
+    ];
+    return Object.fromEntries(Object.entries(actions).map(watched)) as Actions;
+  }
+
+  tick(elapsedMs: number): void {
+    const { playing, openingStep, lesson, led } = this.store.getState();
+    if (this.paused && playing) this.resume();
+    // Do not pause an idle page during the guided intro, in a lesson or in presenter view.
+    const unattended = playing && openingStep === null && lesson === null && !led;
+    this.idleMs = unattended ? this.idleMs + elapsedMs : 0;
+    if (this.idleMs < IDLE_PAUSE_MS) return;
+    this.paused = true;
+    this.store.setState({
+      playing: false,
+      notice: { key: 'idle', parameters: {}, action: 'play' },
+    });
+  }
+
+  private resume(): void {
+    this.paused = false;
+    const { notice } = this.store.getState();
+    this.store.setState({ playing: true, notice: notice?.key === 'idle' ? null : notice });
+  }
+}

@@ -1,0 +1,242 @@
+/** Applies the user's interventions to the run in order, and shows a notice for each result. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { Change as Asked, InterventionRefusal, Replacement } from '../engine/index.ts';
+import type { UntimedIntervention } from '../worker/shared/messages.ts';
+import { lastUndoGroup } from '../worker/shared/undo-group.ts';
+import { CHANGES, isWaiting, focusOf } from './run/focus.ts';
+import { stormy } from './run/fault-status.ts';
+import type { Director } from '../features/opening/state/director.ts';
+import { nothingNotice } from './run/intervention-notices.ts';
+import type { ComparisonRuns } from './compare/comparison-runs.ts';
+import type { Replays } from './replays.ts';
+import type { RunSession } from './run/session.ts';
+import type { State } from './state/state.ts';
+import type { SubmittedIntervention } from './run/result-notices.ts';
+
+interface Parts {
+  readonly store: StoreApi<State>;
+  readonly session: RunSession;
+  readonly director: Director;
+  readonly replays: Replays;
+  /** The compared runs, or null if none were ever opened. */
+  readonly beside: () => ComparisonRuns | null;
+}
+
+type Request = Pick<UntimedIntervention & { kind: 'invoke' }, 'client' | 'act'>;
+
+const perMille = (where: number): number => Math.min(1000, Math.max(0, Math.round(where)));
+
+export class InterventionController {
+  private readonly parts: Parts;
+  /** The last intervention sent to the worker and not yet answered. */
+  private pending: SubmittedIntervention | null = null;
+
+  constructor(parts: Parts) {
+    this.parts = parts;
+  }
+
+  private get state(): State {
+    return this.parts.store.getState();
+  }
+
+  private patch(state: Partial<State>): void {
+    this.parts.store.setState(state);
+  }
+
+  forget(): void {
+    this.pending = null;
+  }
+
+  refused(refusal: InterventionRefusal): void {
+    const { pending } = this;
+    const nothing = refusal.kind === 'changes-nothing';
+    if (
+      nothing &&
+      pending &&
+      this.parts.beside()?.tries(pending.intervention, () => this.reportRefusal(refusal)) === true
+    )
+      return;
+    this.reportRefusal(refusal);
+  }
+
+  private reportRefusal(refusal: InterventionRefusal): void {
+    const { pending } = this;
+    this.pending = null;
+    if (refusal.kind === 'changes-nothing' && pending?.intervention === null)
+      this.parts.session.say({ key: 'nothingBroken', parameters: this.storm() });
+    else if (refusal.kind === 'changes-nothing')
+      this.parts.session.say(nothingNotice(pending?.intervention ?? null));
+    else this.parts.session.say({ key: refusal.kind, parameters: {} });
+  }
+
+  applied(): void {
+    const { pending } = this;
+    this.pending = null;
+    const { changes } = this.state;
+    if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
+    if (!pending) return;
+    // If the user rewound and then repaired a fault, resume playback so that the replicas can reconnect.
+    if (pending.inPast && (pending.intervention === null || pending.intervention.kind === 'heal'))
+      this.patch({ playing: true });
+    const { run, scenario } = this.state;
+    const storm = this.storm();
+    this.parts.replays.soon(({ interventionNotice }) => {
+      const notice = interventionNotice(pending, run.interventions, scenario, storm);
+      if (notice) this.parts.session.say(notice);
+    });
+  }
+
+  readonly pay = (client: string, amount: number): void => {
+    const { director } = this.parts;
+    const { kept, isBehindFlows } = focusOf(this.state.scenario);
+    const kind = isBehindFlows ? 'pay' : CHANGES[kept];
+    if (!director.playing) {
+      if (kind) this.change(client, { kind, amount });
+    } else if (client === 'asha') director.event({ kind: 'pay' });
+  };
+
+  readonly change = (client: string, change: Asked | Replacement): void => {
+    const key = this.keyOf(client);
+    if (key !== undefined) this.invoke({ client, act: { kind: 'change', key, change } });
+  };
+
+  readonly check = (client: string): void => {
+    const key = this.keyOf(client);
+    if (key !== undefined) this.invoke({ client, act: { kind: 'check', key } });
+  };
+
+  readonly payTogether = (payments: readonly { client: string; amount: number }[]): void => {
+    const requests = payments.flatMap(({ client, amount }): Request[] => {
+      const key = this.keyOf(client);
+      return key === undefined
+        ? []
+        : [{ client, act: { kind: 'change', key, change: { kind: 'pay', amount } } }];
+    });
+    this.invoke(...requests);
+  };
+
+  readonly intervene = (intervention: UntimedIntervention): void => this.submit([intervention]);
+
+  private submit(interventions: readonly UntimedIntervention[]): void {
+    if (this.parts.director.playing) return;
+
+    if (!this.mayActNow(() => this.submit(interventions))) return;
+    // Hide the share link banner and any notice, since a notice's Undo button would now undo the wrong action.
+    this.patch({ notice: null, sent: null });
+    if (this.parts.session.intervene(interventions))
+      this.pending = this.pendingOf(interventions[0]!);
+  }
+
+  /** Sends all the requests at one instant or, if one of their clients is busy, none. */
+  private invoke(...requests: readonly Request[]): void {
+    if (this.parts.director.playing || requests.length === 0) return;
+    for (const { client } of requests) {
+      const phone = this.state.slice.phones.find((candidate) => candidate.client === client);
+      const systems = this.parts.beside()?.waits(client) ?? '';
+      if (systems !== '' || (phone && isWaiting(phone))) {
+        this.parts.session.say({ key: 'busy', parameters: { client, systems } });
+        return;
+      }
+    }
+    this.submit(requests.map((request) => ({ kind: 'invoke', ...request })));
+    // Resume playback, or the requests would never complete.
+    this.patch({ playing: true });
+  }
+
+  private keyOf(client: string): string | undefined {
+    return this.state.slice.phones.find((phone) => phone.client === client)?.key;
+  }
+
+  readonly cut = (fibres: readonly string[], where?: readonly number[]): void => {
+    if (fibres.length === 0) return;
+    // A run can hold only integers, so round the cut's position to thousandths of the link's length.
+    const at = where?.length === fibres.length ? { where: where.map(perMille) } : {};
+    if (this.parts.director.playing) {
+      this.patch({ notice: null });
+      this.parts.director.event({ kind: 'cut', fibres, ...at });
+      return;
+    }
+    this.intervene({ kind: 'cut', fibres: [...fibres], ...at });
+  };
+
+  readonly heal = (fibres: readonly string[]): void => {
+    if (this.parts.director.playing) this.parts.director.event({ kind: 'repair' });
+    else if (fibres.length > 0) this.intervene({ kind: 'heal', fibres: [...fibres] });
+  };
+
+  /** Repairs all faults as a single undo step. */
+  readonly repairAll = (): void => {
+    if (this.parts.director.playing) {
+      this.parts.director.event({ kind: 'repair' });
+      return;
+    }
+    if (!this.mayActNow(this.repairAll)) return;
+    this.patch({ notice: null });
+    if (this.parts.session.repairAll()) this.pending = this.pendingOf(null);
+  };
+
+  /** True if the user may act now: the run is not over and the worker is free. If it is busy, queues `retry`. */
+  private mayActNow(retry: () => void): boolean {
+    const { session, replays } = this.parts;
+    if (session.over) session.sayFinished();
+    else if (replays.mustQueue) replays.later(retry);
+    else return true;
+    return false;
+  }
+
+  private pendingOf(intervention: UntimedIntervention | null): SubmittedIntervention {
+    const { slice, playhead, frontier } = this.state;
+    return { intervention, cuts: Object.keys(slice.cuts), inPast: playhead < frontier };
+  }
+
+  /**
+   * Returns `storm: 1` if links have temporary extra delay and loss (a storm), otherwise `storm: 0`. Notices use this
+   * to tell the user that "Repair all" does not end a storm.
+   */
+  private storm(): { readonly storm: number } {
+    return { storm: stormy(this.state.slice) ? 1 : 0 };
+  }
+
+  readonly undo = (): void => {
+    // Ignore Undo while the guided intro's closing screen is showing, except in presenter view (`led`).
+    if (this.state.openingStep === 'end' && !this.state.led) return;
+    const { director, session, replays } = this.parts;
+    if (director.playing) director.event({ kind: 'undo' });
+    // If the worker is busy, queue the undo. But if it is loading a new run, undo at once, which cancels the load.
+    else if (replays.mustQueue && !session.leaving) replays.later(() => this.undo());
+    else if (this.state.canUndo) replays.undo(() => this.undoIntervention());
+  };
+
+  private undoIntervention(): void {
+    const last = lastUndoGroup(this.state.run.interventions);
+    if (last.length === 0) return;
+    this.parts.session.undo();
+    this.parts.replays.soon(({ undoneNotice }) => this.parts.session.say(undoneNotice(last)));
+  }
+
+  readonly redo = (): void => {
+    const { director, session, replays } = this.parts;
+    if (replays.mustQueue && !director.playing) {
+      // Defer the redo, because the preceding undo may still be in flight.
+      replays.later(() => this.redo());
+      return;
+    }
+    const { canRedo, notice } = this.state;
+    if (director.playing || !canRedo) return;
+    replays.redo(() => session.redo());
+    if (notice?.key === 'undone') this.patch({ notice: null });
+  };
+
+  readonly actions = {
+    intervene: this.intervene,
+    cut: this.cut,
+    heal: this.heal,
+    repairAll: this.repairAll,
+    pay: this.pay,
+    payTogether: this.payTogether,
+    change: this.change,
+    check: this.check,
+    undo: this.undo,
+    redo: this.redo,
+  };
+}

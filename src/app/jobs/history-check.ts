@@ -1,0 +1,219 @@
+/** Checks user-supplied history files in a worker. Closing the panel neither cancels a check nor discards results. */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import type { RecordedModel } from '../../engine/index.ts';
+import { decoded } from '../../formats/scenario/decode.ts';
+import { openJudge } from '../../worker/check/client.ts';
+import type { OpenJudge } from '../../worker/check/client.ts';
+import type {
+  CheckChoices,
+  CheckFailure,
+  FileQuestion,
+  HistoryFinding,
+  FromJudge,
+  JudgedHistory,
+  HistoryReport,
+} from '../../worker/check/messages.ts';
+import type { App } from '../state/app.ts';
+import { CheckerSlot } from './checker-slot.ts';
+import { perApp } from '../state/per-app.ts';
+
+export type {
+  Explanation,
+  HistoryFinding,
+  JudgedHistory,
+  JudgedRecord,
+} from '../../worker/check/messages.ts';
+
+/** How far the check has got with reading the file and with explaining a result, each from 0 to 1. */
+export interface HistoryCheckProgress {
+  readonly read: number;
+  readonly explained: number;
+}
+
+export interface HistoryCheckState {
+  readonly file: File | null;
+  /** Null when no check is running. */
+  readonly progress: HistoryCheckProgress | null;
+  readonly stopped: boolean;
+  readonly failure: CheckFailure | null;
+  /** Results in file order. Only the first few histories with each verdict are kept. */
+  readonly histories: readonly JudgedHistory[];
+  readonly counts: Readonly<Record<HistoryFinding, number>>;
+  /** Position of the history whose details are shown, or null to show the list. */
+  readonly chosen: number | null;
+  /** Index of the history that the user last viewed before going back to the list. */
+  readonly left: number | null;
+  /** Progress in building the selected history's detailed report; null if none is being built. */
+  readonly again: HistoryCheckProgress | null;
+  /** The properties that the selected history satisfies and violates; null until known. */
+  readonly promises: HistoryReport | null;
+}
+
+export interface HistoryCheck {
+  readonly store: StoreApi<HistoryCheckState>;
+  readonly check: (file: File) => void;
+  readonly stop: () => void;
+  readonly putAway: () => void;
+  readonly choose: (place: number | null) => void;
+  readonly judgeAs: (model: RecordedModel) => void;
+  /** Checks the selected history again, with these choices added to the earlier ones. */
+  readonly recheck: (choices: CheckChoices) => void;
+}
+
+const NOTHING: HistoryCheckState = {
+  file: null,
+  progress: null,
+  stopped: false,
+  failure: null,
+  histories: [],
+  counts: { violated: 0, broken: 0, unknown: 0, ok: 0 },
+  chosen: null,
+  left: null,
+  again: null,
+  promises: null,
+};
+const BEGUN: HistoryCheckProgress = { read: 0, explained: 0 };
+
+/**
+ * Sends one request about a history file to a worker. `onEnd` receives the failure, or null on success. If the worker
+ * dies, `again` (if given) is called to retry the request once.
+ */
+function askAbout(
+  slot: CheckerSlot,
+  question: FileQuestion,
+  onNews: (message: FromJudge) => void,
+  onEnd: (failure: CheckFailure | null) => void,
+  again: (() => void) | null,
+): void {
+  const ask = slot.take(
+    (message) => {
+      if (message.kind !== 'done' && message.kind !== 'failed') {
+        onNews(message);
+        return;
+      }
+      slot.leave();
+      onEnd(message.kind === 'failed' ? message.why : null);
+    },
+    again ?? (() => onEnd('broke')),
+  );
+  ask(question);
+}
+
+export function createHistoryCheck(open: OpenJudge): HistoryCheck {
+  const store = createStore<HistoryCheckState>(() => NOTHING);
+  const all = new CheckerSlot(open);
+  const one = new CheckerSlot(open);
+
+  const check = (file: File, again = false): void => {
+    one.leave();
+    store.setState({ ...NOTHING, file, progress: BEGUN });
+    const question = { kind: 'file', file, name: file.name, choices: {}, only: null } as const;
+    askAbout(
+      all,
+      question,
+      (message) => {
+        if (message.kind !== 'judged') return;
+        const { histories, counts, read, explained } = message;
+        store.setState((now) => ({
+          progress: { read, explained },
+          histories: histories.length > 0 ? [...now.histories, ...histories] : now.histories,
+          counts,
+        }));
+      },
+      (failure) => {
+        store.setState({ progress: null, failure });
+        const [only, ...others] = store.getState().histories;
+        if (only && others.length === 0) choose(only.place);
+      },
+      again ? null : () => check(file, true),
+    );
+  };
+
+  /** Re-reads the file to check one history in detail. `place` is the history's position in the file. */
+  const checkInDetail = (place: number, choices: CheckChoices, again = false): void => {
+    const { file } = store.getState();
+    if (!file) return;
+    store.setState({ chosen: place, again: BEGUN, promises: null });
+    const question = { kind: 'file', file, name: file.name, choices, only: place } as const;
+    askAbout(
+      one,
+      question,
+      (message) => {
+        if (message.kind === 'promises') store.setState({ promises: message.promises });
+        if (message.kind !== 'judged') return;
+        const { histories, read, explained } = message;
+        const [judged] = histories;
+        store.setState((now) => ({
+          again: { read, explained },
+          ...(judged ? replaced(now, judged) : {}),
+        }));
+      },
+      (failure) => store.setState({ again: null, failure }),
+      again ? null : () => checkInDetail(place, choices, true),
+    );
+  };
+
+  const choose = (chosen: number | null): void => {
+    one.leave();
+    store.setState((now) => ({ chosen, left: now.chosen, again: null, promises: null }));
+    const history = store.getState().histories.find(({ place }) => place === chosen);
+    if (history && history.finding !== 'broken') checkInDetail(history.place, history.choices);
+  };
+
+  const recheck = (choices: CheckChoices): void => {
+    const { chosen, histories } = store.getState();
+    const history = histories.find(({ place }) => place === chosen);
+    if (history) checkInDetail(history.place, { ...history.choices, ...choices });
+  };
+
+  return {
+    store,
+    check: (file) => check(file),
+    stop: () => {
+      all.leave();
+      store.setState({ progress: null, stopped: true });
+    },
+    putAway: () => {
+      all.leave();
+      one.leave();
+      store.setState(NOTHING);
+    },
+    choose,
+    judgeAs: (model) => recheck({ model, promised: undefined }),
+    recheck,
+  };
+}
+
+/** Replaces a history's result after a recheck, and updates the counts of each kind of result. */
+function replaced(
+  { histories, counts }: HistoryCheckState,
+  again: JudgedHistory,
+): Partial<HistoryCheckState> {
+  const before = histories.find(({ place }) => place === again.place);
+  if (!before) return {};
+  const now = { ...again, fits: before.fits };
+  const others = { ...counts, [before.finding]: counts[before.finding] - 1 };
+  return {
+    histories: histories.map((each) => (each === before ? now : each)),
+    counts: { ...others, [now.finding]: others[now.finding] + 1 },
+  };
+}
+
+const BEGINNING = 4096;
+
+/** Handles a file dropped on the page: opens a scenario, case study or run, and checks anything else as a history. */
+export async function openDroppedFile(app: App, file: File): Promise<void> {
+  const beginning = /\.json[c5]?$/i.test(file.name)
+    ? decoded(new Uint8Array(await file.slice(0, BEGINNING).arrayBuffer()))
+    : '';
+  if (/(?:^|[{,])\s*["“']?(?:scenario|sites|scoreboard|readings)["”']?\s*:/m.test(beginning)) {
+    app.actions.openPanel(null);
+    await app.actions.openTextFile(file);
+    return;
+  }
+  historyCheckOf(app).check(file);
+  app.actions.openPanel('histories');
+}
+
+export const historyCheckOf = perApp((_, open: OpenJudge = openJudge) => createHistoryCheck(open));

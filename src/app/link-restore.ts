@@ -1,0 +1,89 @@
+/** After a shared link is opened, waits until its run reaches the saved time, then shows any notice about the link. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { Run } from '../engine/index.ts';
+import type { LinkContent } from '../formats/link/link.ts';
+import { preferredLanguage } from './persistence/browser-language.ts';
+import { CURTAIN } from './run/first-run.ts';
+import type { RunSession } from './run/session.ts';
+import type { State } from './state/state.ts';
+import { InterventionNotices } from './intervention-notices.ts';
+import { SkippedRequests } from './skipped-requests.ts';
+import type { LazyFeatures } from './lazy-features.ts';
+
+export class LinkRestore {
+  private readonly store: StoreApi<State>;
+  private readonly session: RunSession;
+  private readonly features: () => LazyFeatures | null;
+  private readonly skipped: SkippedRequests;
+  private readonly interventions: InterventionNotices;
+  /** The share link being opened, and the run created from it. */
+  private pending: { readonly link: LinkContent; readonly run: Run } | null = null;
+  /** True if the run being loaded is the user's own, restored after a page reload. */
+  private isReload = false;
+
+  constructor(store: StoreApi<State>, session: RunSession, features: () => LazyFeatures | null) {
+    this.store = store;
+    this.session = session;
+    this.features = features;
+    this.skipped = new SkippedRequests(store);
+    this.interventions = new InterventionNotices(store);
+  }
+
+  expect(link: LinkContent, run: Run): void {
+    this.pending = { link, run };
+    this.isReload = false;
+    this.skipped.expect();
+    this.interventions.reset();
+    this.session.lookAt(link.shown);
+  }
+
+  /** Marks the run being loaded as the user's previous session, so that a "restored" notice is shown. */
+  markRestored(): void {
+    this.isReload = true;
+  }
+
+  /** Marks the run as shared by someone else, which shows a banner until the user presses play or dismisses it. */
+  markShared(): void {
+    this.store.setState({ sent: this.pending?.run ?? null });
+  }
+
+  /** Sets the UI language from the browser's preferred `languages`, falling back to the share link's language. */
+  applyLanguage(languages: readonly string[]): void {
+    const language = preferredLanguage(languages) ?? this.pending?.link.language;
+    if (language) this.store.setState({ language });
+  }
+
+  playSent(play: boolean): void {
+    const { store, session } = this;
+    if (play) session.seek(this.features()?.playbackStart(store.getState()) ?? CURTAIN);
+    store.setState({ sent: null, ...(play && { playing: true }) });
+  }
+
+  forget(): void {
+    this.pending = null;
+    this.skipped.forget();
+  }
+
+  /**
+   * Once a share link's run has been replayed, warns if the result differs from the sender's, and starts playback if
+   * the share link asks for it.
+   */
+  check(): void {
+    const { store, session, pending } = this;
+    // Wait until the worker is idle: while it is loading, the run summary still describes the previous run.
+    if (!session.busy) this.skipped.check();
+    if (!session.busy) this.interventions.check();
+    if (!pending || !session.settled) return;
+    const { link, run } = pending;
+    this.pending = null;
+    const state = store.getState();
+    // Compare the replay with the sender's result only if the run and playhead still match the share link.
+    const sent = state.run === run && session.playhead === link.playhead;
+    const notice = sent && this.features()?.replayNotice(link, state);
+    if (notice) session.say(notice);
+    else if (sent && this.isReload) session.say({ key: 'restored', parameters: {} });
+    // These notices may have replaced a warning, which is then shown again after them.
+    if (notice || this.isReload) this.interventions.reset();
+    if (link.playing) store.setState({ playing: true });
+  }
+}

@@ -1,0 +1,22 @@
+/** Short, typeable URL fragments for built-in lesson steps, such as `pending-4`. Steps count from 1. */
+import { LESSONS, scenesOf } from '../../engine/index.ts';
+import type { Lesson } from '../../engine/index.ts';
+import { LINK_DEFAULTS } from '../../formats/link/link.ts';
+import type { LinkContent } from '../../formats/link/link.ts';
+
+export const shortFragmentOf = (lesson: Lesson, step: number): string | null =>
+  LESSONS.includes(lesson) ? `${lesson.id}-${step + 1}` : null;
+
+export function readShortFragment(fragment: string): LinkContent | null {
+  const [, id, number] = /^([a-z]+)-(\d+)$/.exec(fragment.toLowerCase()) ?? [];
+  const lesson = LESSONS.find((one) => one.id === id);
+  const step = Number(number) - 1;
+  const scene = lesson && scenesOf(lesson)[step];
+  if (!scene) return null;
+  return {
+    ...LINK_DEFAULTS,
+    run: scene.run,
+    playhead: scene.from,
+    lesson: { of: lesson.id, step, talk: 0 },
+  };
+}

@@ -1,0 +1,37 @@
+import type { OpenChannel } from '../worker/client/channel.ts';
+import type { Device } from './compare/power-budget.ts';
+import type { LazyModule } from './lazy-module.ts';
+import type { Playground } from './state/destinations.ts';
+import type { ListableStorage, Storage } from './state/storage.ts';
+import type { State } from './state/state.ts';
+import type { LazyFeatures } from './lazy-features.ts';
+
+export interface AppPorts {
+  readonly openChannel: OpenChannel;
+  /** Storage shared by all tabs. */
+  readonly storage: ListableStorage;
+  /** Per-tab storage that survives a reload. */
+  readonly tab: Storage;
+  /** Calls `tick` on every animation frame with the elapsed ms. Returns a function that stops it. */
+  readonly everyFrame: (tick: (elapsedMs: number) => void) => () => void;
+  /** Reads the URL fragment (without '#') and replaces it without adding a history entry. */
+  readonly address: {
+    readonly read: () => string;
+    readonly write: (fragment: string) => void;
+    /** Starts a new entry in the browser's history, so that the Back button returns to the current run. */
+    readonly turn?: () => void;
+  };
+  readonly reducedMotion: boolean;
+  readonly languages?: readonly string[];
+  /** True after a reload, when the URL holds the user's own run rather than a shared link. */
+  readonly reloaded?: boolean;
+  /** True if the app is embedded in another page. It then skips the guided intro. */
+  readonly embedded: boolean;
+  /** The panel that the URL asks to open. The guided intro is then skipped. */
+  readonly panel?: State['panel'];
+  /** The map on which the URL asks to start a new run. Ignored if the URL also holds a run. */
+  readonly playground?: Playground | null;
+  /** The device's cores and battery state. If absent, the app does not prefetch the run in other consistency modes. */
+  readonly device?: Device;
+  readonly workshop: LazyModule<LazyFeatures>;
+}

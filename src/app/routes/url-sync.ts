@@ -1,0 +1,76 @@
+import type { App } from '../state/app.ts';
+import { PAGES, PLAYGROUNDS, pageIn } from '../state/destinations.ts';
+import type { PagePanel } from '../state/destinations.ts';
+import type { AppPorts } from '../ports.ts';
+import { syncHistoryEntry, replaceEntryUrl, pushRunEntry, visitPage } from './browser-history.ts';
+
+const NAMES: ReadonlySet<string> = new Set([
+  ...Object.values(PAGES),
+  ...Object.values(PLAYGROUNDS),
+]);
+
+const fragmentNow = (): string => location.hash.slice(1);
+
+/** The current URL with `page` in its query. Unrelated parameters are preserved verbatim. */
+function urlOf(page: PagePanel | null, fragment = fragmentNow()): string {
+  const address = new URL(location.href);
+  const parts = address.search.slice(1).split('&');
+  const others = parts.filter((part) => part !== '' && !NAMES.has(part.replace(/=.*/s, '')));
+  // If the URL already gives this page's parameter a value, as in `glossary=quorum`, keep that value.
+  const own = page && (parts.find((part) => part.startsWith(`${PAGES[page]}=`)) ?? PAGES[page]);
+  address.search = [...others, ...(own ? [own] : [])].join('&');
+  address.hash = fragment;
+  return address.href;
+}
+
+/** The app's access to the URL. When embedded it adds no history entries, since Back belongs to the host page. */
+export function addressPort(app: () => App, embedded: boolean): AppPorts['address'] {
+  return {
+    read: fragmentNow,
+    write: (fragment) => {
+      const page = embedded ? null : pageIn(location.search);
+      replaceEntryUrl(urlOf(page, fragment));
+    },
+    turn: () => {
+      app().save();
+      const opening = app().store.getState().openingStep !== null;
+      // Add a history entry only if Back could restore the current run from it. That holds for the guided intro, and
+      // for any run that fits in the URL fragment.
+      if (!embedded && (opening || fragmentNow() !== '')) pushRunEntry(urlOf(null), opening);
+    },
+  };
+}
+
+/**
+ * Keeps the browser history in sync with the current run and the open page. `ready` defers a callback until
+ * the app can open share links.
+ */
+export function followHistory(app: App, ready: (then: () => void) => void): void {
+  const { store, actions } = app;
+  let restoring = false;
+  store.subscribe(({ page, embedded }, before) => {
+    if (restoring || embedded || page === before.page) return;
+    if (page !== pageIn(location.search)) visitPage(urlOf(page));
+  });
+  const restore = (run: () => void, page: PagePanel | null): void => {
+    restoring = true;
+    run();
+    actions.openPanel(page);
+    restoring = false;
+  };
+  const reopen = (fragment: string, isFollowed: boolean): void => {
+    actions.openLink(fragment);
+    // Show the shared-run banner only if the user opened a share link, not after Back or Forward.
+    if (!isFollowed) actions.playSent(false);
+  };
+  // Read the new URL on `popstate`. It fires at once, even for a clicked link, before autosave can overwrite the URL.
+  window.addEventListener('popstate', () => {
+    const [changed, page, fragment] = [syncHistoryEntry(), pageIn(location.search), fragmentNow()];
+    // Back or Forward may have restored a URL with an outdated playback position, so save to rewrite the URL.
+    if (changed === 'nothing') app.save();
+    else if (changed === 'page') restore(app.save, page);
+    else if (changed === 'opening') restore(actions.startOpening, page);
+    else if (fragment === '') restore(actions.skipOpening, page);
+    else ready(() => restore(() => reopen(fragment, changed === 'link'), page));
+  });
+}

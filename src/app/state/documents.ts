@@ -1,0 +1,62 @@
+import type { Micros, Run } from '../../engine/index.ts';
+import type { LessonPlace, Lock } from '../../formats/link/link.ts';
+import type { PanelId } from './panels.ts';
+
+export type { LessonPlace, Lock } from '../../formats/link/link.ts';
+
+/** The subset of the browser's `File` that the app uses. `size` is in bytes. */
+export interface TextFile {
+  readonly size: number;
+  readonly arrayBuffer: () => Promise<ArrayBuffer>;
+}
+
+/** Where a share link starts playback: shortly before the playhead, at the run's start, or at the playhead. */
+export type Start = 'earlier' | 'beginning' | 'here';
+
+/** Options for a share link. By default it reflects the current state, does not autoplay and forces no language. */
+export interface ShareLinkOptions {
+  readonly title?: string;
+  readonly start?: Start;
+  readonly playing?: boolean;
+  readonly lock?: Lock;
+  readonly language?: boolean;
+  readonly branches?: boolean;
+}
+
+export interface ShareLinkResult {
+  /** The fragment without '#'; '' if the run is too large for a link. */
+  readonly fragment: string;
+  /** Number of the run's branches omitted to keep the share link within its size limit. */
+  readonly leftOut: number;
+}
+
+export interface DocumentState {
+  /** The title that the sender of a share link gave the run. */
+  readonly title: string | null;
+  readonly lock: Lock;
+  /** The run opened from a shared link, while its banner is showing. */
+  readonly sent?: Run | null;
+  readonly lesson: LessonPlace | null;
+  /** The time at which the current lesson step stops playback. While it is set, the user cannot intervene. */
+  readonly stopAt: Micros | null;
+  readonly embedded: boolean;
+}
+
+export interface DocumentActions {
+  /**
+   * Opens the run encoded in a URL fragment, or shows an error if it is invalid. If `story` is given, it is shown as a
+   * notice, playback starts and `panel` opens.
+   */
+  readonly openLink: (fragment: string, story?: string, panel?: PanelId) => void;
+  /** Replaces the current run with a lesson's run. Cannot be undone. */
+  readonly showRun: (run: Run, playhead: Micros) => void;
+  /** Replaces the current run, as an undoable change. */
+  readonly openRun: (run: Run, playhead: Micros) => void;
+  readonly openFile: (text: string) => void;
+  /** Reads and opens a file. An oversized file is rejected without being read. */
+  readonly openTextFile: (file: TextFile) => Promise<void>;
+  readonly link: (choice: ShareLinkOptions) => ShareLinkResult;
+  /** Dismisses the shared-link banner, and plays the run from its start if `play` is true. */
+  readonly playSent: (play: boolean) => void;
+  readonly unlock: () => void;
+}

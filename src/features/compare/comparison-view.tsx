@@ -1,0 +1,87 @@
+/** Shows several runs side by side with a shared playhead. A phone shows one at a time. */
+import { useRef, useState } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { App } from '../../app/state/app.ts';
+import type { CompareMessages } from './text/en.ts';
+import { PanelHost } from '../../screen/panels.tsx';
+import { Shell, useApp, useShell } from '../../kit/context.ts';
+import { useChoiceKey, useComparedChoices } from '../../kit/controls.ts';
+import { ComparisonResult } from './result.tsx';
+import { ComparisonHeader } from './head.tsx';
+import { SharedPhoneControls } from './shared-controls.tsx';
+import { BranchName, runDifferences } from './branches.tsx';
+import { ComparisonColumn } from './column.tsx';
+import { CommonScales } from './scales.tsx';
+import { SystemTabs } from './system-tabs.tsx';
+import { useComparisonBack } from './use-comparison-back.ts';
+import './comparison-view.css';
+import './result.css';
+import './comparison-view-narrow.css';
+import './comparison-view-landscape.css';
+import './comparison-view-presenter.css';
+
+export function ComparisonView({ says: text }: { readonly says: CompareMessages }) {
+  useComparisonBack();
+  useChoiceKey(useComparedChoices());
+  const outer = useShell();
+  const { app } = outer;
+  const shell = { ...outer, page: app };
+  const track = useRef<HTMLDivElement>(null);
+  const [visibleIndex, setVisibleIndex] = useState(0);
+  const [run, comparedRuns, branches] = useApp(
+    useShallow((state) => [state.run, state.comparedRuns, state.branches]),
+  );
+  const runs = [run, ...comparedRuns];
+  const differ = runDifferences(runs);
+  const apps: readonly App[] = [app, ...app.comparedApps()];
+  const go = (index: number) => {
+    const column = track.current?.children[index];
+    column?.scrollIntoView({ inline: 'start', block: 'nearest' });
+  };
+  return (
+    <CommonScales>
+      <section className="lanes" aria-labelledby="lanes-title" data-lanes={apps.length}>
+        <ComparisonHeader says={text} differ={differ}>
+          <SystemTabs {...{ says: text, apps, inSight: visibleIndex, go }} />
+        </ComparisonHeader>
+        <div
+          className="lanes-track"
+          ref={track}
+          onScroll={({ currentTarget: { scrollLeft, clientWidth } }) =>
+            setVisibleIndex(Math.round(scrollLeft / clientWidth))
+          }
+        >
+          {apps.map((each, i) => (
+            <Shell key={i} value={{ ...shell, app: each }}>
+              <ComparisonColumn
+                says={text}
+                index={i}
+                of={apps.length}
+                future={
+                  differ.hands && runs[i] ? (
+                    <BranchName {...{ says: text, branches }} run={runs[i]} onScreen={run} />
+                  ) : null
+                }
+              />
+            </Shell>
+          ))}
+        </div>
+        <ul className="lanes-ends only-phone" aria-label={text.ends} data-rows="">
+          {apps.map((each, i) => (
+            <Shell key={i} value={{ ...shell, app: each }}>
+              <li>
+                <ComparisonResult says={text} named />
+              </li>
+            </Shell>
+          ))}
+        </ul>
+        <SharedPhoneControls says={text} />
+        {apps.slice(1).map((each, i) => (
+          <Shell key={i} value={{ ...shell, app: each, runIndex: i + 2 }}>
+            <PanelHost />
+          </Shell>
+        ))}
+      </section>
+    </CommonScales>
+  );
+}

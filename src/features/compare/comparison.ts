@@ -1,0 +1,105 @@
+import type { Availability, Micros } from '../../engine/index.ts';
+import { latestPartition } from '../../engine/index.ts';
+import { enabledBugs } from '../../app/run/fault-status.ts';
+import { focusOf } from '../../app/run/focus.ts';
+import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
+import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
+import type { State } from '../../app/state/state.ts';
+import { shortTime } from '../../i18n/format.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { outcomeGrade, gradedVerdict } from '../../wording/outcomes.ts';
+
+export type ComparedSystem = Pick<
+  State,
+  'scenario' | 'slice' | 'showWholeRun' | 'replaying' | 'trouble'
+>;
+
+const shownBy = ({ slice, showWholeRun }: ComparedSystem): ShownOutcomes =>
+  outcomesIn(slice, showWholeRun);
+
+const hasRun = ({ replaying, trouble }: ComparedSystem): boolean =>
+  replaying !== 'blank' && trouble === null;
+
+const largest = (
+  systems: readonly ComparedSystem[],
+  of: (outcomes: ShownOutcomes) => number,
+): number => Math.max(1, ...systems.filter(hasRun).map(shownBy).map(of));
+
+/** The scale of the anomaly bars: the largest anomaly count in any of the compared runs. */
+export const countScale = (systems: readonly ComparedSystem[]): number =>
+  largest(systems, ({ anomalies }) => anomalies);
+
+export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
+  largest(systems, ({ latency }) => latency.p99 ?? 0);
+
+/** The best runs by each criterion, as indices into the list of compared runs. */
+export interface Winners {
+  /** Number of sides in the latest partition. 0 if there was no partition, or until every side has had a request. */
+  readonly sides: number;
+  readonly available: readonly number[];
+  /** Among the runs that count as available (about 95% of requests answered, or more), the lowest availability. */
+  readonly worstAvailable: Availability | null;
+  /** The availability of each run. If there was a partition, it is measured on the run's worst side. */
+  readonly lowest: readonly Availability[];
+  /**
+   * Indices of the register runs that are linearizable, and of the CRDT runs that have converged. Each is null if there
+   * is no run of its kind.
+   */
+  readonly linearizable: readonly number[] | null;
+  readonly converged: readonly number[] | null;
+  readonly fastest: readonly number[];
+  readonly bestP50: Micros | null;
+}
+
+const positions = <T>(all: readonly T[], holds: (one: T) => boolean): number[] =>
+  all.flatMap((one, index) => (holds(one) ? [index] : []));
+
+const worstOf = (all: readonly Availability[]): Availability | undefined =>
+  all.toSorted((a, b) => a.answered / a.closed - b.answered / b.closed)[0];
+
+/** The availability figures used to rank a run: one per partition side that had requests, or else the total. */
+function judged({ sides, availability }: ShownOutcomes): Availability[] {
+  return (sides.length > 0 ? sides : [availability]).filter(({ closed }) => closed > 0);
+}
+
+/**
+ * Picks the best of the compared runs. Returns null until every run has completed at least one request. Also returns
+ * null if a run has an injected bug, which would make the ranking unfair.
+ */
+export function winnersOf(words: Messages, systems: readonly ComparedSystem[]): Winners | null {
+  const isSound = (system: ComparedSystem) =>
+    hasRun(system) && enabledBugs(system.scenario).length === 0;
+  if (systems.length === 0 || !systems.every(isSound)) return null;
+  const metrics = systems.map(({ slice }) => metricsOf(slice));
+  const counted = systems.map(shownBy);
+  const figures = counted.map(judged);
+  if (figures.some((each) => each.length === 0)) return null;
+  const available = positions(counted, (outcomes) =>
+    judged(outcomes).every((figure) => outcomeGrade(outcomes, figure) === 'good'),
+  );
+  const lowest = figures.map((each) => worstOf(each)!);
+  const medians = counted.map(({ latency }) => latency.p50);
+  const measured = medians.filter((p50) => p50 !== null);
+  const bestP50 = measured.length === 0 ? null : Math.min(...measured);
+  const sides = counted[0]!.sides.length > 0 ? latestPartition(metrics[0]!.periods)!.sides : [];
+  const consistentAmong = (kind: 'isRegister' | 'merges'): number[] | null => {
+    const among = positions(systems, ({ scenario }) => focusOf(scenario)[kind]);
+    const isGood = (index: number): boolean =>
+      gradedVerdict(words, systems[index]!.scenario, metrics[index]!, counted[index]!).grade ===
+      'good';
+    return among.length === 0 ? null : among.filter(isGood);
+  };
+  return {
+    // The number of partition sides. Stays 0 until every side has had a request, so that the UI does not say "available
+    // on both sides" too early.
+    sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
+    available,
+    worstAvailable: worstOf(available.map((index) => lowest[index]!)) ?? null,
+    lowest,
+    linearizable: consistentAmong('isRegister'),
+    converged: consistentAmong('merges'),
+    // Runs tie for fastest if their latencies are equal after formatting.
+    fastest: positions(medians, (p50) => p50 !== null && shortTime(p50) === shortTime(bestP50!)),
+    bestP50,
+  };
+}

@@ -1,0 +1,83 @@
+import type { ReactNode } from 'react';
+import { optionInForce } from '../../app/run/choices.ts';
+import type { App } from '../../app/state/app.ts';
+import type { ComparedDifferences, CompareMessages } from './text/en.ts';
+import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
+import { runUnder } from '../../kit/compare-modes.ts';
+import { useComparedChoices } from '../../kit/controls.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { useLazy } from '../../kit/lazy.ts';
+import { useEverySystem } from '../../kit/systems.ts';
+import { headlineOf, systemNames } from './headline.ts';
+
+/** Maximum number of side-by-side runs, including the main one. */
+const MAX_SYSTEMS = 3;
+
+const loadTryBar = () => import('../systems/story/try-bar.tsx');
+
+const statesOf = (apps: readonly App[]) => apps.map(({ store }) => store.getState());
+
+export function ComparisonHeader(props: {
+  readonly says: CompareMessages;
+  readonly differ: ComparedDifferences;
+  readonly children: ReactNode;
+}) {
+  const { says: text, differ, children } = props;
+  const actions = useActions();
+  const shell = useShell();
+  const { app } = shell;
+  const choices = useComparedChoices();
+  const comparedRuns = useApp((state) => state.comparedRuns);
+  const stepCaption = useScreen((state) => state.captionOverride);
+  const tryId = useScreen(({ showing }) => showing?.id);
+  const isTry = tryId !== undefined;
+  const usesPhones = shell.system?.record.tries
+    ?.find(({ id }) => id === tryId)
+    ?.steps.some(({ action }) => action?.kind === 'invoke');
+  const tryBar = useLazy(isTry ? loadTryBar : null);
+  // Captions describe the first compared run only, so they are prefixed with its name.
+  const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
+  // Name a winner only if the runs differ in configuration but have the same interventions (`hands`) and seed.
+  const comparable = differ.systems && !differ.hands && !differ.seeds;
+  const headline = useEverySystem((apps) =>
+    comparable ? headlineOf(shell, text, statesOf(apps)) : null,
+  );
+  const add = () => {
+    const here = app.store.getState();
+    const beside = statesOf(app.comparedApps());
+    const shown = [here, ...beside].map((state) => optionInForce(choices, state));
+    const option = choices.options.find((each) => !shown.includes(each)) ?? choices.options.at(-1)!;
+    actions.compare([...beside, runUnder(here, choices, option)]);
+  };
+  const isHeadline = stepCaption === null && headline !== null;
+  const caption = isTry || stepCaption === null ? stepCaption : `${first}: ${stepCaption}`;
+  return (
+    <header className="lanes-head">
+      <h1 id="lanes-title">{text.title}</h1>
+      <p
+        className="lanes-lead"
+        data-headline={isHeadline ? '' : undefined}
+        data-try={isTry ? (usesPhones ? 'phones' : 'maps') : undefined}
+        aria-live={isTry ? 'polite' : undefined}
+      >
+        {caption ?? headline ?? text.means(differ)}
+      </p>
+      {children}
+      {isTry && tryBar && <tryBar.TryBar />}
+      {!isTry && comparedRuns.length + 1 < MAX_SYSTEMS && (
+        <button type="button" className="button quiet only-wide" onClick={add}>
+          {text.add}
+        </button>
+      )}
+      <button
+        type="button"
+        className="button quiet lanes-close"
+        aria-label={text.close}
+        onClick={() => actions.compare([])}
+      >
+        <ToolIcon kind="close" />
+        <span className="only-wide">{text.close}</span>
+      </button>
+    </header>
+  );
+}

@@ -1,0 +1,13 @@
+import { loadCompareMessages } from './text/load.ts';
+import type { CompareMessages } from './text/en.ts';
+import type { Load } from '../../kit/lazy.ts';
+
+type Kit = { readonly says: CompareMessages } & typeof import('./comparison-view.tsx');
+
+export const loadComparisonView: Load<Kit> = async (language) => {
+  const [text, parts] = await Promise.all([
+    loadCompareMessages(language),
+    import('./comparison-view.tsx'),
+  ]);
+  return { says: text, ...parts };
+};

@@ -1,0 +1,27 @@
+import type { Mode, Scenario } from '../../engine/index.ts';
+import { levelsOf } from '../../worker/shared/groups.ts';
+import { isVoted, currentMode } from '../../app/run/main-service.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { useRunName } from '../../kit/controls.ts';
+
+/** Returns the text shown beside a mode's name: its protocol ("Raft"), quorum sizes or consistency levels. */
+export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): string {
+  if (isVoted(mode)) return words.rules[mode].system;
+  const { read, write } = levelsOf(scenario, mode);
+  return read.where === 'anywhere' && write.where === 'anywhere'
+    ? `N\u00a0${write.of}, R\u00a0${read.need}, W\u00a0${write.need}`
+    : words.rule.levels({ writes: write, reads: read });
+}
+
+export function ComparedModeName() {
+  const { words } = useShell();
+  const { name, detail } = useRunName();
+  const mode = useApp(currentMode);
+  const scenario = useApp((state) => state.scenario);
+  return (
+    <b className="lane-name">
+      <strong>{name}</strong> <small>{detail ?? modeDetail(words, scenario, mode)}</small>
+    </b>
+  );
+}

@@ -1,0 +1,13 @@
+import type { CompareMessages } from './text/en.ts';
+import { useComparedChoices } from '../../kit/controls.ts';
+import { OptionSelect } from '../../kit/option-select.tsx';
+
+export function ComparisonModeSelect({
+  says: text,
+  n,
+}: {
+  readonly says: CompareMessages;
+  readonly n: number;
+}) {
+  return <OptionSelect control={useComparedChoices()} label={text.rule({ n })} />;
+}

@@ -1,0 +1,212 @@
+import { use } from 'react';
+import type { ReactNode } from 'react';
+import type { Availability } from '../../engine/index.ts';
+import { ANOMALY_OUTCOMES } from '../../engine/internal.ts';
+import { focusOf } from '../../app/run/focus.ts';
+import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
+import type { Metrics, ShownOutcomes } from '../../worker/shared/metrics.ts';
+import { availabilityNotes } from '../../formats/report/outcomes.ts';
+import { count, shortTime } from '../../i18n/format.ts';
+import type { CompareMessages } from './text/en.ts';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { useEverySystem } from '../../kit/systems.ts';
+import { availabilityText, sideColour } from '../../wording/figures.ts';
+import { outcomeGrade, gradedVerdict, windowName } from '../../wording/outcomes.ts';
+import { hasStretchedDelays } from '../../wording/map-choice.ts';
+import { sideName } from '../../wording/sides.ts';
+import type { Grade } from '../../wording/figures.ts';
+import { GradeMark } from '../../views/meters/grade-mark.tsx';
+import type { ComparedSystem } from './comparison.ts';
+import { Scales } from './scales.tsx';
+import { useSeeWhy } from '../../screen/dashboard/use-see-why.ts';
+import './rows.css';
+
+interface Part {
+  readonly says: CompareMessages;
+  readonly metrics: Metrics;
+  readonly outcomes: ShownOutcomes;
+}
+
+export function ComparisonRows(props: {
+  readonly says: CompareMessages;
+  readonly name?: ReactNode;
+  readonly children?: ReactNode;
+}) {
+  const { says: messages, name } = props;
+  const scales = use(Scales);
+  const metrics = useApp(({ slice }) => metricsOf(slice));
+  const outcomes = useApp(({ slice, showWholeRun }) => outcomesIn(slice, showWholeRun));
+  const part = { says: messages, metrics, outcomes };
+  return (
+    <div className="lane-rows">
+      {name}
+      <AvailabilityRows {...part} />
+      <ConsistencyRows {...part} scale={scales.count} />
+      <div>
+        <LatencyRows {...part} scale={scales.latency} />
+        {props.children}
+      </div>
+    </div>
+  );
+}
+
+function Group(props: {
+  readonly term: string;
+  readonly beside: ReactNode;
+  readonly note?: string;
+  readonly children: ReactNode;
+}) {
+  return (
+    <div className="lane-group">
+      <p>
+        <b>{props.term}</b> {props.beside}
+      </p>
+      <dl>{props.children}</dl>
+      {props.note && <small className="lane-note">{props.note}</small>}
+    </div>
+  );
+}
+
+/** The number of characters that fit in the label column at its default width. */
+const SHORT_LABEL = 13;
+
+function Bar(props: {
+  readonly label: string;
+  readonly colour?: string;
+  readonly share: number;
+  readonly grade?: Grade;
+  readonly minor?: boolean;
+  readonly children: ReactNode;
+}) {
+  const { label, colour, share, grade, minor, children } = props;
+  return (
+    <div className="lane-bar" data-grade={grade} data-minor={minor ? '' : undefined}>
+      <dt
+        style={{ color: colour }}
+        title={label}
+        data-long={label.length > SHORT_LABEL ? '' : undefined}
+      >
+        {label}
+      </dt>
+      <dd>
+        <span className="lane-bar-track">
+          <span style={{ width: `${100 * Math.min(1, share)}%` }} />
+        </span>
+        <b>{children}</b>
+      </dd>
+    </div>
+  );
+}
+
+function AvailabilityRows({ says: messages, metrics, outcomes }: Part) {
+  const words = useMessages();
+  const { availability } = messages.rows;
+  const scenario = useApp((state) => state.scenario);
+  const isWholeRun = useApp((state) => state.showWholeRun);
+  const { openRequests } = useActions();
+  const { sides } = outcomes;
+  const bar = (label: string, figure: Availability, colour?: string) => {
+    const grade = outcomeGrade(outcomes, figure);
+    const share = figure.answered / Math.max(1, figure.closed);
+    return (
+      <Bar key={label} {...{ label, grade, share }} {...(colour && { colour })}>
+        <GradeMark grade={grade} />
+        {availabilityText(figure)}
+        {grade !== 'none' && <span className="sr-only">, {availability.grades[grade]}</span>}
+      </Bar>
+    );
+  };
+  const beside = (
+    <>
+      <small>{windowName(words, outcomes.window, metrics.time, isWholeRun)}</small>
+      <button
+        type="button"
+        aria-label={words.outcomes.answered(outcomes.availability)}
+        onClick={() => openRequests({ figure: 'availability' })}
+      />
+    </>
+  );
+  return (
+    <Group
+      term={availability.term}
+      beside={beside}
+      note={availabilityNotes(words, outcomes).join(' · ')}
+    >
+      {sides.map((side) => bar(sideName(words, scenario, [side.name]), side, sideColour(side)))}
+      {sides.length === 0 && bar(availability.all, outcomes.availability)}
+    </Group>
+  );
+}
+
+const countsAnomalies = ({ scenario, slice }: ComparedSystem): boolean =>
+  focusOf(scenario).isRegister || slice.wholeRun.anomalies > 0;
+
+function ConsistencyRows({
+  says: messages,
+  metrics,
+  outcomes,
+  scale,
+}: Part & { readonly scale: number }) {
+  const words = useMessages();
+  const seeWhy = useSeeWhy(metrics);
+  const scenario = useApp((state) => state.scenario);
+  const { overwritten } = outcomes;
+  const { grade, text: verdictText } = gradedVerdict(words, scenario, metrics, outcomes);
+  // Where no checker applies, a zero would suggest that the run had passed.
+  const isCounted = useApp(countsAnomalies);
+  // The compared runs share one table, so a row that any run needs is shown for all of them.
+  const hasRows = useEverySystem((apps) =>
+    apps.some(({ store }) => countsAnomalies(store.getState())),
+  );
+  const verdict = (
+    <>
+      <strong className="lane-verdict" data-grade={grade} aria-hidden="true">
+        <GradeMark grade={grade} />
+        {verdictText}
+      </strong>
+      <button
+        type="button"
+        aria-label={`${verdictText}. ${words.verdict.seeWhy}`}
+        onClick={seeWhy}
+      />
+    </>
+  );
+  const note = overwritten > 0 ? words.outcomes.count.overwritten({ n: overwritten }) : '';
+  return (
+    <Group term={messages.rows.consistency.term} beside={verdict} note={note}>
+      {(hasRows ? (['anomalies', ...ANOMALY_OUTCOMES] as const) : []).map((figure, index) => (
+        <Bar
+          key={figure}
+          label={messages.anomalies[figure]}
+          share={outcomes[figure] / scale}
+          grade={outcomes[figure] > 0 ? 'bad' : isCounted ? 'good' : 'none'}
+          minor={index > 0}
+        >
+          {isCounted ? count(outcomes[figure]) : '–'}
+        </Bar>
+      ))}
+    </Group>
+  );
+}
+
+function LatencyRows({ says: messages, outcomes, scale }: Part & { readonly scale: number }) {
+  const { latency } = messages.rows;
+  const isStretched = useApp(({ scenario }) => hasStretchedDelays(scenario));
+  return (
+    <Group term={latency.term} beside={isStretched && <small>{latency.stretched}</small>}>
+      {(['p50', 'p99'] as const).map((quantile, index) => {
+        const micros = outcomes.latency[quantile];
+        return (
+          <Bar
+            key={quantile}
+            label={latency[quantile]}
+            share={(micros ?? 0) / scale}
+            minor={index > 0}
+          >
+            {micros === null ? '–' : shortTime(micros)}
+          </Bar>
+        );
+      })}
+    </Group>
+  );
+}

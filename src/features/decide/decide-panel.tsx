@@ -1,0 +1,269 @@
+/** The consistency-level advisor: inputs on the left, recommendation and results grid on the right. */
+import { useMemo, useState } from 'react';
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { DECISION_RUNS, DEFAULT_PRICES, realKeysOf } from '../../engine/internal.ts';
+import type { DecisionFile, Prices } from '../../engine/internal.ts';
+import { LIMITS } from '../../engine/index.ts';
+import { loadDecide } from '../../i18n/decide/load.ts';
+import { loadGrid } from '../../views/grid/text/load.ts';
+import { loadProblems } from '../../i18n/problems/load.ts';
+import type { DecideMessages } from '../../i18n/decide/en.ts';
+import type { GridMessages } from '../../views/grid/text/en.ts';
+import type { ProblemMessages } from '../../i18n/problems/en.ts';
+import { decisionCsv, decisionData } from '../../formats/report/decision/data.ts';
+import { priceSource, rupeeLines, stepsTable } from '../../formats/report/decision/parts.ts';
+import { decisionReport } from '../../formats/report/decision/report.ts';
+import { decisionProblemText, decisionNoteText } from '../../formats/report/decision/text.ts';
+import { basisOf, subtitleOf } from '../../formats/report/decision/text.ts';
+import { recommendationText, stepNotes } from '../../formats/report/decision/verdict.ts';
+import type { WordedNote, MeasuredGrid } from '../../formats/report/decision/text.ts';
+import { bullets, table } from '../../formats/report/report.ts';
+import { decisionText, encodeDecision, tableNotes } from './state/decision-draft.ts';
+import { loadKeyOf } from './state/decision-runs.ts';
+import { useShell } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { Panel } from '../../kit/panel/panel.tsx';
+import { PrintedReport, rendered } from '../../kit/report.tsx';
+import { saveFile } from '../../kit/save-file.ts';
+import { linkTerms } from '../../kit/terms.tsx';
+import { useBreakpoint } from '../../kit/use-breakpoint.ts';
+import { Button, QuietButton } from '../../kit/buttons.tsx';
+import { GridProgress } from '../../views/grid/grid.tsx';
+import { Answers } from './answers.tsx';
+import { ExtraSiteSection } from './extra-site.tsx';
+import { draft, playableRuns, loadRuns } from './jobs.ts';
+import { LoadSection } from './load.tsx';
+import { DecisionField } from './number-field.tsx';
+import { DecisionGrid, Scrolling } from './results.tsx';
+import { openAddressed, useDecisionGrid } from './use-decision-grid.ts';
+import './decide.css';
+
+export function DecidePanel() {
+  const text = usePanelChunk(loadDecide);
+  const says = usePanelChunk(loadGrid);
+  const problems = usePanelChunk(loadProblems);
+  return (
+    text &&
+    says &&
+    problems && (
+      <Panel title={text.title}>
+        <Decide text={text} says={says} problems={problems} />
+      </Panel>
+    )
+  );
+}
+
+function Decide(props: {
+  readonly text: DecideMessages;
+  readonly says: GridMessages;
+  readonly problems: ProblemMessages;
+}) {
+  const { text, says, problems } = props;
+  const { app } = useShell();
+  useState(() => openAddressed(app));
+  const isWide = !useBreakpoint('narrow');
+  const { file: typed, table: pasted, ticked, problem: unread } = useStore(draft.store);
+  const { file, resolved, problem, plan, outcome } = useDecisionGrid(typed, unread);
+  const { cells, done, status } = useStore(playableRuns.store);
+  const imported = useMemo(() => (pasted ? tableNotes(pasted, ticked) : []), [pasted, ticked]);
+  const warnings: WordedNote[] = [...imported, ...(resolved.ok ? resolved.value.warnings : [])];
+  const notices = (
+    <>
+      {problem && (
+        <p role="alert" className="decide-problem">
+          {decisionProblemText(text, problems, problem)}
+        </p>
+      )}
+      {!problem && warnings.length > 0 && (
+        <div className="decide-warnings">
+          <Scrolling label={text.answers.warnings}>
+            {rendered(bullets(warnings.map((one) => decisionNoteText(text, one))))}
+          </Scrolling>
+        </div>
+      )}
+    </>
+  );
+  const answers = (
+    <Answers
+      text={text}
+      file={typed}
+      table={pasted}
+      ticked={ticked}
+      keys={plan ? realKeysOf(plan) : undefined}
+    />
+  );
+  return (
+    <div className="decide">
+      {isWide ? (
+        <section className="decide-answers" aria-label={text.answers.title}>
+          {answers}
+        </section>
+      ) : (
+        <details className="decide-answers">
+          <summary>
+            {text.answers.change} <small>{subtitleOf(text, typed)}</small>
+          </summary>
+          {answers}
+        </details>
+      )}
+      <div className="decide-results">
+        {notices}
+        {plan && (
+          <>
+            <VerdictCard text={text} outcome={outcome} never={text.never[plan.decision.data]} />
+            <GridProgress
+              says={says}
+              done={done}
+              of={DECISION_RUNS * plan.rows.length * plan.columns.length}
+              running={status === 'running'}
+              onStop={playableRuns.stop}
+              onStart={() => playableRuns.measure(plan)}
+            />
+            {status === 'failed' && <p role="alert">{says.broke}</p>}
+            <DecisionGrid {...{ text, says, plan, cells, isWide }} isSiteLoss={false} />
+            <h3>{text.siteLoss.title}</h3>
+            <DecisionGrid {...{ text, says, plan, cells, isWide }} isSiteLoss />
+            {outcome && <Steps text={text} outcome={outcome} />}
+            {outcome && <ExtraSiteSection text={text} outcome={outcome} />}
+            <Fold title={text.load.title}>
+              <LoadSection text={text} says={says} decision={plan.decision} />
+            </Fold>
+            <Fold title={text.rupees.title}>
+              <Rupees text={text} outcome={outcome} prices={typed.prices} />
+            </Fold>
+            <Fold title={text.take.title}>
+              <TakeAlong text={text} outcome={outcome} file={file} warnings={warnings} />
+            </Fold>
+            {outcome && <Paper {...{ text, outcome, file, warnings }} />}
+          </>
+        )}
+      </div>
+    </div>
+  );
+}
+
+interface Part {
+  readonly text: DecideMessages;
+  readonly outcome: MeasuredGrid | null;
+}
+
+function VerdictCard({ text, outcome, never }: Part & { readonly never: string }) {
+  const isRunning = useStore(playableRuns.store, ({ status }) => status === 'running');
+  const verdict = outcome && recommendationText(text, outcome);
+  return (
+    <section
+      className="decide-verdict"
+      aria-label={text.verdict.label}
+      data-none={outcome?.recommendation.chosen === null ? '' : undefined}
+    >
+      <div className="decide-heading">
+        <div aria-live="polite">
+          <h3>
+            {verdict?.headline ?? (isRunning ? text.verdict.measuring : text.verdict.stopped)}
+          </h3>
+          {outcome && <small>{basisOf(text, outcome.runs)}</small>}
+        </div>
+        <Button disabled={!outcome} onClick={() => print()}>
+          {text.take.print}
+        </Button>
+      </div>
+      {linkTerms(<p>{[never, verdict?.why].filter(Boolean).join(' ')}</p>)}
+      {verdict?.details.map(([label, detail]) => (
+        <p key={label}>
+          <b>{label}:</b> {detail}
+        </p>
+      ))}
+    </section>
+  );
+}
+
+function Steps({ text, outcome }: Part & { readonly outcome: MeasuredGrid }) {
+  return (
+    <>
+      <h3>{text.steps.title}</h3>
+      <Scrolling label={text.steps.title}>{rendered(stepsTable(text, outcome))}</Scrolling>
+      <p className="second">{stepNotes(text, outcome)}</p>
+    </>
+  );
+}
+
+function Fold({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className="decide-fold" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{title}</summary>
+      {isOpen && children}
+    </details>
+  );
+}
+
+function Rupees({ text, outcome, prices }: Part & { readonly prices: Prices }) {
+  const year = outcome && rupeeLines(text, outcome);
+  return (
+    <>
+      {year && (
+        <Scrolling label={text.rupees.title}>{rendered(table(year.head, year.rows))}</Scrolling>
+      )}
+      {year && rendered(bullets(year.notes))}
+      <div className="decide-columns">
+        {(Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => (
+          <DecisionField
+            key={name}
+            text={text}
+            label={text.rupees.prices[name]}
+            hint={priceSource(text, name, prices[name] === DEFAULT_PRICES[name])}
+            value={prices[name]}
+            range={[0, name.endsWith('Percent') ? 100 : LIMITS.money]}
+            onChange={(value) => draft.edit({ prices: { ...prices, [name]: value } })}
+          />
+        ))}
+      </div>
+    </>
+  );
+}
+
+function TakeAlong({
+  text,
+  outcome,
+  file,
+  warnings,
+}: Part & { readonly file: DecisionFile; readonly warnings: readonly WordedNote[] }) {
+  const { take: says } = text;
+  const save = (label: string, name: string, content: (() => string) | null) => (
+    <QuietButton disabled={!content} onClick={() => saveFile(name, new Blob([content!()]))}>
+      {label}
+    </QuietButton>
+  );
+  return (
+    <div className="panel-buttons">
+      {save(says.file, 'decision.json', () => decisionText(file))}
+      {save(says.csv, 'decision-results.csv', outcome && (() => decisionCsv(outcome)))}
+      {save(
+        says.json,
+        'decision-results.json',
+        outcome && (() => `${JSON.stringify(decisionData(outcome, warnings))}\n`),
+      )}
+    </div>
+  );
+}
+
+function Paper(props: {
+  readonly text: DecideMessages;
+  readonly outcome: MeasuredGrid;
+  readonly file: DecisionFile;
+  readonly warnings: readonly WordedNote[];
+}) {
+  const { text, outcome, file, warnings } = props;
+  const { language } = useShell();
+  const load = useStore(loadRuns.store, ({ key, points, status }) =>
+    status === 'done' && key === loadKeyOf(outcome.plan.decision) ? points : null,
+  );
+  const [date] = useState(() => new Date());
+  const encoded = useMemo(() => encodeDecision(file), [file]);
+  return (
+    <PrintedReport
+      report={decisionReport(text, outcome, { language, date, warnings, load, encoded })}
+    />
+  );
+}

@@ -1,0 +1,197 @@
+/** The grid of results per consistency level and failure scenario, with the selected cell's details below. */
+import { useEffect, useRef, useState } from 'react';
+import type { ReactNode } from 'react';
+import { FAILURE_SPAN, SECOND, hourCostOf, totalOf } from '../../engine/internal.ts';
+import type { CellSummary, GridPlan, Percentiles } from '../../engine/internal.ts';
+import type { DecideMessages } from '../../i18n/decide/en.ts';
+import { count, duration } from '../../i18n/format.ts';
+import type { GridMessages } from '../../views/grid/text/en.ts';
+import { trafficText } from '../../formats/report/decision/parts.ts';
+import { rupeeEstimate } from '../../formats/report/decision/rounding.ts';
+import {
+  cellFigures,
+  columnName,
+  columnsIn,
+  gridNotes,
+  latencyText,
+} from '../../formats/report/decision/text.ts';
+import {
+  decisionLevelName,
+  flooredPercent,
+  siteName,
+  toneOf,
+} from '../../formats/report/decision/text.ts';
+import { table } from '../../formats/report/report.ts';
+import type { GridState } from './state/decision-runs.ts';
+import { useActions } from '../../kit/context.ts';
+import { rendered } from '../../kit/report.tsx';
+import { Button } from '../../kit/buttons.tsx';
+import { Grid } from '../../views/grid/grid.tsx';
+
+const COLUMNS_MAX = 9;
+
+export function DecisionGrid(props: {
+  readonly text: DecideMessages;
+  readonly says: GridMessages;
+  readonly plan: GridPlan;
+  readonly cells: GridState['cells'];
+  readonly isWide: boolean;
+  readonly isSiteLoss: boolean;
+}) {
+  const { text, says, plan, cells, isWide, isSiteLoss } = props;
+  const shown = columnsIn(plan, isSiteLoss);
+  const [opened, setOpened] = useState<{ level: string; failure: string } | null>(null);
+  const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
+  const failures = shown.map((i) => columnName(text, plan.decision, plan.columns[i]!));
+  const stale = plan.decision.data === 'merges' ? [text.grid.staleMark] : [];
+  const labels = isSiteLoss
+    ? [text.siteLoss.rpo, text.siteLoss.rto, text.grid.lostMark]
+    : [text.grid.availability, text.grid.p99, text.grid.lostMark, ...stale];
+  // Failures are the columns and consistency levels the rows. If that is too wide, the grid is transposed.
+  const isAcross = isWide && failures.length <= COLUMNS_MAX;
+  const turned = <T,>(a: T, b: T): [T, T] => (isAcross ? [a, b] : [b, a]);
+  const cellAt = (a: number, b: number) => {
+    const [row, column] = turned(a, b);
+    return cells[row]?.[shown[column]!];
+  };
+  const row = plan.rows.findIndex(({ level }) => level === opened?.level);
+  const column = shown.findIndex((i) => plan.columns[i]!.id === opened?.failure);
+  const cell = cells[row]?.[shown[column] ?? -1];
+  const [rows, columns] = turned(
+    // On a phone, add a zero-width space so that a name such as LOCAL_QUORUM can wrap at the underscore.
+    isWide ? levels : levels.map((name) => name.replace('_', '_\u200b')),
+    failures,
+  );
+  return (
+    <div
+      data-long={
+        isWide && !isAcross && !isSiteLoss && stale.length === 0 && levels.length <= 4
+          ? ''
+          : undefined
+      }
+    >
+      <p className="decide-worst">{isSiteLoss ? text.siteLoss.key : text.grid.worstCity}</p>
+      <Grid
+        says={says}
+        caption={text.grid.lead}
+        rows={rows}
+        columns={columns}
+        labels={labels}
+        cell={(a, b) => {
+          const one = cellAt(a, b) ?? undefined;
+          return (
+            one &&
+            cellFigures(text, plan, one).map((figure, i) => ({
+              text: figure,
+              failed: i === 2 && figure !== '',
+            }))
+          );
+        }}
+        tone={(a, b) => {
+          const one = cellAt(a, b);
+          return one ? toneOf(one) : undefined;
+        }}
+        opened={turned(row, column)}
+        onOpen={(a, b) => {
+          const [i, j] = turned(a, b);
+          setOpened(
+            i === row && j === column
+              ? null
+              : { level: plan.rows[i]!.level, failure: plan.columns[shown[j]!]!.id },
+          );
+        }}
+      />
+      {cell && (
+        <OpenedCell
+          key={`${row} ${column}`}
+          {...{ text, plan, cell, row }}
+          column={shown[column]!}
+          title={`${levels[row]} · ${failures[column]}`}
+        />
+      )}
+      {!isSiteLoss && (
+        <p className="second">
+          {gridNotes(text, plan, cells)} {trafficText(text, plan)}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function OpenedCell(props: {
+  readonly text: DecideMessages;
+  readonly title: string;
+  readonly plan: GridPlan;
+  readonly cell: CellSummary;
+  readonly row: number;
+  readonly column: number;
+}) {
+  const { text, plan, cell } = props;
+  const { cell: says } = text;
+  const actions = useActions();
+  const place = useRef<HTMLElement>(null);
+  useEffect(() => {
+    place.current?.focus({ preventScroll: true });
+    place.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  const see = (): void => {
+    const { run, failures } = plan.rows[props.row]!;
+    const interventions = [...failures[props.column]!];
+    actions.openRun({ ...run, seed: cell.worstRun + 1, interventions }, FAILURE_SPAN.from - SECOND);
+    actions.openPanel(null);
+    actions.play(true);
+  };
+  const both = ({ p50, p99 }: Percentiles): string =>
+    p50 === p99 ? latencyText(text, p50) : `${latencyText(text, p50)} / ${latencyText(text, p99)}`;
+  const rows = cell.sites.map((site, i) => [
+    siteName(text, plan.decision.sites[i]!.id),
+    flooredPercent(site.uptime),
+    both(site.readMs),
+    both(site.writeMs),
+    site.outageMs > 0 ? duration(site.outageMs * 1000) : '–',
+    ...[site.staleReads, site.lostWrites, site.doubledWrites].map(count),
+  ]);
+  const head = [
+    says.city,
+    says.availability,
+    says.read,
+    says.write,
+    says.outage,
+    says.stale,
+    says.lost,
+    says.doubled,
+  ];
+  const summary = says.summary({
+    n: cell.runs,
+    range: [...new Set(cell.range.map(flooredPercent))].join('–'),
+    messages: count(cell.messagesPerRequest),
+    rupees: rupeeEstimate(
+      text,
+      totalOf(
+        hourCostOf(plan, plan.rows[props.row]!.level, plan.columns[props.column]!.kind, cell),
+      ),
+    ),
+  });
+  return (
+    <section ref={place} className="decide-cell" tabIndex={-1} aria-label={props.title}>
+      <div className="decide-heading">
+        <h3>{props.title}</h3>
+        <Button onClick={see}>{says.see}</Button>
+      </div>
+      <Scrolling label={props.title}>{rendered(table(head, rows))}</Scrolling>
+      <p className="second">
+        {summary} {cell.lostWrites === 0 && says.noneLost({ n: cell.runs })}
+      </p>
+    </section>
+  );
+}
+
+/** Wraps a table that may be wider than the screen, so that it can also be scrolled by keyboard. */
+export function Scrolling(props: { readonly label: string; readonly children: ReactNode }) {
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex, jsx-a11y/prefer-tag-over-role
+    <div className="table-place" role="group" aria-label={props.label} tabIndex={0}>
+      {props.children}
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { DEFAULT_DECISION, planGrid, recommend } from '../../engine/internal.ts';
+import type { DecisionFile, GridCells } from '../../engine/internal.ts';
+import type { MeasuredGrid } from '../../formats/report/decision/text.ts';
+import { encodeDecision, resolveDecision } from './state/decision-draft.ts';
+import type { Draft } from './state/decision-draft.ts';
+import { decisionStorageOf } from './state/decision-storage.ts';
+import type { App } from '../../app/state/app.ts';
+import { PAGES } from '../../app/state/destinations.ts';
+import { useExtraSite } from './extra-site.tsx';
+import { draft, playableRuns } from './jobs.ts';
+
+/** Debounce in ms between the last keystroke and restarting the simulations. */
+const TYPING_PAUSE = 400;
+
+/** Fills the decision form from the URL's query string, or else with the user's last decision. */
+export function openAddressed(app: App): void {
+  decisionStorageOf(app, draft);
+  const value = new URLSearchParams(location.search).get(PAGES.decide);
+  if (value && value !== encodeDecision(draft.store.getState().file)) draft.readLink(value);
+}
+
+/** Returns the form's inputs once the user stops typing. Also saves them in the URL, so that they survive a reload. */
+function useSettledFile(file: DecisionFile): DecisionFile {
+  const [settled, setSettled] = useState(file);
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      setSettled(file);
+      const address = new URL(location.href);
+      if (file === DEFAULT_DECISION || !address.searchParams.has(PAGES.decide)) return;
+      address.searchParams.set(PAGES.decide, encodeDecision(file));
+      history.replaceState(history.state, '', address);
+    }, TYPING_PAUSE);
+    return () => clearTimeout(timer);
+  }, [file]);
+  return settled;
+}
+
+/** While mounted, runs the simulations that fill the results grid for the form's current inputs. */
+export function useDecisionGrid(typed: DecisionFile, unread: Draft['problem']) {
+  const file = useSettledFile(typed);
+  const resolved = useMemo(() => resolveDecision(file), [file]);
+  const problem = unread ?? (resolved.ok ? null : resolved.problem);
+  const wanted = useMemo(
+    () => (resolved.ok && !unread ? planGrid(resolved.value.decision) : null),
+    [resolved, unread],
+  );
+  useEffect(() => {
+    if (wanted) playableRuns.measure(wanted);
+    return playableRuns.stop;
+  }, [wanted]);
+  const { plan: measured, cells, runs } = useStore(playableRuns.store);
+  const plan = problem ? null : measured;
+  const outcome = useMemo((): MeasuredGrid | null => {
+    const all = cells as GridCells;
+    return plan && runs > 0
+      ? { plan, cells: all, runs, recommendation: recommend(plan, all) }
+      : null;
+  }, [plan, cells, runs]);
+  return { file, resolved, problem, plan, outcome: useExtraSite(outcome) };
+}

@@ -1,0 +1,119 @@
+import type { NamedCut } from '../../engine/index.ts';
+import { cutSides, newCut, withSideName } from '../../app/editor/cuts.ts';
+import type { CutSide } from '../../app/editor/cuts.ts';
+import { withValue, removeEntity } from '../../app/editor/edits.ts';
+import { list } from '../../i18n/format.ts';
+import { cutName, fibreName, placeName } from '../../i18n/names.ts';
+import { useMessages } from '../../kit/context.ts';
+import { useEditor } from './context.ts';
+import { InputField, NameField, PicksField, useOptions, useSet } from './fields.tsx';
+import { AddButton, Item, Section } from './folds.tsx';
+import { useAppend } from './topology-sections.tsx';
+
+/** The scenario's first nine named partitions can be triggered with the keys 1 to 9. */
+const KEYS = 9;
+
+export function NamedCuts() {
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
+  const append = useAppend();
+  const next = newCut(draft);
+  return (
+    <Section name="cuts" count={draft.cuts.length}>
+      {draft.cuts.length === 0 && <p>{text.empty}</p>}
+      {draft.cuts.map((cut, i) => {
+        const cables = cut.fibres.map((id) => fibreName(words, id)).join(', ');
+        return (
+          <Item
+            key={i}
+            path={`cuts.${i}`}
+            title={cutName(words, cut.id)}
+            detail={i < KEYS ? text.byKey({ key: String(i + 1), cables }) : cables}
+            without={(now) => removeEntity(now, 'cut', cut.id)}
+          >
+            <Cut index={i} cut={cut} />
+          </Item>
+        );
+      })}
+      <AddButton
+        label={text.add.cut}
+        disabled={next === null}
+        onAdd={() => next && append('cuts', next)}
+      />
+    </Section>
+  );
+}
+
+/** Form field for choosing the links that a named partition or an intervention affects. */
+export function CablesField(props: {
+  readonly path: string;
+  readonly of: Pick<NamedCut, 'fibres' | 'where'>;
+}) {
+  const { path, of } = props;
+  const { draft, says: text } = useEditor();
+  const set = useSet();
+  const choose = (fibres: readonly string[]) => {
+    // `where` holds each link's cut position, in thousandths of its length. A newly chosen link is cut in the middle.
+    const where = of.where && fibres.map((id) => of.where?.[of.fibres.indexOf(id)] ?? 500);
+    set(path, { ...of, fibres, ...(where && { where }) });
+  };
+  const options = useOptions(fibreName)(draft.fibres);
+  return (
+    <PicksField
+      path={`${path}.fibres`}
+      label={text.fields.fibres}
+      options={options}
+      chosen={of.fibres}
+      onChoose={choose}
+    />
+  );
+}
+
+function Cut({ index, cut }: { readonly index: number; readonly cut: NamedCut }) {
+  const { draft, says: text } = useEditor();
+  const sides = cutSides(draft, cut);
+  return (
+    <>
+      <NameField thing={{ what: 'cut', id: cut.id }} />
+      <CablesField path={`cuts.${index}`} of={cut} />
+      {sides.length < 2 ? (
+        <p className="second">{text.partsNobody}</p>
+      ) : (
+        <fieldset className="edit-sides">
+          <legend>{text.sides}</legend>
+          {sides.map((side, i) => (
+            <SideName key={i} index={index} cut={cut} side={side} />
+          ))}
+        </fieldset>
+      )}
+    </>
+  );
+}
+
+/** Input for the name of one side of a partition. If left empty, the side is named after its sites. */
+function SideName(props: {
+  readonly index: number;
+  readonly cut: NamedCut;
+  readonly side: CutSide;
+}) {
+  const words = useMessages();
+  const { editor } = useEditor();
+  const { index, cut, side } = props;
+  const path =
+    side.group === null
+      ? `cuts.${index}.sides.${side.hosts.join('+')}`
+      : `cuts.${index}.groups.${side.group}.name`;
+  const places = side.hosts.map((host) => placeName(words, host));
+  return (
+    <InputField
+      path={path}
+      label={list(places, words.and)}
+      value={side.group === null ? '' : (cut.groups[side.group]?.name ?? '')}
+      onChange={({ target }) =>
+        editor.edit(`cuts.${index}.${side.hosts.join('+')}`, (now) =>
+          withValue(now, ['cuts', index], withSideName(cut, side, target.value)),
+        )
+      }
+    />
+  );
+}

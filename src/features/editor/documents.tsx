@@ -1,0 +1,42 @@
+import { useMemo } from 'react';
+import { draftText, readDraft, reducedIn } from '../../app/editor/draft.ts';
+import { saveFile } from '../../kit/save-file.ts';
+import { useEditor } from './context.ts';
+import { refusalText } from '../../wording/problem-text.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { FileButton } from '../../kit/inputs.tsx';
+import { scenarioContent } from '../../app/my-work/scenario-content.ts';
+import { useShell } from '../../kit/context.ts';
+
+const fileName = (name: unknown): string =>
+  `${typeof name === 'string' && /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _-]*$/u.test(name) ? name : 'scenario'}.json`;
+
+export function Documents() {
+  const { editor, draft, says: text, tongue: context, problems, refuse } = useEditor();
+  const { work } = useShell().app;
+  const reduced = useMemo(() => (problems.length > 0 ? [] : reducedIn(draft)), [draft, problems]);
+  const save = () => {
+    saveFile(fileName(draft.name), new Blob([draftText(draft)], { type: 'application/json' }));
+  };
+  const open = async (file: File) => {
+    const read = await readDraft(file);
+    if (read.ok) editor.replace(read.draft, work.open(work.add(scenarioContent(read.draft))));
+    refuse(read.ok ? null : text.refused({ reason: refusalText(context, read.notice) }));
+  };
+  return (
+    <div className="edit-documents">
+      {reduced.length > 0 && <output>{text.reduced({ fields: reduced.join(', ') })}</output>}
+      <div className="panel-buttons">
+        <QuietButton onClick={save}>{text.save}</QuietButton>
+        <FileButton onFile={open}>{text.open}</FileButton>
+      </div>
+      <p className="second">
+        {/* Opens in a new tab, so that the draft is not lost. */}
+        <a href="scenario.schema.json" target="_blank" rel="noreferrer">
+          {text.schema}
+        </a>
+      </p>
+      <p className="second">{text.schemaMeans}</p>
+    </div>
+  );
+}

@@ -1,0 +1,207 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { useShallow } from 'zustand/shallow';
+import { draftWarnings, draftText } from '../../app/editor/draft.ts';
+import { sectionOf } from './state/unfolded.ts';
+import { editorOf, editorProblems } from './state/editing.ts';
+import type { Editor } from './state/editing.ts';
+import { list } from '../../i18n/format.ts';
+import { loadEditor } from '../../i18n/editor/load.ts';
+import { loadProblems } from '../../i18n/problems/load.ts';
+import type { EditorMessages } from '../../i18n/editor/en.ts';
+import type { ProblemMessages } from '../../i18n/problems/en.ts';
+import { Panel } from '../../kit/panel/panel.tsx';
+import { useActions, useShell, useMessages } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { DraftTemplatePicker } from './template-picker.tsx';
+import { NamedCuts } from './cuts-part.tsx';
+import { EditorContext, useEditor, useEditing } from './context.ts';
+import type { EditorContextValue } from './context.ts';
+import { Documents } from './documents.tsx';
+import { NumberField, EditorTextField, fieldId } from './fields.tsx';
+import { Section } from './folds.tsx';
+import { ClientsSection } from './phones-part.tsx';
+import { scenarioWarningText, draftProblemText } from '../../wording/problem-text.ts';
+import { Button, LinkButton, QuietButton } from '../../kit/buttons.tsx';
+import { Services } from './service-part.tsx';
+import { Fibres, Hosts, Sites } from './topology-sections.tsx';
+import { Timeline } from './timeline-part.tsx';
+import './editor.css';
+
+const MOST_LISTED = 8;
+
+export function EditorPanel() {
+  const strings = usePanelChunk(loadEditor);
+  const problems = usePanelChunk(loadProblems);
+  return strings && problems && <LoadedEditor says={strings} told={problems} />;
+}
+
+function LoadedEditor({
+  says: strings,
+  told: messages,
+}: {
+  readonly says: EditorMessages;
+  readonly told: ProblemMessages;
+}) {
+  const { app, words } = useShell();
+  const [editor] = useState(() => editorOf(app));
+  const [draft, strays] = useStore(
+    editor.store,
+    useShallow((editing) => [editing.draft, editing.strays] as const),
+  );
+  const problems = useMemo(() => editorProblems({ draft, strays }), [draft, strays]);
+  useUndoKeys(editor);
+  const [refusal, setRefusal] = useState<{ reason: string | null; of: typeof draft } | null>(null);
+  const contextValue: EditorContextValue = useMemo(
+    () => ({
+      editor,
+      draft,
+      says: strings,
+      problems,
+      doubts: draftWarnings(draft, problems),
+      refuse: (reason) => setRefusal({ reason, of: draft }),
+      tongue: { words, says: strings, problems: messages },
+    }),
+    [editor, draft, strings, problems, words, messages],
+  );
+  return (
+    <EditorContext value={contextValue}>
+      <Panel title={strings.title}>
+        <div className="edit-body">
+          <div>
+            <p className="second">{strings.lead}</p>
+            <DraftTemplatePicker />
+            <GeneralSection />
+          </div>
+          <div className="edit-places">
+            <Sites />
+          </div>
+          <div>
+            <Fibres />
+            <Hosts />
+            <Services />
+            <ClientsSection />
+            <Timeline />
+            <NamedCuts />
+            <Documents />
+          </div>
+        </div>
+        <Footer refusal={refusal?.of === draft ? refusal.reason : null} />
+        <FocusRequestedField />
+      </Panel>
+    </EditorContext>
+  );
+}
+
+function useUndoKeys(editor: Editor): void {
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (!(event.ctrlKey || event.metaKey) || event.altKey) return;
+      const key = event.key.toLowerCase();
+      if (key !== 'z' && key !== 'y') return;
+      event.preventDefault();
+      if (key === 'y' || event.shiftKey) editor.redo();
+      else editor.undo();
+    };
+    document.addEventListener('keydown', onKeyDown);
+    return () => document.removeEventListener('keydown', onKeyDown);
+  }, [editor]);
+}
+
+function GeneralSection() {
+  const { says: strings } = useEditor();
+  const { fields } = strings;
+  return (
+    <Section name="whole" paths={['name', 'duration', 'detectionDelay']}>
+      <EditorTextField path="name" label={fields.name} />
+      <NumberField path="duration" label={fields.duration} unit="s" />
+      <p className="second">{strings.durationMeans}</p>
+      <NumberField path="detectionDelay" label={fields.detectionDelay} unit="ms" />
+    </Section>
+  );
+}
+
+function Footer({ refusal }: { readonly refusal: string | null }) {
+  const words = useMessages();
+  const actions = useActions();
+  const {
+    editor,
+    draft,
+    says: strings,
+    tongue: context,
+    problems: wrong,
+    doubts: warnings,
+  } = useEditor();
+  const messages = [
+    ...wrong.map((problem) => [problem, draftProblemText(context, draft, problem)] as const),
+    ...warnings.map((warning) => [warning, scenarioWarningText(context, warning)] as const),
+  ];
+  const canUndo = useEditing(({ past }) => past.length > 0);
+  const canRedo = useEditing(({ future }) => future.length > 0);
+  const took = useEditing((editing) => editing.took);
+  const along = Object.entries(took).map(([what, n]) =>
+    strings.counts[what as keyof typeof took]({ n }),
+  );
+  return (
+    <div className="edit-foot">
+      {refusal !== null && (
+        <p className="edit-refusal" role="alert">
+          {refusal}
+        </p>
+      )}
+      <p className="edit-state" aria-live="polite">
+        {wrong.length === 0 ? strings.runs : strings.runsNot({ n: wrong.length })}
+        {along.length > 0 && ` ${strings.wentToo({ what: list(along, words.and) })}`}
+      </p>
+      {messages.length > 0 && (
+        <ul className="plain-list edit-wrong-list" aria-label={strings.wrong}>
+          {messages.slice(0, MOST_LISTED).map(([{ path, kind }, text]) => (
+            <li key={`${path} ${kind}`}>
+              <LinkButton
+                data-odd={wrong.length > 0 ? undefined : ''}
+                onClick={() => editor.goTo(path)}
+              >
+                {text}
+              </LinkButton>
+            </li>
+          ))}
+        </ul>
+      )}
+      <div className="panel-buttons">
+        <Button
+          disabled={wrong.length > 0}
+          onClick={() => {
+            editor.run();
+            actions.openFile(draftText(draft));
+          }}
+        >
+          {strings.run}
+        </Button>
+        <QuietButton disabled={!canUndo} onClick={() => editor.undo()}>
+          {strings.undo}
+        </QuietButton>
+        <QuietButton disabled={!canRedo} onClick={() => editor.redo()}>
+          {strings.redo}
+        </QuietButton>
+      </div>
+    </div>
+  );
+}
+
+/** Focuses the requested field, or its nearest rendered ancestor, once its section is expanded. */
+function FocusRequestedField() {
+  const { editor } = useEditor();
+  const wanted = useEditing((editing) => editing.wanted);
+  useEffect(() => {
+    if (wanted === null) return;
+    const steps = wanted.split('.');
+    const within = steps.map((_, n) => steps.slice(0, steps.length - n).join('.'));
+    const field = [...within, sectionOf(wanted)]
+      .map((path) => document.getElementById(fieldId(path)))
+      .find((each) => each !== null);
+    field?.focus();
+    field?.scrollIntoView({ block: 'center' });
+    editor.arrived();
+  }, [wanted, editor]);
+  return null;
+}

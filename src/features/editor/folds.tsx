@@ -1,0 +1,112 @@
+import type { MouseEvent, ReactNode, SyntheticEvent } from 'react';
+import type { Scenario } from '../../engine/index.ts';
+import { count } from '../../i18n/format.ts';
+import type { EditorMessages } from '../../i18n/editor/en.ts';
+import { useMessages } from '../../kit/context.ts';
+import { useEditor, useEditing } from './context.ts';
+import { fieldId } from './fields.tsx';
+import { thingName } from '../../wording/problem-text.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
+
+type SectionName = keyof EditorMessages['sections'];
+
+function useErrorCount(paths: readonly string[]): number {
+  const { problems } = useEditor();
+  return problems.filter(({ path }) =>
+    paths.some((own) => path === own || path.startsWith(`${own}.`)),
+  ).length;
+}
+
+function ErrorCount({ n }: { readonly n: number }) {
+  const { says: text } = useEditor();
+  return n > 0 && <em className="edit-count-wrong">{text.wrongHere({ n })}</em>;
+}
+
+/** Props for a `<details>` element whose open state is stored in the editor under `path`. */
+function useFold(path: string) {
+  const { editor } = useEditor();
+  const open = useEditing(({ unfolded }) => unfolded.has(path));
+  const onToggle = ({ target, currentTarget }: SyntheticEvent<HTMLDetailsElement>) => {
+    if (target === currentTarget) editor.unfold(path, currentTarget.open);
+  };
+  return { open, onToggle };
+}
+
+export function Section(props: {
+  readonly name: SectionName;
+  readonly count?: number;
+  /** Field paths whose validation errors are attributed to this section. Defaults to the section's name. */
+  readonly paths?: readonly string[];
+  readonly children: ReactNode;
+}) {
+  const { says: text } = useEditor();
+  const fold = useFold(props.name);
+  const wrong = useErrorCount(props.paths ?? [props.name]);
+  return (
+    <details className="edit-section" {...fold}>
+      <summary id={fieldId(props.name)}>
+        <b>{text.sections[props.name]}</b>{' '}
+        {props.count !== undefined && <span className="second">{count(props.count)}</span>}{' '}
+        <ErrorCount n={wrong} />
+      </summary>
+      {fold.open && (
+        <div className="edit-section-inside">
+          <p className="second">{text.means[props.name]}</p>
+          {props.children}
+        </div>
+      )}
+    </details>
+  );
+}
+
+export function Item(props: {
+  /** The item's path in the draft scenario, such as "fibres.2". */
+  readonly path: string;
+  readonly detail: string;
+  readonly title?: string;
+  /** Returns the draft without this item. If absent, the item cannot be removed. */
+  readonly without?: (draft: Scenario) => Scenario;
+  readonly children?: ReactNode;
+}) {
+  const words = useMessages();
+  const { editor, draft, says: text } = useEditor();
+  const fold = useFold(props.path);
+  const wrong = useErrorCount([props.path]);
+  const thing = thingName(words, text, draft, `${props.path}.`);
+  const remove = (event: MouseEvent<HTMLElement>) => {
+    // The button is removed with its item, so move the focus to the section's heading.
+    const section = event.currentTarget.closest('.edit-section')?.querySelector('summary');
+    const { without } = props;
+    if (without) editor.remove(props.path, without);
+    section?.focus();
+  };
+  return (
+    <details className="edit-item" {...fold}>
+      <summary id={fieldId(props.path)}>
+        <span>{props.title ?? thing}</span> <small>{props.detail}</small> <ErrorCount n={wrong} />
+      </summary>
+      {fold.open && (
+        <fieldset className="edit-item-inside" aria-label={thing}>
+          {props.children}
+          {props.without && (
+            <QuietButton className="edit-remove" onClick={remove}>
+              {text.remove({ what: thing })}
+            </QuietButton>
+          )}
+        </fieldset>
+      )}
+    </details>
+  );
+}
+
+export function AddButton(props: {
+  readonly label: string;
+  readonly disabled?: boolean;
+  readonly onAdd: () => void;
+}) {
+  return (
+    <QuietButton className="edit-new" disabled={props.disabled === true} onClick={props.onAdd}>
+      {props.label}
+    </QuietButton>
+  );
+}

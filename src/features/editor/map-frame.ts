@@ -1,0 +1,96 @@
+import type { Scenario } from '../../engine/index.ts';
+
+export interface GeoBounds {
+  readonly west: number;
+  readonly south: number;
+  readonly east: number;
+  readonly north: number;
+}
+
+/** Size of the map in SVG units. */
+export const MAP = { width: 320, height: 220 } as const;
+/**
+ * `LEAST` is half of the map's minimum extent, in degrees. `PADDING` is the margin around the sites, as a fraction of
+ * their extent.
+ */
+const LEAST = 0.03;
+const PADDING = 0.3;
+
+interface Place {
+  readonly lon: number;
+  readonly lat: number;
+}
+
+export const sitesWithCoordinates = ({ sites }: Scenario): Scenario['sites'] =>
+  sites.filter(({ lon, lat }) => Number.isFinite(lon) && Number.isFinite(lat));
+
+/** Bounds that contain all places with padding and have the map's aspect ratio. */
+export function frameAround(places: readonly Place[]): GeoBounds {
+  const lons = places.map(({ lon }) => lon);
+  const lats = places.map(({ lat }) => lat);
+  if (places.length === 0) return { west: 72.7, south: 18.85, east: 73.1, north: 19.2 };
+  const [west, east] = [Math.min(...lons), Math.max(...lons)];
+  const [south, north] = [Math.min(...lats), Math.max(...lats)];
+  const middle = (south + north) / 2;
+  const lon = Math.max(LEAST, ((east - west) / 2) * (1 + PADDING));
+  const lat = Math.max(LEAST, ((north - south) / 2) * (1 + PADDING));
+  // Correct for degrees of longitude getting shorter away from the equator.
+  const ratio = MAP.width / MAP.height / shrink(middle);
+  const wide = Math.max(lon, lat * ratio);
+  const high = wide / ratio;
+  return {
+    west: (west + east) / 2 - wide,
+    east: (west + east) / 2 + wide,
+    south: middle - high,
+    north: middle + high,
+  };
+}
+
+const shrink = (lat: number): number => Math.max(0.05, Math.cos((lat * Math.PI) / 180));
+
+export const shows = ({ west, south, east, north }: GeoBounds, { lon, lat }: Place): boolean =>
+  lon > west && lon < east && lat > south && lat < north;
+
+export function pointOf(frame: GeoBounds, { lon, lat }: Place): { x: number; y: number } {
+  return {
+    x: ((lon - frame.west) / (frame.east - frame.west)) * MAP.width,
+    y: ((frame.north - lat) / (frame.north - frame.south)) * MAP.height,
+  };
+}
+
+const rounded = (degrees: number): number => Math.round(degrees * 10_000) / 10_000;
+
+/** Coordinates of a map point, clamped to the globe and rounded to four decimals (about ten metres). */
+export function placeAt(frame: GeoBounds, x: number, y: number): Place {
+  const lon = frame.west + (x / MAP.width) * (frame.east - frame.west);
+  const lat = frame.north - (y / MAP.height) * (frame.north - frame.south);
+  return {
+    lon: rounded(Math.min(180, Math.max(-180, lon))),
+    lat: rounded(Math.min(90, Math.max(-90, lat))),
+  };
+}
+
+export function landPath(
+  frame: GeoBounds,
+  rings: readonly (readonly (readonly [number, number])[])[],
+): string {
+  return rings
+    .filter((ring) => {
+      const lons = ring.map(([lon]) => lon);
+      const lats = ring.map(([, lat]) => lat);
+      return (
+        Math.min(...lons) < frame.east &&
+        Math.max(...lons) > frame.west &&
+        Math.min(...lats) < frame.north &&
+        Math.max(...lats) > frame.south
+      );
+    })
+    .map((ring) => {
+      const points = ring.map(([lon, lat]) => {
+        const { x, y } = pointOf(frame, { lon, lat });
+        return `${x.toFixed(1)} ${y.toFixed(1)}`;
+      });
+      return `M${points.join('L')}Z`;
+    })
+    .join('');
+}

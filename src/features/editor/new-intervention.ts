@@ -1,0 +1,155 @@
+import { needsLog, setPath, modePreset } from '../../engine/index.ts';
+import { datatypeActions } from './state/services.ts';
+import type { Intervention, Scenario } from '../../engine/index.ts';
+import { CHANGES, valueKindOfKey } from '../../app/run/focus.ts';
+
+export const EDITOR_INTERVENTION_KINDS = [
+  'cut',
+  'heal',
+  'storm',
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'skew',
+  'block',
+  'unblock',
+  'hold',
+  'release',
+  'set',
+  'move',
+  'members',
+  'transfer',
+  'takeover',
+  'switch',
+  'invoke',
+  'message',
+  'answer',
+] as const satisfies readonly Intervention['kind'][];
+export type EditorInterventionKind = (typeof EDITOR_INTERVENTION_KINDS)[number];
+
+function leftCut({ timeline }: Scenario): string[] {
+  const cut = new Set<string>();
+  for (const act of timeline.toSorted((a, b) => a.at - b.at)) {
+    if (act.kind === 'cut') for (const id of act.fibres) cut.add(id);
+    if (act.kind === 'heal') for (const id of act.fibres) cut.delete(id);
+  }
+  return [...cut];
+}
+
+/**
+ * Returns the hosts that run `service` whichever settings preset is chosen, so that they are safe targets for an
+ * intervention. Falls back to all of the service's hosts if there are none.
+ */
+function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
+  const { hosts } = draft.services[service]!;
+  const moves = Object.values(draft.strategies ?? {})
+    .flat()
+    .filter(({ path }) => path === `services.${service}.hosts`);
+  const common = hosts.filter((host) =>
+    moves.every(({ value }) => Array.isArray(value) && value.includes(host)),
+  );
+  return common.length > 0 ? common : [...hosts];
+}
+
+/** Suggests the next intervention: a heal if links are cut, else a cut, or a crash if there are no links. */
+export function suggestIntervention(draft: Scenario, at: number): Intervention | null {
+  if (draft.fibres.length === 0) return defaultIntervention(draft, 'crash', at);
+  return defaultIntervention(draft, leftCut(draft).length > 0 ? 'heal' : 'cut', at);
+}
+
+/** A default intervention of `kind`, or null if the draft lacks the hosts, links or clients that it needs. */
+export function defaultIntervention(
+  draft: Scenario,
+  kind: EditorInterventionKind,
+  at: number,
+): Intervention | null {
+  const fibre = draft.fibres[0]?.id;
+  const host = draft.hosts[0]?.id;
+  const other = draft.hosts[1]?.id;
+  switch (kind) {
+    case 'cut': {
+      // Prefer the scenario's first named partition, because cutting a single link often partitions nothing.
+      const fibres = draft.cuts[0]?.fibres ?? [fibre ?? ''];
+      return fibre === undefined ? null : { kind, at, fibres: [...fibres] };
+    }
+    case 'heal': {
+      const cut = leftCut(draft);
+      return fibre === undefined ? null : { kind, at, fibres: cut.length > 0 ? cut : [fibre] };
+    }
+    case 'storm':
+      return fibre === undefined ? null : { kind, at, fibres: [fibre], duration: 2_000_000 };
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return host === undefined ? null : { kind, at, host };
+    case 'skew':
+      return host === undefined ? null : { kind, at, host, offset: 500_000 };
+    case 'block':
+    case 'unblock':
+    case 'hold':
+    case 'release':
+      if (host === undefined || other === undefined) return null;
+      return { kind, at, pairs: [[host, other]] };
+    case 'set':
+      if (fibre === undefined) return null;
+      return { kind, at, path: setPath({ what: 'loss', id: fibre }), value: 0.05 };
+    case 'members': {
+      const [service] = Object.keys(draft.services);
+      if (service === undefined) return null;
+      return { kind, at, service, hosts: hostsInEveryStrategy(draft, service) };
+    }
+    case 'transfer':
+    case 'takeover': {
+      const [service] = Object.keys(draft.services);
+      const last = service && hostsInEveryStrategy(draft, service).at(-1);
+      return service && last ? { kind, at, service, host: last } : null;
+    }
+    case 'switch': {
+      // Find a service that can switch mode mid-run, i.e. one whose data and policy do not depend on Raft.
+      const service = Object.entries(draft.services).find(
+        ([, one]) =>
+          !needsLog(one) && !one.policy?.rules.some((rule) => rule.takeover ?? rule.members),
+      );
+      if (!service) return null;
+      const [id, { mode }] = service;
+      return { kind, at, service: id, mode: modePreset(mode).numbers === 'fixed' ? 'cp' : 'ap' };
+    }
+    case 'move':
+    case 'invoke':
+    case 'message':
+    case 'answer':
+      return defaultClientIntervention(draft, kind, at);
+  }
+}
+
+function defaultClientIntervention(
+  draft: Scenario,
+  kind: 'move' | 'invoke' | 'message' | 'answer',
+  at: number,
+): Intervention | null {
+  const phone = draft.clients.find(({ key }) => key !== undefined) ?? draft.clients[0];
+  const service = phone && draft.services[phone.service];
+  if (!phone || !service) return null;
+  if (kind === 'move') {
+    const hosts = hostsInEveryStrategy(draft, phone.service);
+    const host = hosts.find((each) => each !== phone.host) ?? hosts[0];
+    return host === undefined ? null : { kind, at, client: phone.id, host };
+  }
+  if (kind === 'answer') return { kind, at, client: phone.id };
+  if (kind === 'message') {
+    // By default, drop the reply to the client's first request, whenever that request is sent.
+    const answer = { class: 'answer' as const, serves: { client: phone.id, operation: 0 } };
+    return { kind, at, deed: 'drop', message: answer };
+  }
+  const key = phone.key ?? Object.keys(service.initial)[0];
+  if (key === undefined) return null;
+  // Default to a write, or to a read if the key is read-only or has custom operations.
+  const change =
+    datatypeActions(service, key).length === 0 && CHANGES[valueKindOfKey(service, key)];
+  const act = change
+    ? { kind: 'change' as const, key, change: { kind: change, amount: 100 } }
+    : { kind: 'check' as const, key };
+  return { kind, at, client: phone.id, act };
+}

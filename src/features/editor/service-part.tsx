@@ -1,0 +1,172 @@
+import type { ServiceSettings } from '../../engine/index.ts';
+import { freshId, withValue } from '../../app/editor/edits.ts';
+import { withHosts, withoutService, withoutWallet } from './state/services.ts';
+import { CONSISTENCY_LEVEL_NAMES } from '../../engine/index.ts';
+import { SERVICE_MODES } from '../../engine/internal.ts';
+import { hasLevels } from '../../app/run/main-service.ts';
+import { useMessages } from '../../kit/context.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
+import type { Option } from '../../kit/inputs.tsx';
+import { useEditor, useMessagesAt } from './context.ts';
+import {
+  CheckField,
+  ChoiceField,
+  NameField,
+  NumberField,
+  PicksField,
+  useOptions,
+} from './fields.tsx';
+import { AddButton, Item, Section } from './folds.tsx';
+
+export function Services() {
+  const { editor, draft, says: text } = useEditor();
+  const all = Object.entries(draft.services);
+  const add = () => {
+    const id = freshId(
+      all.map(([each]) => ({ id: each })),
+      'service',
+    );
+    const hosts = draft.hosts.map((host) => host.id);
+    const settings: ServiceSettings = { mode: 'ap', hosts, initial: { wallet: 600 } };
+    editor.edit(null, (now) => withValue(now, ['services', id], settings));
+    editor.showNew(`services.${id}`);
+  };
+  const { rules } = useMessages();
+  return (
+    <Section name="services" count={all.length}>
+      {all.map(([id, settings], i) => (
+        <Item
+          key={i}
+          path={`services.${id}`}
+          detail={`${rules[settings.mode]?.choice ?? settings.mode}, ${text.holds({ n: settings.hosts.length })}`}
+          {...(all.length > 1 && {
+            without: (now) => withoutService(now, id),
+          })}
+        >
+          <Service id={id} settings={settings} />
+        </Item>
+      ))}
+      <AddButton label={text.add.service} onAdd={add} />
+    </Section>
+  );
+}
+
+function Service({ id, settings }: { readonly id: string; readonly settings: ServiceSettings }) {
+  const words = useMessages();
+  const { editor, draft, says: text } = useEditor();
+  const places = useOptions();
+  const path = `services.${id}`;
+  return (
+    <>
+      <NameField thing={{ what: 'service', id }} />
+      <ChoiceField
+        wide
+        path={`${path}.mode`}
+        label={text.fields.mode}
+        options={SERVICE_MODES.map((value) => [value, words.rules[value].choice])}
+      />
+      <CheckField path={`${path}.switchable`} label={text.fields.switchable} />
+      <PicksField
+        path={`${path}.hosts`}
+        label={text.fields.hosts}
+        options={places(draft.hosts)}
+        chosen={settings.hosts}
+        onChoose={(hosts) => editor.edit(null, (now) => withHosts(now, id, hosts))}
+      />
+      {!hasLevels(settings.mode) && settings.switchable === true && (
+        <p className="second">{text.noLevels}</p>
+      )}
+      {(hasLevels(settings.mode) || settings.switchable === true) && (
+        <QuorumFields path={path} settings={settings} />
+      )}
+      <Wallets id={id} settings={settings} />
+      {settings.raft && <p className="second">{text.kept}</p>}
+    </>
+  );
+}
+
+function QuorumFields({
+  path,
+  settings,
+}: {
+  readonly path: string;
+  readonly settings: ServiceSettings;
+}) {
+  const text = useMessagesAt(path);
+  const named = <T extends string>(names: readonly T[], labels: Record<T, string>): Option[] => [
+    ['', text.levels.usual],
+    ...names.map((name): Option => [name, labels[name]]),
+  ];
+  const levels = [
+    ...named(CONSISTENCY_LEVEL_NAMES, text.levels),
+    ...settings.hosts.map((_, i): Option => [String(i + 1), text.levels.exactly({ n: i + 1 })]),
+  ];
+  const read = (value: string) => (/^\d+$/.test(value) ? Number(value) : value);
+  const copies = settings.dynamo?.perRegion === undefined ? 'n' : 'perRegion';
+  return (
+    <>
+      <NumberField
+        path={`${path}.dynamo.${copies}`}
+        label={text.fields[copies]}
+        unit="none"
+        optional
+      />
+      {(['write', 'read'] as const).map((each) => (
+        <ChoiceField
+          key={each}
+          path={`${path}.${each}`}
+          label={text.fields[each]}
+          options={levels}
+          read={read}
+        />
+      ))}
+      <ChoiceField
+        path={`${path}.quorum`}
+        label={text.fields.quorum}
+        options={named(['strict', 'sloppy'], text.quorums)}
+      />
+      <ChoiceField
+        path={`${path}.readRepair`}
+        label={text.fields.readRepair}
+        options={named(['off', 'async', 'blocking'], text.repairs)}
+      />
+    </>
+  );
+}
+
+function Wallets({ id, settings }: { readonly id: string; readonly settings: ServiceSettings }) {
+  const { editor } = useEditor();
+  const text = useMessagesAt(`services.${id}`);
+  const keys = Object.keys(settings.initial);
+  const add = () => {
+    const key = freshId(
+      keys.map((each) => ({ id: each })),
+      'wallet',
+    );
+    editor.edit(null, (now) => withValue(now, ['services', id, 'initial', key], 600));
+  };
+  return (
+    <fieldset className="edit-wallets">
+      <legend>{text.wallets}</legend>
+      {keys.map((key, i) => (
+        <Wallet key={i} id={id} name={key} />
+      ))}
+      <AddButton label={text.add.key} onAdd={add} />
+    </fieldset>
+  );
+}
+
+function Wallet({ id, name }: { readonly id: string; readonly name: string }) {
+  const { editor } = useEditor();
+  const path = `services.${id}.initial.${name}`;
+  const text = useMessagesAt(path);
+  return (
+    <div className="edit-row">
+      <NameField thing={{ what: 'wallet', id: name, service: id }} label={text.fields.key} />
+      <NumberField path={path} label={text.fields.initial} unit="none" />
+      <LinkButton onClick={() => editor.edit(null, (now) => withoutWallet(now, id, name))}>
+        {text.remove({ what: text.things.wallet({ name }) })}
+      </LinkButton>
+    </div>
+  );
+}

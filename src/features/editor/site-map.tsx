@@ -1,0 +1,247 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { PointerEvent } from 'react';
+import { MUMBAI } from '../../map/atlas/mumbai.ts';
+import type { LonLat } from '../../map/atlas/mumbai.ts';
+import type { Scenario } from '../../engine/index.ts';
+import { withValue } from '../../app/editor/edits.ts';
+import { placeName } from '../../i18n/names.ts';
+import { isAcrossIndia } from '../../wording/map-choice.ts';
+import { AS_BUTTON } from '../../map/components/roles.ts';
+import { useMessages } from '../../kit/context.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
+import { useEditor } from './context.ts';
+import {
+  MAP,
+  frameAround,
+  landPath,
+  placeAt,
+  sitesWithCoordinates,
+  pointOf,
+  shows,
+} from './map-frame.ts';
+import type { GeoBounds } from './map-frame.ts';
+
+/** `STEP` is how far an arrow key moves a site, in SVG units. With Shift, the step is multiplied by `FAR`. */
+const STEP = 4;
+const FAR = 5;
+const ARROWS: Readonly<Record<string, readonly [x: number, y: number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
+};
+
+/** How far the pointer must move, in SVG units, before a press becomes a drag. */
+const SLOP = 4;
+
+interface Grip {
+  readonly from: { readonly x: number; readonly y: number };
+  /** Offset from the pointer to the site's centre, so that the site does not jump to the pointer. */
+  readonly off: { readonly x: number; readonly y: number };
+  dragged: boolean;
+}
+
+const AS_GROUP = { role: 'group' } as const;
+
+type Rings = readonly (readonly LonLat[])[];
+const COAST: Rings = MUMBAI.rings.map(({ points }) => points);
+
+/** The land outline: Mumbai's coast or, for a scenario across India, the lazy-loaded country outline. */
+function useLand(draft: Scenario): Rings {
+  const across = isAcrossIndia(draft);
+  const [country, setCountry] = useState<Rings>([]);
+  useEffect(() => {
+    if (!across) return;
+    import('../../map/atlas/india.ts')
+      .then(({ ABROAD, COUNTRY }) =>
+        setCountry([...ABROAD, ...COUNTRY].map(({ points }) => points)),
+      )
+      // If the outline fails to load, the sites are still drawn without land.
+      .catch(() => undefined);
+  }, [across]);
+  return across ? country : COAST;
+}
+
+/** Keeps the map's bounds fixed while all sites fit inside, so that dragging a site does not move the map. */
+function useFrame(draft: Scenario): readonly [GeoBounds, () => void] {
+  const places = sitesWithCoordinates(draft);
+  const [saved, setSaved] = useState<{ frame: GeoBounds; count: number } | null>(null);
+  const fits =
+    saved !== null &&
+    saved.count === places.length &&
+    places.every((place) => shows(saved.frame, place));
+  const frame = useMemo(
+    () => (fits ? saved.frame : frameAround(places)),
+    // Recompute the bounds only when the sites no longer fit.
+    // oxlint-disable-next-line react/exhaustive-deps
+    [fits, saved, places.length, fits ? null : draft],
+  );
+  useEffect(() => {
+    if (!fits) setSaved({ frame, count: places.length });
+  }, [fits, frame, places.length]);
+  return [frame, () => setSaved(null)];
+}
+
+function legible(
+  points: readonly (readonly [id: string, at: { readonly x: number; readonly y: number }])[],
+): ReadonlySet<string> {
+  const shown: (typeof points)[number][] = [];
+  for (const point of points) {
+    const [, { x, y }] = point;
+    const clash = shown.some(([, at]) => Math.abs(at.x - x) < 70 && Math.abs(at.y - y) < 12);
+    if (!clash) shown.push(point);
+  }
+  return new Set(shown.map(([id]) => id));
+}
+
+export function SiteMap() {
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
+  const [frame, showAll] = useFrame(draft);
+  const rings = useLand(draft);
+  const land = useMemo(() => landPath(frame, rings), [frame, rings]);
+  const svg = useRef<SVGSVGElement>(null);
+  const [announcement, setAnnouncement] = useState('');
+  const points = new Map(
+    sitesWithCoordinates(draft).map((site) => [site.id, pointOf(frame, site)]),
+  );
+  const named = legible([...points]);
+  const announce = (id: string, lon: number, lat: number) => {
+    const place = placeName(words, id);
+    setAnnouncement(text.map.at({ place, lon: lon.toFixed(4), lat: lat.toFixed(4) }));
+  };
+  return (
+    <div className="edit-map">
+      <svg
+        ref={svg}
+        viewBox={`0 0 ${MAP.width} ${MAP.height}`}
+        {...AS_GROUP}
+        aria-label={text.map.label}
+      >
+        <path className="edit-land" d={land} />
+        {draft.fibres.map(({ id, a, b }, i) => {
+          const [from, to] = [points.get(a), points.get(b)];
+          if (!from || !to) return null;
+          return (
+            <line
+              key={`${id}-${i}`}
+              className="edit-cable"
+              x1={from.x}
+              y1={from.y}
+              x2={to.x}
+              y2={to.y}
+            />
+          );
+        })}
+        {draft.sites.map((site, i) => {
+          const at = points.get(site.id);
+          return (
+            at && (
+              <SiteHandle
+                key={i}
+                index={i}
+                frame={frame}
+                at={at}
+                named={named.has(site.id)}
+                stage={svg}
+                tell={announce}
+              />
+            )
+          );
+        })}
+      </svg>
+      <div className="edit-map-foot">
+        <LinkButton onClick={showAll}>{text.map.whole}</LinkButton>
+        <output className="second">{announcement}</output>
+      </div>
+    </div>
+  );
+}
+
+function SiteHandle(props: {
+  readonly index: number;
+  readonly frame: GeoBounds;
+  readonly at: { readonly x: number; readonly y: number };
+  /** If false, the label would overlap another and is shown only on hover or focus. */
+  readonly named: boolean;
+  readonly stage: React.RefObject<SVGSVGElement | null>;
+  readonly tell: (id: string, lon: number, lat: number) => void;
+}) {
+  const words = useMessages();
+  const { editor, draft, says: text } = useEditor();
+  const { index, frame, at } = props;
+  const site = draft.sites[index];
+  const grip = useRef<Grip | null>(null);
+  if (!site) return null;
+  const name = placeName(words, site.id);
+  const hosts = draft.hosts.filter((host) => host.site === site.id).length;
+  const moveTo = (x: number, y: number) => {
+    const { lon, lat } = placeAt(frame, x, y);
+    // A whole drag, or all arrow key presses until blur, is undone as one edit.
+    editor.edit(`sites.${index}`, (now) =>
+      withValue(withValue(now, ['sites', index, 'lon'], lon), ['sites', index, 'lat'], lat),
+    );
+    props.tell(site.id, lon, lat);
+  };
+  const pointer = ({ clientX, clientY }: PointerEvent): { x: number; y: number } => {
+    const box = props.stage.current?.getBoundingClientRect();
+    const scale = box ? MAP.width / box.width : 1;
+    return { x: (clientX - (box?.left ?? 0)) * scale, y: (clientY - (box?.top ?? 0)) * scale };
+  };
+  const take = (event: PointerEvent<SVGGElement>) => {
+    if (!event.isPrimary || event.button !== 0) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    const { x, y } = pointer(event);
+    grip.current = { from: { x, y }, off: { x: at.x - x, y: at.y - y }, dragged: false };
+    editor.leave();
+  };
+  const drag = (event: PointerEvent<SVGGElement>) => {
+    const held = grip.current;
+    if (!held || !event.currentTarget.hasPointerCapture(event.pointerId)) return;
+    const { x, y } = pointer(event);
+    if (!held.dragged && Math.hypot(x - held.from.x, y - held.from.y) < SLOP) return;
+    held.dragged = true;
+    const keep = (value: number, most: number) => Math.min(most - 4, Math.max(4, value));
+    moveTo(keep(x + held.off.x, MAP.width), keep(y + held.off.y, MAP.height));
+  };
+  const open = () => editor.goTo(`sites.${index}.lon`);
+  return (
+    <g
+      className="edit-site"
+      {...AS_BUTTON}
+      aria-label={text.map.place({ place: name })}
+      transform={`translate(${at.x} ${at.y})`}
+      onPointerDown={take}
+      onPointerMove={drag}
+      onLostPointerCapture={editor.leave}
+      onClick={() => {
+        if (grip.current?.dragged !== true) open();
+        grip.current = null;
+      }}
+      onBlur={editor.leave}
+      onKeyDown={(event) => {
+        const arrow = ARROWS[event.key];
+        if (event.key === 'Enter' || event.key === ' ') {
+          event.preventDefault();
+          open();
+        }
+        if (!arrow) return;
+        event.preventDefault();
+        const far = STEP * (event.shiftKey ? FAR : 1);
+        moveTo(at.x + arrow[0] * far, at.y + arrow[1] * far);
+      }}
+    >
+      <circle className="edit-site-hit" r={22} />
+      <circle className="edit-site-mark" r={hosts > 0 ? 6 : 3.5} />
+      <text
+        className="edit-site-name"
+        data-quiet={props.named ? undefined : ''}
+        x={at.x > MAP.width * 0.7 ? -10 : 10}
+        y={4}
+        textAnchor={at.x > MAP.width * 0.7 ? 'end' : 'start'}
+      >
+        {name}
+      </text>
+    </g>
+  );
+}

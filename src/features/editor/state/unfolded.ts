@@ -1,0 +1,93 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { Scenario } from '../../../engine/index.ts';
+import { LISTS } from '../../../app/editor/edits.ts';
+
+export interface Unfolded {
+  readonly unfolded: ReadonlySet<string>;
+  /** Path of the field to focus once it is rendered. */
+  readonly wanted: string | null;
+}
+
+/** Maps each top-level scenario field that has no editor section of its own to the section that shows it. */
+const SECTIONS: Readonly<Record<string, string>> = {
+  name: 'whole',
+  duration: 'whole',
+  detectionDelay: 'whole',
+  transport: 'whole',
+  paths: 'fibres',
+  remoteExtra: 'fibres',
+  crowd: 'clients',
+};
+
+export function sectionOf(path: string): string {
+  const [first = ''] = path.split('.');
+  return Object.hasOwn(SECTIONS, first) ? SECTIONS[first]! : first;
+}
+
+export const LISTED = [...Object.values(LISTS), 'timeline'] as const;
+export type Listed = (typeof LISTED)[number];
+const isListed = (list: string): list is Listed => LISTED.some((each) => each === list);
+
+const identity = (item: object): string => ('id' in item ? String(item.id) : JSON.stringify(item));
+
+/**
+ * Returns the editor items that stay expanded when `draft` becomes `next`. An item collapses if its list index changes.
+ */
+export function stillUnfolded(
+  unfolded: ReadonlySet<string>,
+  draft: Scenario,
+  next: Scenario,
+): ReadonlySet<string> {
+  const stands = (path: string): boolean => {
+    const [list = '', item] = path.split('.');
+    if (item === undefined || !isListed(list)) return true;
+    const before: readonly object[] = draft[list];
+    const after: readonly object[] = next[list];
+    if (before.length === after.length) return true;
+    const moved = before.findIndex((each, i) => !after[i] || identity(each) !== identity(after[i]));
+    return moved < 0 || Number(item) < moved;
+  };
+  const left = [...unfolded].filter(stands);
+  return left.length === unfolded.size ? unfolded : new Set(left);
+}
+
+export interface Unfolding {
+  readonly unfold: (path: string, open: boolean) => void;
+  /** Collapses the editor's list items but leaves their sections open. Called when another scenario is loaded. */
+  readonly foldItems: () => void;
+  /** Expands the section and item that contain a field, and focuses the field. */
+  readonly goTo: (path: string) => void;
+  /** Expands and focuses a newly added item, collapsing the others in its list. */
+  readonly showNew: (item: string) => void;
+  readonly arrived: () => void;
+}
+
+export function unfolding({ setState }: Pick<StoreApi<Unfolded>, 'setState'>): Unfolding {
+  return {
+    unfold: (path, open) =>
+      setState((now) => {
+        if (now.unfolded.has(path) === open) return now;
+        const next = new Set(now.unfolded);
+        if (open) next.add(path);
+        else next.delete(path);
+        return { unfolded: next };
+      }),
+    foldItems: () =>
+      setState(({ unfolded }) => ({
+        unfolded: new Set([...unfolded].filter((path) => !path.includes('.'))),
+      })),
+    goTo: (path) =>
+      setState(({ unfolded }) => {
+        const [list, item] = path.split('.');
+        const within = [sectionOf(path), ...(item === undefined ? [] : [`${list}.${item}`])];
+        return { wanted: path, unfolded: new Set([...unfolded, ...within]) };
+      }),
+    showNew: (item) =>
+      setState(({ unfolded }) => {
+        const list = sectionOf(item);
+        const others = [...unfolded].filter((path) => !path.startsWith(`${list}.`));
+        return { wanted: item, unfolded: new Set([...others, list, item]) };
+      }),
+    arrived: () => setState({ wanted: null }),
+  };
+}

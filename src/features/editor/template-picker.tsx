@@ -1,0 +1,44 @@
+import { useState } from 'react';
+import type { Scenario } from '../../engine/index.ts';
+import { builtInDraft, citiesDraft, draftFromRun, smallDraft } from '../../app/editor/draft.ts';
+import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
+import { useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { loadTexts } from '../../kit/load-system.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { Select } from '../../kit/inputs.tsx';
+import type { Option } from '../../kit/inputs.tsx';
+import { useEditor } from './context.ts';
+
+export function DraftTemplatePicker() {
+  const { app } = useShell();
+  const texts = useLazy(loadTexts);
+  const { editor, says: text } = useEditor();
+  const [chosen, setChosen] = useState('running');
+  const templates = [
+    ...(['running', 'small', 'cities'] as const).map((id): Option => [id, text.begin[id]]),
+    ...BUILT_IN_NAMES.map((name): Option => [name, texts?.[name]?.['name'] ?? name]),
+  ];
+  const begin = () => {
+    const { run } = app.store.getState();
+    const made: Readonly<Record<string, () => Scenario | null>> = {
+      running: () => draftFromRun(run),
+      small: smallDraft,
+      cities: citiesDraft,
+    };
+    const draft = (made[chosen] ?? (() => builtInDraft(chosen)))();
+    if (draft) editor.replace(draft);
+  };
+  return (
+    <>
+      <div className="edit-add">
+        <label className="field edit-field">
+          {text.begin.label}
+          <Select value={chosen} options={templates} onChange={setChosen} />
+        </label>
+        <QuietButton onClick={begin}>{text.begin.open}</QuietButton>
+      </div>
+      <p className="second">{text.begin.undoHelps}</p>
+    </>
+  );
+}

@@ -1,0 +1,361 @@
+import { SECOND } from '../../engine/internal.ts';
+import type { Intervention, SetWhat } from '../../engine/index.ts';
+import { withValue } from '../../app/editor/edits.ts';
+import { parseSetPath, setPath, MODES } from '../../engine/index.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { moment } from '../../i18n/format.ts';
+import type { EditorMessages } from '../../i18n/editor/en.ts';
+import { fibreName, personName, placeName } from '../../i18n/names.ts';
+import { useMessages } from '../../kit/context.ts';
+import { wordsAt } from '../../wording/words-at.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
+import type { Option } from '../../kit/inputs.tsx';
+import { useEditor } from './context.ts';
+import { CablesField } from './cuts-part.tsx';
+import {
+  ChoiceField,
+  NumberField,
+  PicksField,
+  plainOptions,
+  useOptions,
+  useSet,
+} from './fields.tsx';
+import { AddButton, Item, Section } from './folds.tsx';
+import {
+  EDITOR_INTERVENTION_KINDS,
+  defaultIntervention,
+  suggestIntervention,
+} from './new-intervention.ts';
+import type { EditorInterventionKind } from './new-intervention.ts';
+import { useAppend } from './topology-sections.tsx';
+import { ClientInterventionFields, requestKindOf } from './timeline-client.tsx';
+
+type Of<K extends Intervention['kind']> = Extract<Intervention, { kind: K }>;
+
+export function Timeline() {
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
+  const append = useAppend();
+  const last = Math.max(0, ...draft.timeline.map(({ at }) => (Number.isFinite(at) ? at : 0)));
+  const next = suggestIntervention(draft, last + 2 * SECOND);
+  return (
+    <Section name="timeline" count={draft.timeline.length}>
+      {draft.timeline.length === 0 && <p>{text.empty}</p>}
+      {draft.timeline.map((act, i) => (
+        <Item
+          key={i}
+          path={`timeline.${i}`}
+          title={text.moment({
+            at: Number.isFinite(act.at) ? moment(act.at) : '?',
+            act: text.acts[act.kind],
+          })}
+          detail={detailOf(words, wordsAt(text, draft, `timeline.${i}`), act)}
+          without={(now) => withValue(now, ['timeline', i], undefined)}
+        >
+          <InterventionFields index={i} act={act} />
+        </Item>
+      ))}
+      <AddButton
+        label={text.add.act}
+        disabled={next === null}
+        onAdd={() => next && append('timeline', next)}
+      />
+    </Section>
+  );
+}
+
+function detailOf(words: Messages, text: EditorMessages, act: Intervention): string {
+  if ('fibres' in act) return act.fibres.map((id) => fibreName(words, id)).join(', ');
+  if ('pairs' in act) {
+    const between = ([a, b]: readonly [string, string]) =>
+      `${placeName(words, a)} → ${placeName(words, b)}`;
+    return act.pairs.map(between).join(', ');
+  }
+  if (act.kind === 'set') return act.path;
+  if (act.kind === 'members') return act.hosts.map((id) => placeName(words, id)).join(', ');
+  if (act.kind === 'switch') return words.rules[act.mode].choice;
+  const who = 'client' in act ? [personName(words, act.client)] : [];
+  const where = 'host' in act ? [placeName(words, act.host)] : [];
+  const what = act.kind === 'invoke' ? [text.asks[requestKindOf(act)]] : [];
+  return [...who, ...where, ...what].join(', ');
+}
+
+function InterventionFields({
+  index,
+  act,
+}: {
+  readonly index: number;
+  readonly act: Intervention;
+}) {
+  const { editor, draft, says: text } = useEditor();
+  const path = `timeline.${index}`;
+  const kinds = EDITOR_INTERVENTION_KINDS.filter(
+    (kind) => kind === act.kind || defaultIntervention(draft, kind, act.at),
+  );
+  const choose = (kind: string) => {
+    const next = defaultIntervention(draft, kind as EditorInterventionKind, act.at);
+    if (!next) return;
+    // Keep the event's id when its kind changes, because settings and presets may refer to the event by id.
+    const { id, by, off } = draft.timeline[index]!;
+    const entry = { ...next, ...(id && { id }), ...(by && { by }), ...(off && { off }) };
+    editor.edit(null, (now) => withValue(now, ['timeline', index], entry));
+  };
+  return (
+    <>
+      <NumberField path={`${path}.at`} label={text.fields.at} unit="s" />
+      <ChoiceField
+        path={`${path}.kind`}
+        label={text.fields.act}
+        options={kinds.map((value) => [value, text.acts[value]])}
+        onChoose={choose}
+      />
+      <KindFields path={path} act={act} />
+    </>
+  );
+}
+
+function KindFields({ path, act }: { readonly path: string; readonly act: Intervention }) {
+  const { says: text } = useEditor();
+  switch (act.kind) {
+    case 'cut':
+    case 'heal':
+      return <CablesField path={path} of={act} />;
+    case 'storm':
+      return (
+        <>
+          <CablesField path={path} of={act} />
+          <NumberField path={`${path}.duration`} label={text.fields.stormFor} unit="s" />
+        </>
+      );
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return <Machine path={path} />;
+    case 'skew':
+      return (
+        <>
+          <Machine path={path} />
+          <NumberField path={`${path}.offset`} label={text.fields.offset} unit="ms" />
+        </>
+      );
+    case 'block':
+    case 'unblock':
+    case 'hold':
+    case 'release':
+      return <Pairs path={path} pairs={act.pairs} />;
+    case 'set':
+      return <Setting path={path} act={act} />;
+    case 'members':
+      return <Members path={path} act={act} />;
+    case 'transfer':
+    case 'takeover':
+      return <NewLeader path={path} act={act} />;
+    case 'switch':
+      return <Switch path={path} />;
+    case 'move':
+    case 'invoke':
+    case 'answer':
+      return <ClientInterventionFields path={path} act={act} />;
+    case 'message':
+      return (
+        <ChoiceField
+          path={`${path}.deed`}
+          label={text.deeds.label}
+          options={MESSAGE_ACTIONS.map((action) => [action, text.deeds[action]])}
+        />
+      );
+  }
+}
+
+const MESSAGE_ACTIONS = ['drop', 'double', 'hold', 'release'] as const;
+
+function Machine({ path }: { readonly path: string }) {
+  const { draft, says: text } = useEditor();
+  const hosts = useOptions()(draft.hosts);
+  return <ChoiceField path={`${path}.host`} label={text.fields.host} options={hosts} />;
+}
+
+function ServiceField(props: { readonly path: string; readonly onChoose?: (id: string) => void }) {
+  const { draft, says: text } = useEditor();
+  const options = plainOptions(Object.keys(draft.services));
+  return (
+    <ChoiceField
+      {...props}
+      path={`${props.path}.service`}
+      label={text.fields.service}
+      options={options}
+    />
+  );
+}
+
+function Pairs({
+  path,
+  pairs,
+}: {
+  readonly path: string;
+  readonly pairs: readonly (readonly [string, string])[];
+}) {
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
+  const set = useSet();
+  const hosts = useOptions()(draft.hosts);
+  const free = freePair(
+    draft.hosts.map(({ id }) => id),
+    pairs,
+  );
+  return (
+    <fieldset className="edit-pairs">
+      <legend>{text.fields.pairs}</legend>
+      {pairs.map(([from, to], i) => (
+        <div key={i} className="edit-row">
+          <ChoiceField path={`${path}.pairs.${i}.0`} label={text.fields.from} options={hosts} />
+          <ChoiceField path={`${path}.pairs.${i}.1`} label={text.fields.to} options={hosts} />
+          {pairs.length > 1 && (
+            <LinkButton onClick={() => set(`${path}.pairs`, pairs.toSpliced(i, 1))}>
+              {text.remove({
+                what: text.things.way({
+                  name: `${placeName(words, from)} → ${placeName(words, to)}`,
+                }),
+              })}
+            </LinkButton>
+          )}
+        </div>
+      ))}
+      <AddButton
+        label={text.add.pair}
+        disabled={free === null}
+        onAdd={() => set(`${path}.pairs`, [...pairs, free])}
+      />
+    </fieldset>
+  );
+}
+
+/** Returns a host pair that is not in `pairs`, preferably the last pair reversed. Null if there is none. */
+function freePair(
+  hosts: readonly string[],
+  pairs: readonly (readonly [string, string])[],
+): [string, string] | null {
+  const taken = new Set(pairs.map(([a, b]) => `${a} ${b}`));
+  const [a, b] = pairs.at(-1) ?? [];
+  if (a !== undefined && b !== undefined && !taken.has(`${b} ${a}`)) return [b, a];
+  for (const from of hosts) {
+    const to = hosts.find((each) => each !== from && !taken.has(`${from} ${each}`));
+    if (to !== undefined) return [from, to];
+  }
+  return null;
+}
+
+const DEFAULT_VALUES: Readonly<Record<SetWhat, number>> = {
+  loss: 0.05,
+  extra: 20_000,
+  disk: 20_000,
+  rate: 25,
+};
+
+function Setting({ path, act }: { readonly path: string; readonly act: Of<'set'> }) {
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
+  const set = useSet();
+  const of = (what: SetWhat, ids: readonly { readonly id: string }[]): Option[] =>
+    ids.map(({ id }) => [
+      setPath({ what, id }),
+      text.sets[what]({ name: (what === 'disk' ? placeName : fibreName)(words, id) }),
+    ]);
+  const target = parseSetPath(act.path);
+  const choose = (chosen: string) => {
+    const next = parseSetPath(chosen);
+    // Reset the value when the kind of setting changes, since a loss rate is not a delay.
+    const value = next && next.what !== target?.what ? DEFAULT_VALUES[next.what] : act.value;
+    set(path, { ...act, path: chosen, value });
+  };
+  return (
+    <>
+      <ChoiceField
+        wide
+        path={`${path}.path`}
+        label={text.fields.path}
+        options={[
+          ...of('loss', draft.fibres),
+          ...of('extra', draft.fibres),
+          ...of('disk', draft.hosts),
+          ...of('rate', [{ id: '' }]),
+        ]}
+        onChoose={choose}
+      />
+      <NumberField
+        path={`${path}.value`}
+        label={text.fields.value}
+        unit={target?.what === 'loss' ? 'percent' : target?.what === 'rate' ? 'none' : 'ms'}
+      />
+    </>
+  );
+}
+
+function Members({ path, act }: { readonly path: string; readonly act: Of<'members'> }) {
+  const { draft, says: text } = useEditor();
+  const set = useSet();
+  const hosts = useOptions()(draft.services[act.service]?.hosts ?? []);
+  const choose = (service: string) =>
+    set(path, { ...act, service, hosts: [...(draft.services[service]?.hosts ?? [])] });
+  return (
+    <>
+      <ServiceField path={path} onChoose={choose} />
+      <PicksField
+        path={`${path}.hosts`}
+        label={text.fields.deciders}
+        options={hosts}
+        chosen={act.hosts}
+        onChoose={(chosen) => set(`${path}.hosts`, [...chosen])}
+      />
+    </>
+  );
+}
+
+function NewLeader({
+  path,
+  act,
+}: {
+  readonly path: string;
+  readonly act: Of<'transfer' | 'takeover'>;
+}) {
+  const { draft, says: text } = useEditor();
+  const set = useSet();
+  const { hosts: voters = [], ...rest } = act;
+  const hostsOf = (service: string) => draft.services[service]?.hosts ?? [];
+  const options = useOptions()(hostsOf(act.service));
+  return (
+    <>
+      <ServiceField
+        path={path}
+        onChoose={(service) => set(path, { ...rest, service, host: hostsOf(service)[0] })}
+      />
+      <ChoiceField path={`${path}.host`} label={text.fields.host} options={options} />
+      <PicksField
+        path={`${path}.hosts`}
+        label={text.fields.deciders}
+        options={options}
+        chosen={voters}
+        onChoose={(hosts) => set(path, hosts.length > 0 ? { ...rest, hosts: [...hosts] } : rest)}
+      />
+      {act.kind === 'takeover' && (
+        <NumberField optional path={`${path}.delay`} label={text.fields.opensAfter} unit="s" />
+      )}
+    </>
+  );
+}
+
+function Switch({ path }: { readonly path: string }) {
+  const words = useMessages();
+  const { says: text } = useEditor();
+  return (
+    <>
+      <ServiceField path={path} />
+      <ChoiceField
+        path={`${path}.mode`}
+        label={text.fields.mode}
+        options={MODES.map((value) => [value, words.rules[value].choice])}
+      />
+    </>
+  );
+}

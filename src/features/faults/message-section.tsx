@@ -1,0 +1,81 @@
+/** Lists the messages in flight, for keyboard and screen-reader users. */
+import { useState } from 'react';
+import { inFlightMessages } from '../../app/run/in-flight.ts';
+import type { Frame } from '../../app/state/app.ts';
+import { useShell } from '../../kit/context.ts';
+import { LinkButton, ToggleButton } from '../../kit/buttons.tsx';
+import { RadioTiles } from './radio-tiles.tsx';
+import { flightText, messageActions } from '../../views/faults/message-actions.ts';
+import type { FaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
+import { usePausedFrame } from '../../views/faults/use-paused-frame.ts';
+
+/** Maximum messages listed; background traffic can have thousands in flight. */
+const MOST = 100;
+
+export function MessageFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
+  const { app } = useShell();
+  const { message: text } = breaking.tongue.says;
+  const frame = usePausedFrame();
+  return (
+    <>
+      <p className="second">{text.means}</p>
+      {frame ? (
+        <Messages breaking={breaking} frame={frame} />
+      ) : (
+        <ToggleButton onClick={() => app.actions.play(false)}>{text.pause}</ToggleButton>
+      )}
+    </>
+  );
+}
+
+function Messages({
+  breaking,
+  frame,
+}: {
+  readonly breaking: FaultPanelContext;
+  readonly frame: Frame;
+}) {
+  const { app } = useShell();
+  const { tongue: context, slice } = breaking;
+  const { message: text } = context.says;
+  const [all, setAll] = useState(false);
+  // The selected message. Applying a fault clears the selection, so that a double click cannot hit a second message.
+  const [chosen, setChosen] = useState<number | 'first' | null>('first');
+  const flights = inFlightMessages(frame);
+  const near = flights.filter(({ weight }) => weight !== 'background');
+  const shown = all || near.length === 0 ? flights.slice(0, MOST) : near;
+  const rest = flights.length - shown.length;
+  const flight = chosen === 'first' ? shown[0] : shown.find(({ id }) => id === chosen);
+  const actions = messageActions(context, app, frame, flight ?? flights[0]!, true);
+  if (flights.length === 0) return <p>{text.none}</p>;
+  return (
+    <>
+      <RadioTiles
+        legend={text.list}
+        options={shown.map((one) => [one.id, flightText(context, one, slice.operations)])}
+        chosen={flight?.id ?? null}
+        onChoose={setChosen}
+      />
+      {rest > 0 && !all && (
+        <LinkButton onClick={() => setAll(true)}>{text.rest({ messages: rest })}</LinkButton>
+      )}
+      <div className="break-row">
+        {actions.map(({ label, act }) => (
+          <ToggleButton
+            key={label}
+            className="break-deed"
+            aria-disabled={!flight}
+            data-idle={flight ? undefined : ''}
+            onClick={() => {
+              if (!flight) return;
+              act();
+              setChosen(null);
+            }}
+          >
+            {label}
+          </ToggleButton>
+        ))}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,86 @@
+import { useEffect } from 'react';
+import { Panel } from '../../kit/panel/panel.tsx';
+import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
+import type { FaultSelection } from '../../kit/screen.ts';
+import type { FaultMessages } from '../../i18n/faults/en.ts';
+import { Button, ToggleButton } from '../../kit/buttons.tsx';
+import { WithPinnedFigures } from '../../views/meters/pinned-figures.tsx';
+import { ActiveFaults } from './active-faults.tsx';
+import { LinkFaultsSection } from './link-section.tsx';
+import { ReplicaFaultsSection } from './replica-section.tsx';
+import { MessageFaultsSection } from './message-section.tsx';
+import { PairFaultsSection } from './pair-section.tsx';
+import { PhoneFaultsSection } from './phone-section.tsx';
+import { useFaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
+import { useFaultKit } from '../../views/faults/use-fault-kit.ts';
+import { StormFaultsSection } from './storm-section.tsx';
+import { currentMode, isVoted } from '../../app/run/main-service.ts';
+import '../../kit/panel/inside.css';
+import './faults-panel.css';
+
+const SECTIONS = {
+  copy: ReplicaFaultsSection,
+  cable: LinkFaultsSection,
+  pair: PairFaultsSection,
+  weather: StormFaultsSection,
+  phone: PhoneFaultsSection,
+  message: MessageFaultsSection,
+};
+const PARTS = Object.keys(SECTIONS) as FaultSelection['part'][];
+
+export function FaultsPanel() {
+  const actions = useActions();
+  const kit = useFaultKit(true);
+  useEffect(() => {
+    if (kit === 'missing') actions.cannotOpen();
+  }, [kit, actions]);
+  return kit !== null && kit !== 'missing' && <LoadedFaultsPanel says={kit.says} />;
+}
+
+function LoadedFaultsPanel({ says: text }: { readonly says: FaultMessages }) {
+  const { screen } = useShell();
+  const aim = useScreen((state) => state.aim);
+  const breaking = useFaultPanelContext(text);
+  const Section = SECTIONS[aim.part];
+  return (
+    <Panel title={text.title}>
+      <WithPinnedFigures>
+        <CrashLeader label={text.crashLeader} />
+        <fieldset className="break-parts">
+          <legend className="sr-only">{text.partsLabel}</legend>
+          {PARTS.map((part) => (
+            <ToggleButton
+              key={part}
+              aria-pressed={part === aim.part}
+              onClick={() => screen.setState({ aim: { ...aim, part } })}
+            >
+              {text.parts[part]}
+            </ToggleButton>
+          ))}
+        </fieldset>
+        <Section breaking={breaking} />
+        <ActiveFaults breaking={breaking} />
+        <p className="second">{text.means}</p>
+      </WithPinnedFigures>
+    </Panel>
+  );
+}
+
+/** Closes the panel as well, so that the caption can narrate the election. */
+function CrashLeader({ label }: { readonly label: string }) {
+  const actions = useActions();
+  const leader = useApp(({ slice }) => slice.leader);
+  const isRaft = useApp((state) => isVoted(currentMode(state)));
+  const crash = (host: string): void => {
+    actions.openPanel(null);
+    actions.intervene({ kind: 'crash', host });
+    actions.play(true);
+  };
+  return (
+    isRaft && (
+      <Button className="crash-leader" disabled={leader === null} onClick={() => crash(leader!)}>
+        {label}
+      </Button>
+    )
+  );
+}

@@ -1,0 +1,20 @@
+import type { App } from '../../app/state/app.ts';
+import { openDroppedFile } from '../../app/jobs/history-check.ts';
+
+const { dataset } = document.documentElement;
+
+/** A null `relatedTarget` means that the drag left the window or was cancelled. */
+function hideHintOnLeave({ relatedTarget }: DragEvent): void {
+  if (relatedTarget === null) delete dataset['dropping'];
+}
+
+export async function handleFileDrag(app: App, file: File | undefined): Promise<void> {
+  if (!file) {
+    dataset['dropping'] = '';
+    // This runs on every drag event, which is harmless because adding the same listener twice has no effect.
+    addEventListener('dragleave', hideHintOnLeave);
+    return;
+  }
+  delete dataset['dropping'];
+  await openDroppedFile(app, file);
+}

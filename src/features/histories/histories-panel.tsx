@@ -1,0 +1,94 @@
+/** The "Check a history" panel: checks an imported file without affecting the current run. */
+import { useStore } from 'zustand';
+import { openDroppedFile } from '../../app/jobs/history-check.ts';
+import { useShell } from '../../kit/context.ts';
+import { linkTerms } from '../../kit/terms.tsx';
+import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
+import { FileButton } from '../../kit/inputs.tsx';
+import { HistoryCheckPanel } from '../../views/consistency/history-check-panel.tsx';
+import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
+import { HistoryDetail } from './history.tsx';
+import { HistoryList } from './history-list.tsx';
+import { useLostFocus } from './use-lost-focus.ts';
+import { ThisRun } from './this-run.tsx';
+
+export function HistoriesPanel() {
+  return (
+    <HistoryCheckPanel title={({ title }) => title}>
+      <Content />
+    </HistoryCheckPanel>
+  );
+}
+
+function Content() {
+  const { judge, says: text } = useHistoryCheck();
+  const { file, progress, failure, stopped, histories, chosen } = useStore(judge.store);
+  const shown = histories.find(({ place }) => place === chosen);
+  if (file === null) {
+    return (
+      <>
+        <p>{linkTerms(text.lead)}</p>
+        <Chooser />
+        <ThisRun />
+      </>
+    );
+  }
+  return (
+    <>
+      <FileHead file={file} isOneOfMany={shown !== undefined && histories.length > 1} />
+      {progress && <CheckProgress />}
+      {stopped && <p className="second">{text.stopped}</p>}
+      {failure && <p role="alert">{text.failures[failure]}</p>}
+      {shown ? <HistoryDetail key={shown.place} history={shown} /> : <HistoryList />}
+    </>
+  );
+}
+
+function FileHead({ file, isOneOfMany }: { readonly file: File; readonly isOneOfMany: boolean }) {
+  const { judge, says: text } = useHistoryCheck();
+  const head = useLostFocus<HTMLParagraphElement>();
+  return (
+    <p className="judge-file" ref={head} tabIndex={-1}>
+      <b>{file.name}</b>
+      {isOneOfMany && <LinkButton onClick={() => judge.choose(null)}>{text.all}</LinkButton>}
+      <LinkButton onClick={judge.putAway}>{text.another}</LinkButton>
+    </p>
+  );
+}
+
+function CheckProgress() {
+  const { judge, says: text } = useHistoryCheck();
+  const { file, progress } = useStore(judge.store);
+  if (!file || !progress) return null;
+  const reads = progress.read < 1;
+  const label = reads ? text.reading({ name: file.name }) : text.explaining;
+  return (
+    <div className="judge-working">
+      <label>
+        {label}
+        <progress value={reads ? progress.read : progress.explained || undefined} />
+      </label>
+      <QuietButton onClick={judge.stop}>{text.stop}</QuietButton>
+    </div>
+  );
+}
+
+function Chooser() {
+  const { app } = useShell();
+  const { says: text } = useHistoryCheck();
+  const field = useLostFocus<HTMLInputElement>();
+  return (
+    <div className="judge-chooser">
+      <FileButton
+        ref={field}
+        className="button"
+        accept=".jsonl,.json,.edn,.log,.txt"
+        onFile={(file) => openDroppedFile(app, file)}
+      >
+        {text.choose}
+      </FileButton>
+      <span className="judge-drop">{text.drop}</span>
+      <p className="second">{text.formats}</p>
+    </div>
+  );
+}

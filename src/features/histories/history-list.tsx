@@ -1,0 +1,87 @@
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import type { HistoryFinding, JudgedHistory } from '../../app/jobs/history-check.ts';
+import { recordProblemText } from '../../i18n/history-io/problem-text.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { LinkButton, RowButton } from '../../kit/buttons.tsx';
+import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
+import { FindingMark } from '../../views/consistency/marks.tsx';
+import { useLostFocus } from './use-lost-focus.ts';
+
+const ORDER = ['violated', 'broken', 'unknown', 'ok'] as const satisfies readonly HistoryFinding[];
+const ROWS = 20;
+
+export function HistoryList() {
+  const { judge, says: text } = useHistoryCheck();
+  const { counts, histories, progress } = useStore(judge.store);
+  const n = ORDER.reduce((sum, finding) => sum + counts[finding], 0);
+  if (n === 0) return null;
+  return (
+    <>
+      <p className="panel-lead" aria-live="polite">
+        {progress === null && text.headline(counts)}
+      </p>
+      {ORDER.map((finding) => {
+        const own = histories.filter((each) => each.finding === finding);
+        return own.length > 0 && <Group key={finding} finding={finding} histories={own} />;
+      })}
+    </>
+  );
+}
+
+function Group({
+  finding,
+  histories,
+}: {
+  readonly finding: HistoryFinding;
+  readonly histories: readonly JudgedHistory[];
+}) {
+  const { judge, says: text } = useHistoryCheck();
+  const n = useStore(judge.store, ({ counts }) => counts[finding]);
+  const last = useStore(judge.store, ({ left }) => left);
+  const at = histories.findIndex(({ place }) => place === last);
+  const [rows, setRows] = useState(Math.max(ROWS, at + 1));
+  const left = histories.length - rows;
+  return (
+    // The group of passing histories starts collapsed, unless it holds the history last viewed.
+    <details className="judge-group" open={finding !== 'ok' || at >= 0}>
+      <summary>
+        <FindingMark finding={finding} />
+        <b>{text.groups[finding]({ n })}</b>
+        <ToolIcon kind="down" />
+      </summary>
+      <ul className="plain-list">
+        {histories.slice(0, rows).map((history) => (
+          <li key={history.place}>
+            <Row history={history} />
+          </li>
+        ))}
+      </ul>
+      {left > 0 && (
+        <LinkButton onClick={() => setRows(rows + 5 * ROWS)}>
+          {text.showMore({ n: Math.min(left, 5 * ROWS), of: left })}
+        </LinkButton>
+      )}
+      {left <= 0 && n > histories.length && (
+        <p className="second">{text.firstOnly({ n: histories.length })}</p>
+      )}
+    </details>
+  );
+}
+
+function Row({ history }: { readonly history: JudgedHistory }) {
+  const { judge, says: text, records } = useHistoryCheck();
+  const { judged, place } = history;
+  const button = useLostFocus<HTMLButtonElement>(judge.store.getState().left === place);
+  return (
+    <RowButton ref={button} data-place={place} onClick={() => judge.choose(place)}>
+      <b>{judged.id}</b>
+      <small>
+        {judged.kind === 'history' &&
+          text.operations({ model: judged.judgement.model, n: judged.judgement.operations })}
+        {judged.kind === 'transactions' && text.transactions}
+        {judged.kind === 'broken' && recordProblemText(records, judged.problem)}
+      </small>
+    </RowButton>
+  );
+}

@@ -1,0 +1,28 @@
+import { useState } from 'react';
+import { runFile } from '../../app/jobs/run-file.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
+
+export function ThisRun() {
+  const { app } = useShell();
+  const { judge, says: text } = useHistoryCheck();
+  const at = useApp((state) => state.slice.time);
+  const [failed, setFailed] = useState(false);
+  const check = (): void => {
+    setFailed(false);
+    runFile(app, 'jsonl')
+      .then((file) => judge.check(file))
+      .catch(() => setFailed(true));
+  };
+  return (
+    <section className="judge-run">
+      <h3>{text.run}</h3>
+      <p className="second">{text.runMeans({ at })}</p>
+      <div className="panel-buttons">
+        <QuietButton onClick={check}>{text.checkRun}</QuietButton>
+      </div>
+      {failed && <p role="alert">{text.notWritten}</p>}
+    </section>
+  );
+}

@@ -1,0 +1,328 @@
+/** Store for the space-time diagram. It has its own worker, so a slow diagram does not slow the run. */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import type {
+  FoundViolation,
+  MessageClass,
+  Micros,
+  OperationId,
+  Run,
+  Scenario,
+} from '../../../../engine/index.ts';
+import { mainService } from '../../../../worker/shared/groups.ts';
+import { focusOf, focusOptions } from '../../../../worker/shared/focus.ts';
+import { openDiagramWorker } from '../../../../worker/space-time/client.ts';
+import type { OpenDiagramWorker, DiagramChannel } from '../../../../worker/space-time/client.ts';
+import type {
+  DiagramSelection,
+  FromDiagramWorker,
+  DiagramFilter,
+  Diagram,
+} from '../../../../worker/space-time/messages.ts';
+import { REACH } from '../../../../worker/space-time/time.ts';
+import type { App } from '../../../../app/state/app.ts';
+import { hasSameScenario } from '../../../../app/compare/sync-run.ts';
+import type { State } from '../../../../app/state/state.ts';
+import { perApp } from '../../../../app/state/per-app.ts';
+
+export type * from '../../../../worker/space-time/messages.ts';
+
+/** The user's diagram settings, which persist while the panel is closed. */
+export interface DiagramSettings {
+  /** Length of simulated time shown, not counting idle stretches. */
+  readonly span: Micros;
+  /** End time of the diagram, or null to follow the playhead. */
+  readonly end: Micros | null;
+  readonly kinds: readonly MessageClass[];
+  readonly line: number | null;
+  readonly operation: OperationId;
+  readonly folded: boolean;
+  readonly chosen: DiagramSelection | null;
+  /** Clients that get a lifeline in addition to the default ones. */
+  readonly guests: readonly number[];
+}
+
+export interface DiagramStoreState extends DiagramSettings {
+  readonly woven: Diagram | null;
+  /** How far the worker has simulated towards the requested diagram; null when done. */
+  readonly reached: Micros | null;
+  readonly failed: boolean;
+}
+
+export interface DiagramStore {
+  readonly store: StoreApi<DiagramStoreState>;
+  readonly open: () => () => void;
+  readonly set: (settings: Partial<DiagramSettings>) => void;
+  /** Restores the default settings, but keeps the selection. */
+  readonly reset: () => void;
+}
+
+/** Message classes shown by default: all except heartbeats, which would clutter the diagram. */
+const KINDS: readonly MessageClass[] = ['request', 'copy', 'answer', 'vote', 'repair'];
+/** The diagram's default time span, enough for a few payments of about 100 ms each. */
+export const SPAN: Micros = 400_000;
+export const SPAN_MIN: Micros = 50_000;
+export const SPAN_MAX: Micros = 12_800_000;
+/** Maximum number of lifelines (replicas and clients), so that names are legible on a projector. */
+const MOST_LINES = 15;
+const LEAST_PEOPLE = 4;
+
+const FRESH: DiagramSettings = {
+  span: SPAN,
+  end: null,
+  kinds: KINDS,
+  line: null,
+  operation: 0,
+  folded: true,
+  chosen: null,
+  guests: [],
+};
+
+/** The clients that get a row in the space-time diagram: all of them if they fit, otherwise those the user controls. */
+export function diagramClients(scenario: Scenario): readonly number[] {
+  const { clients } = scenario;
+  const most = Math.max(LEAST_PEOPLE, MOST_LINES - mainService(scenario).hosts.length);
+  const focused = focusOptions(scenario).length > 1 ? focusOf(scenario).service : null;
+  const all = clients
+    .map((client, index) => ({ index, phone: client.workload === undefined, of: client.service }))
+    .filter(({ of }) => focused === null || of === focused);
+  const phones = all.filter(({ phone }) => phone);
+  const shown = all.length <= most ? all : phones.length > 0 ? phones : all;
+  return shown.slice(0, most).map(({ index }) => index);
+}
+
+type Shown = Pick<State, 'playhead' | 'frontier'>;
+type Now = Shown & Pick<State, 'run' | 'scenario' | 'slice'>;
+
+/** The latest time that the diagram may show, which is the furthest point played so far. */
+export const shownUntil = ({ playhead, frontier }: Shown): Micros => Math.max(playhead, frontier);
+
+/** How far the diagram extends past the last activity, so that the activity's effects are visible. */
+const LINGERS: Micros = 1_000_000;
+
+/**
+ * If the run has been idle for a while, returns a time just after its last activity, at which to end the diagram.
+ * Otherwise returns null.
+ */
+export function lastScene({ playhead, run, scenario, slice }: Now): Micros | null {
+  const asked = slice.operations.at(-1);
+  if (asked?.outcome === null) return null;
+  const acts = [...scenario.timeline, ...run.interventions].map(({ at }) => at);
+  const last = [...acts, asked?.finishedAt ?? 0]
+    .filter((at) => at <= playhead)
+    .reduce((latest, at) => Math.max(latest, at), 0);
+  return playhead - last > REACH / 2 ? last + LINGERS : null;
+}
+
+/** The time at which the space-time diagram ends. Seeking to a time already in the diagram does not change it. */
+function endOf({ end, woven }: DiagramStoreState, now: Now): Micros {
+  const { playhead } = now;
+  const last = shownUntil(now);
+  if (end !== null) return Math.min(end, last);
+  const from = woven?.stretches[0]?.from ?? Infinity;
+  const before = woven?.sight.until ?? 0;
+  if (from <= playhead && playhead <= before && before <= last) return before;
+  return lastScene(now) ?? playhead;
+}
+
+const MOST_DEATHS = 3;
+/**
+ * Timeout after which a silent worker counts as hung. It is long because a worker sends nothing while it builds a
+ * diagram.
+ */
+const SILENCE_MS = 10_000;
+/** The pause between diagram requests grows with the last diagram's build time, up to this limit. */
+const REST_MAX_MS = 800;
+
+class DiagramRequester {
+  private readonly app: App;
+  private readonly store: StoreApi<DiagramStoreState>;
+  private readonly openChannel: OpenDiagramWorker;
+  private readonly wallMs: () => number;
+  /** The channel to the diagram's worker. Null at first and after a crash; the next request then starts a new worker. */
+  private line: DiagramChannel | null = null;
+  private deaths = 0;
+  private run: Run | null = null;
+  /** True if the settings changed while a request was in flight, so another request must follow at once. */
+  private urgent = false;
+  /** The in-flight request, as JSON. */
+  private asked: string | null = null;
+  private answered: string | null = null;
+  private askedMs = 0;
+  private restsUntilMs = 0;
+  private resting: ReturnType<typeof setTimeout> | undefined;
+  private silence: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    app: App,
+    store: StoreApi<DiagramStoreState>,
+    openChannel: OpenDiagramWorker,
+    wallMs: () => number,
+  ) {
+    this.app = app;
+    this.store = store;
+    this.openChannel = openChannel;
+    this.wallMs = wallMs;
+  }
+
+  close(): void {
+    clearTimeout(this.resting);
+    clearTimeout(this.silence);
+    this.line?.close();
+    this.line = null;
+  }
+
+  private connect(): DiagramChannel {
+    const line = this.openChannel(
+      (message) => {
+        if (this.line === line) this.onMessage(message);
+      },
+      () => {
+        if (this.line === line) this.restartWorker();
+      },
+    );
+    return line;
+  }
+
+  private restartWorker(): void {
+    clearTimeout(this.silence);
+    this.deaths += 1;
+    this.line?.close();
+    this.line = this.run = this.asked = this.answered = null;
+    if (this.deaths > MOST_DEATHS) this.store.setState({ failed: true, reached: null });
+    else this.ask();
+  }
+
+  private armWatchdog(): void {
+    clearTimeout(this.silence);
+    this.silence = setTimeout(() => this.restartWorker(), SILENCE_MS);
+  }
+
+  /**
+   * Refreshes the diagram as the run advances. To spare the CPU, waits twice as long as the last refresh took, up to
+   * `REST_MAX_MS`.
+   */
+  follow(): void {
+    if (this.asked !== null || this.resting !== undefined) return;
+    const wait = this.restsUntilMs - this.wallMs();
+    if (wait <= 0) this.ask();
+    else this.resting = setTimeout(() => this.ask(), wait);
+  }
+
+  ask(): void {
+    clearTimeout(this.resting);
+    this.resting = undefined;
+    this.urgent = this.asked !== null;
+    if (this.urgent || this.deaths > MOST_DEATHS) return;
+    this.line ??= this.connect();
+    const state = this.app.store.getState();
+    const diagramState = this.store.getState();
+    const { span, kinds, line, operation, folded, chosen } = diagramState;
+    const until = endOf(diagramState, state);
+    const people = [...new Set([...diagramClients(state.scenario), ...diagramState.guests])];
+    const { service, key } = focusOf(state.scenario);
+    const isOneOfSeveral = focusOptions(state.scenario).length > 1;
+    const filter: DiagramFilter = {
+      until,
+      span,
+      people,
+      kinds,
+      line,
+      operation,
+      folded,
+      chosen,
+      ...(isOneOfSeveral && { shown: { service, key } }),
+    };
+    const question = JSON.stringify(filter);
+    if (state.run !== this.run) {
+      this.run = state.run;
+      this.line.ask({ kind: 'run', run: state.run });
+    } else if (question === this.answered) return;
+    this.asked = question;
+    this.askedMs = this.wallMs();
+    this.line.ask({ kind: 'look', sight: filter });
+    this.armWatchdog();
+  }
+
+  private onMessage(message: FromDiagramWorker): void {
+    if (message.kind === 'reached') {
+      this.armWatchdog();
+      this.store.setState({ reached: message.time });
+      return;
+    }
+    if (message.kind === 'written') return;
+    clearTimeout(this.silence);
+    this.answered = this.asked;
+    this.asked = null;
+    const now = this.wallMs();
+    this.restsUntilMs = now + Math.min(REST_MAX_MS, 2 * (now - this.askedMs));
+    if (message.kind === 'failed') this.store.setState({ failed: true, reached: null });
+    else this.store.setState({ woven: message.woven, reached: null, failed: false });
+    if (this.urgent) this.ask();
+    else this.follow();
+  }
+}
+
+function createDiagramStore(
+  app: App,
+  openChannel = openDiagramWorker,
+  wallMs = (): number => performance.now(),
+): DiagramStore {
+  const store = createStore<DiagramStoreState>(() => ({
+    ...FRESH,
+    woven: null,
+    reached: null,
+    failed: false,
+  }));
+  let requester: DiagramRequester | null = null;
+  return {
+    store,
+    open: () => {
+      const mine = new DiagramRequester(app, store, openChannel, wallMs);
+      requester = mine;
+      const leave = app.store.subscribe((now, before) => {
+        const isSame = now.scenario.shown === before.scenario.shown;
+        if (!hasSameScenario(now.run, before.run) || !isSame) {
+          // The scenario or the displayed key changed, so the old selection is invalid.
+          store.setState({ ...FRESH, woven: null });
+        }
+        if (now.playhead !== before.playhead || now.run !== before.run || !isSame) mine.follow();
+      });
+      mine.ask();
+      return () => {
+        leave();
+        mine.close();
+        if (requester === mine) requester = null;
+        store.setState({ woven: null, reached: null, failed: false });
+      };
+    },
+    set: (settings) => {
+      store.setState(settings);
+      requester?.ask();
+    },
+    reset: () => {
+      store.setState({ ...FRESH, chosen: store.getState().chosen });
+      requester?.ask();
+    },
+  };
+}
+
+/** How much simulated time the diagram shows after a violation, so that its effects are included. */
+const AFTERWARDS: Micros = 100_000;
+
+/** Makes the diagram show the operations that prove `violation`. Pass null to follow the playhead again. */
+export function focusDiagramOn(app: App, violation: FoundViolation | null): void {
+  const { set } = diagramStoreOf(app);
+  if (!violation) {
+    set({ end: null, guests: [] });
+    return;
+  }
+  const { blame, operations, time } = violation;
+  const involved = app.store
+    .getState()
+    .slice.operations.filter(({ id }) => operations.includes(id));
+  const guests = [...new Set(involved.map(({ client }) => client))];
+  set({ chosen: { kind: 'operation', id: blame }, end: time + AFTERWARDS, guests });
+}
+
+export const diagramStoreOf = perApp(createDiagramStore);

@@ -1,0 +1,85 @@
+/** Reproduces published experiments in a worker, one at a time. Results last until the page closes. */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import { EXPERIMENTS, fitOf, customExperiment } from '../../engine/index.ts';
+import type {
+  Experiment,
+  ExperimentFit,
+  Measured,
+  CustomQuorumSystem,
+} from '../../engine/index.ts';
+import { openTrial } from '../../worker/batch/client.ts';
+import type { OpenTrial } from '../../worker/batch/client.ts';
+import { perApp } from '../../app/state/per-app.ts';
+import { startTrial } from '../../app/jobs/trial.ts';
+import type { FromTrial } from '../../worker/batch/messages.ts';
+
+export const CUSTOM_EXPERIMENT = 'own';
+
+export interface ExperimentProgress {
+  readonly runs: number;
+  readonly of: number;
+  readonly measured: readonly Measured[];
+}
+
+export interface Measuring {
+  /** Id of the running experiment, or null. */
+  readonly now: string | null;
+  /** Partial or final results, by experiment id. */
+  readonly done: Readonly<Record<string, ExperimentProgress>>;
+  readonly broke: boolean;
+}
+
+export interface Laboratory {
+  readonly store: StoreApi<Measuring>;
+  /** Runs the experiment from the start, discarding earlier results. */
+  readonly measure: (experiment: string | CustomQuorumSystem) => void;
+  readonly stop: () => void;
+}
+
+export function createLaboratory(open: OpenTrial): Laboratory {
+  const store = createStore<Measuring>(() => ({ now: null, done: {}, broke: false }));
+  let close: (() => void) | null = null;
+  const stop = (): void => {
+    close?.();
+    close = null;
+    store.setState({ now: null });
+  };
+  const measure = (experiment: string | CustomQuorumSystem): void => {
+    stop();
+    const known = EXPERIMENTS.find(({ id }) => id === experiment);
+    const id = known?.id ?? CUSTOM_EXPERIMENT;
+    const of = (typeof experiment === 'string' ? known : customExperiment(experiment))?.runs ?? 0;
+    const report = (progress: Omit<ExperimentProgress, 'of'>): void =>
+      store.setState(({ done }) => ({ done: { ...done, [id]: { of, ...progress } } }));
+    const died = (): void => {
+      stop();
+      store.setState({ broke: true });
+    };
+    report({ runs: 0, measured: [] });
+    store.setState({ now: id, broke: false });
+    const hear = (message: FromTrial): void => {
+      if (message.kind !== 'measured') return;
+      const { runs, measured, over } = message;
+      report({ runs, measured });
+      if (over) stop();
+    };
+    close = startTrial(open, { kind: 'measure', experiment }, hear, died);
+  };
+  return { store, measure, stop };
+}
+
+/**
+ * Compares an experiment with its paper. Returns how many figures match (`n`), the total (`of`), and how many are
+ * undecided (`open`).
+ */
+export function fitting(
+  { published }: Experiment,
+  { measured }: ExperimentProgress,
+): { readonly n: number; readonly of: number; readonly open: number } {
+  const found = published.map((row, i) => (measured[i] ? fitOf(row, measured[i]) : 'open'));
+  const count = (wanted: ExperimentFit): number => found.filter((one) => one === wanted).length;
+  return { n: count('fits'), of: published.length, open: count('open') };
+}
+
+export const laboratoryOf = perApp((_, open: OpenTrial = openTrial) => createLaboratory(open));

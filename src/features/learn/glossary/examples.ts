@@ -1,0 +1,30 @@
+import { builtInSystem } from '../../../engine/internal.ts';
+import { playerOf } from '../../../app/lesson/player.ts';
+import { builtInLesson } from '../../../app/lesson/talks.ts';
+import { openSmallRun } from '../../../app/run/small-runs.ts';
+import type { SmallRun } from '../../../app/run/small-runs.ts';
+import type { ShellContext } from '../../../kit/context.ts';
+import { show } from '../../../views/systems/show.ts';
+
+export type Example =
+  | { readonly lesson: string; readonly step: number }
+  | { readonly system: string; readonly try: string }
+  | SmallRun;
+
+/** Opens a glossary term's example: a lesson step, a scripted demo or a small run. `watch` captions the small run. */
+export function openExample(shell: ShellContext, example: Example, watch: string): void {
+  const { app } = shell;
+  if ('lesson' in example) {
+    playerOf(app).start({ lesson: builtInLesson(example.lesson)!, step: example.step });
+  } else if ('system' in example) {
+    const one = builtInSystem(example.system)!.tries!.find(({ id }) => id === example.try)!;
+    app.actions.openStage(example.system);
+    // Start the scripted demo only after the worker has loaded the case study's run.
+    const stop = app.store.subscribe(({ run, scenario, replaying }) => {
+      const isWanted = run.scenario === example.system;
+      if (isWanted && (scenario.name !== example.system || replaying !== null)) return;
+      stop();
+      if (isWanted) show(shell, one);
+    });
+  } else openSmallRun(app, example, watch);
+}

@@ -1,0 +1,76 @@
+/** The dialog for a clicked glossary term. It opens over the page and any panel, and pauses simulated time. */
+import { useEffect, useRef } from 'react';
+import { loadGlossary } from '../../../i18n/glossary/load.ts';
+import type { Language } from '../../../i18n/load.ts';
+import { enterOverlay, leaveOverlay } from '../../../kit/back.ts';
+import { useShell } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { LinkButton, ToolButton } from '../../../kit/buttons.tsx';
+import { GlossaryEntry, Name } from './entry.tsx';
+import type { EntryProps } from './entry.tsx';
+
+export const loadTermDialog = async (language: Language) => ({
+  TermDialog,
+  says: await loadGlossary(language),
+});
+
+function TermDialog({ says: text, term }: EntryProps) {
+  const { app, screen, words } = useShell();
+  const dialog = useRef<HTMLDialogElement>(null);
+  const heading = `term-${term}`;
+  const close = (): void => screen.setState({ term: null });
+  useEffect(() => {
+    const opener = document.activeElement;
+    const dismiss = (): void => screen.setState({ term: null });
+    // Stop all keys from reaching the page's shortcuts, a lesson or the panel underneath.
+    const onKeyDown = (event: KeyboardEvent): void => {
+      event.stopPropagation();
+      if (event.key !== 'Escape') return;
+      event.preventDefault();
+      dismiss();
+    };
+    if (!dialog.current?.open) dialog.current?.showModal();
+    app.actions.holdFor(true);
+    enterOverlay('term', { close: dismiss });
+    addEventListener('keydown', onKeyDown, true);
+    return () => {
+      removeEventListener('keydown', onKeyDown, true);
+      leaveOverlay('term');
+      app.actions.holdFor(false);
+      if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
+    };
+  }, [app, screen]);
+  // Clicking a linked term opens another entry and removes the focused link, so focus the new heading.
+  useEffect(() => document.getElementById(heading)?.focus(), [heading]);
+  return (
+    // The click handler only closes the dialog on a backdrop click, whose target is the dialog element.
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions
+    <dialog
+      ref={dialog}
+      className="term-dialog"
+      aria-labelledby={heading}
+      onClose={close}
+      onClick={({ target }) => target === dialog.current && close()}
+    >
+      <div key={term}>
+        <header role="none">
+          <h2 id={heading} tabIndex={-1}>
+            <Name says={text} term={term} />
+          </h2>
+          <ToolButton aria-label={words.buttons.close} onClick={close}>
+            <ToolIcon kind="close" />
+          </ToolButton>
+        </header>
+        <GlossaryEntry says={text} term={term} />
+        <LinkButton
+          onClick={() => {
+            app.actions.openPanel('glossary');
+            close();
+          }}
+        >
+          {text.all}
+        </LinkButton>
+      </div>
+    </dialog>
+  );
+}

@@ -1,0 +1,95 @@
+import { readingsIn } from '../../../engine/index.ts';
+import { builtInLesson } from '../../../app/lesson/talks.ts';
+import { useShell } from '../../../kit/context.ts';
+import { linkTerms } from '../../../kit/terms.tsx';
+import { usePlayer } from '../../../views/lessons/kit.ts';
+import { Tick } from '../sheets/tick.tsx';
+import {
+  betQuestionText,
+  optionText,
+  readingText,
+  lessonTextOf,
+} from '../../../views/lessons/lesson-text.ts';
+import { useEntry } from './step.ts';
+import type { StepProps } from './step.ts';
+
+export function BetOptions({ tongue: context, progress, lesson, step }: StepProps) {
+  const player = usePlayer();
+  const bet = step.bet!;
+  return (
+    <fieldset
+      ref={useEntry<HTMLFieldSetElement>()}
+      tabIndex={-1}
+      className="lesson-below lesson-bet"
+    >
+      <legend>{betQuestionText(context, lesson, bet)}</legend>
+      <div className="lesson-options" data-count={bet.options.length}>
+        {bet.options.map((option, index) => (
+          <button
+            key={index}
+            type="button"
+            aria-pressed={progress.chosen === index}
+            onClick={() => player.choose(index)}
+          >
+            <b>{index + 1}</b> <span>{optionText(context, lesson, option)}</span>
+          </button>
+        ))}
+      </div>
+    </fieldset>
+  );
+}
+
+export function BetResult({ tongue: context, progress, lesson, step }: StepProps) {
+  const { store, actions } = useShell().app;
+  const { bet: text } = context.says;
+  const { options } = step.bet!;
+  const { chosen, seeds } = progress;
+  const marked = progress.marks[progress.step];
+  const right = options[marked?.right[0] ?? -1];
+  if (!marked || !right) return <p className="lesson-caption">{text.marking}</p>;
+  const own = chosen === null ? null : options[chosen]!;
+  const isBuiltIn = builtInLesson(lesson.id) === lesson;
+  const seeWhy = (): void => {
+    const { violations, operations } = store.getState().slice;
+    const userOperations = operations.filter((one) => one.byHand).map(({ id }) => id);
+    if (violations.length > 0) actions.openPanel('why');
+    else if (userOperations.length > 0) actions.openPanel('operations', userOperations);
+    else actions.openPanel('feed');
+  };
+  const reply = lessonTextOf(
+    context,
+    lesson,
+    (own === right ? undefined : own?.reply) ?? right.why,
+  );
+  return (
+    <div className="lesson-result">
+      <p className="lesson-asked">{betQuestionText(context, lesson, step.bet!)}</p>
+      {own && (
+        <p className="lesson-own">
+          <Tick is={own === right ? 'met' : 'wrong'} />{' '}
+          {own === right
+            ? `${text.right}.`
+            : `${text.youSaid}: ${optionText(context, lesson, own)}`}
+        </p>
+      )}
+      <p className="lesson-caption">
+        {text.runSays}: {optionText(context, lesson, right)}
+      </p>
+      {reply && <p className="lesson-reply">{linkTerms(reply, isBuiltIn)}</p>}
+      <p className="lesson-evidence">
+        <span>
+          {readingsIn(right.if)
+            .map((name) => readingText(context, name, marked.readings))
+            .join(' · ')}
+        </span>{' '}
+        <button type="button" className="link" onClick={seeWhy}>
+          {context.words.verdict.seeWhy}
+        </button>
+      </p>
+      {/* The results with other seeds. `aria-live` is off so that screen readers do not announce every update. */}
+      <p className="lesson-seeds" aria-live="off">
+        {seeds && text.seeds(seeds)}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,194 @@
+import { Fragment } from 'react';
+import type { BoxRow, FigureData, FigureBox, QuorumRow } from '../../../engine/index.ts';
+import { count, duration, exactMoment, rupees } from '../../../i18n/format.ts';
+import { personName, shortPlaceName } from '../../../i18n/names.ts';
+import { builtInLesson } from '../../../app/lesson/talks.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { signText } from '../../../kit/value-text.ts';
+import { linkTerms } from '../../../kit/terms.tsx';
+import type { LessonTextProps } from '../../../views/lessons/kit.ts';
+import { outcomeText, lessonTextOf } from '../../../views/lessons/lesson-text.ts';
+import { useReplicas } from '../../../wording/use-replicas.ts';
+import type { StepProps } from './step.ts';
+import './figure.css';
+
+type DrawingProps<As extends FigureData['as']> = LessonTextProps &
+  Extract<FigureData, { as: As }> & { readonly runs: readonly (string | null)[] };
+
+export function StepFigureView({
+  tongue: context,
+  lesson,
+  step,
+  drawing,
+}: StepProps & { drawing: FigureData }) {
+  const runs = step.figure?.runs?.map((key) => lessonTextOf(context, lesson, key)) ?? [];
+  return (
+    <figure className="figure">
+      <figcaption>
+        {linkTerms(
+          lessonTextOf(context, lesson, step.figure?.say),
+          builtInLesson(lesson.id) === lesson,
+        )}
+      </figcaption>
+      {drawing.as === 'boxes' && <Boxes {...{ tongue: context, runs }} {...drawing} />}
+      {drawing.as === 'grid' && <Grid {...{ tongue: context, runs }} {...drawing} />}
+      {drawing.as === 'bars' && <Bars {...{ tongue: context, runs }} {...drawing} />}
+    </figure>
+  );
+}
+
+const LINKS = { next: '›', whole: '⇄', cut: '✕', out: '→', in: '←', plus: '+', equals: '=' };
+
+function Box({
+  tongue: context,
+  box: { is, of, value, note, link },
+}: LessonTextProps & { box: FigureBox }) {
+  const { words } = context;
+  const { figures: messages } = context.says;
+  const name = (is === 'payer' || is === 'reader' ? personName : shortPlaceName)(words, of);
+  const text = (): string => {
+    if (value === null) return is === 'replica' ? words.map.wait : '–';
+    if (typeof value === 'string') return outcomeText(context, value);
+    return is === 'site' ? count(value.data) : signText(words, value.shown, value.data);
+  };
+  return (
+    <>
+      {link && (
+        <span className="figure-link" data-link={link}>
+          <b aria-hidden={link !== 'plus' && link !== 'equals'}>{LINKS[link]}</b>
+          {(link === 'cut' || link === 'out' || link === 'in') && (
+            <small>{messages.links[link]}</small>
+          )}
+        </span>
+      )}
+      <span className="figure-box" data-is={is} data-note={note}>
+        <small>{messages.boxes[is]({ name })}</small>{' '}
+        <b data-outcome={typeof value === 'string' ? value : undefined}>{text()}</b>{' '}
+        {note && <em>{messages.notes[note]}</em>}
+      </span>
+    </>
+  );
+}
+
+function Boxes({ tongue: context, rows, runs }: DrawingProps<'boxes'>) {
+  const { figures: messages } = context.says;
+  const labelOf = ({ payment }: BoxRow, index: number) =>
+    payment
+      ? messages.payment({
+          name: personName(context.words, payment.client),
+          amount: rupees(payment.amount),
+          at: exactMoment(payment.at),
+        })
+      : runs[index];
+  const [first = [], second = []] = rows.map(({ boxes }) => boxes);
+  const gridTemplateColumns = first.map(() => 'auto').join(' max-content ');
+  const isSame = (box: FigureBox, column: number): boolean =>
+    JSON.stringify(box.value) === JSON.stringify(second[column]?.value);
+  return (
+    <div className="figure-boxes" style={{ gridTemplateColumns }}>
+      {rows.map((row, index) => (
+        <Fragment key={index}>
+          <span className="figure-row">{labelOf(row, index)}</span>
+          {row.boxes.map((box, column) => (
+            <Box key={column} tongue={context} box={box} />
+          ))}
+        </Fragment>
+      ))}
+      {first.some(({ is }) => is === 'reader') &&
+        first.map(
+          (box, column) =>
+            isSame(box, column) && (
+              <small key={column} className="figure-same" style={{ gridColumn: 2 * column + 1 }}>
+                {messages.same}
+              </small>
+            ),
+        )}
+    </div>
+  );
+}
+
+function Grid({ tongue: context, hosts, rows }: DrawingProps<'grid'>) {
+  const { words } = context;
+  const { figures: messages } = context.says;
+  const label = ({ client, did, value, hosts: own }: QuorumRow): string => {
+    const name = personName(words, client);
+    return did === 'reached'
+      ? messages.reached({ name, have: own.length, need: value })
+      : messages[did]({ name, value: rupees(value) });
+  };
+  const isShared = (host: string): boolean =>
+    new Set(rows.filter((row) => row.hosts.includes(host)).map(({ client }) => client)).size > 1;
+  return (
+    <table className="figure-grid">
+      <thead>
+        <tr>
+          <td>{hosts.some(isShared) ? <mark>{messages.overlap}</mark> : messages.replicas}</td>
+          {hosts.map((host) => (
+            <th key={host} scope="col">
+              {shortPlaceName(words, host)}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row, index) => (
+          <tr key={index}>
+            <th scope="row">{label(row)}</th>
+            {hosts.map((host) => (
+              <td key={host} data-shared={isShared(host)}>
+                {row.hosts.includes(host) ? (
+                  <i data-did={row.did}>{{ read: 'R', wrote: 'W', reached: '✓' }[row.did]}</i>
+                ) : (
+                  row.did === 'reached' && '✕'
+                )}
+              </td>
+            ))}
+            <td>
+              {row.outcome && <b data-outcome={row.outcome}>{outcomeText(context, row.outcome)}</b>}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Bars({ tongue: context, rows, runs }: DrawingProps<'bars'>) {
+  const { figures: messages } = context.says;
+  const longest = Math.max(1, ...rows.map(({ p50 }) => p50));
+  return (
+    <>
+      {rows.map(({ p50, anomalies }, index) => (
+        <div key={index} className="figure-bar">
+          <span>
+            {runs[index]} ·{' '}
+            <b data-outcome={anomalies > 0 ? 'failed' : 'ok'}>
+              {context.words.outcomes.count.anomalies({ n: anomalies })}
+            </b>
+          </span>{' '}
+          <i style={{ width: `${(75 * p50) / longest}%` }} /> <b>{duration(p50)}</b>
+        </div>
+      ))}
+      <p className="figure-pacelc">
+        {messages.pacelc
+          .split('*')
+          .map((part, index) => (index % 2 ? <b key={index}>{part}</b> : part))}
+      </p>
+    </>
+  );
+}
+
+/**
+ * A note shown while a client or replica holds a stale value. It explains that there is no violation until a read
+ * returns that value.
+ */
+export function StaleNote({ tongue: context }: LessonTextProps) {
+  const running = useReplicas(useShell().app).filter(({ up, value }) => up && value !== null);
+  const isBehind = new Set(running.map(({ value }) => value)).size > 1;
+  const isUnread = useApp(
+    ({ slice }) =>
+      slice.wholeRun.anomalies === 0 &&
+      (isBehind || slice.phones.some(({ outOfDateBy }) => outOfDateBy !== null)),
+  );
+  return isUnread && <p className="lesson-stale">{linkTerms(context.says.figures.unread)}</p>;
+}

@@ -1,0 +1,137 @@
+import { useEffect, useRef } from 'react';
+import type { Scenario } from '../../../engine/index.ts';
+import type { Player } from '../../../app/lesson/player.ts';
+import { isDone, stepOf } from '../../../app/lesson/progress.ts';
+import type { LessonProgress } from '../../../app/lesson/progress.ts';
+import { builtInLesson, closingPanel, stopsOf } from '../../../app/lesson/talks.ts';
+import { anyBroken } from '../../../app/run/fault-status.ts';
+import { useActions, useApp } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useSubject } from '../../../kit/use-subject.ts';
+import { useLessonTextContext, usePlayer, useProgress } from '../../../views/lessons/kit.ts';
+import { gateText, titleOf } from '../../../views/lessons/lesson-text.ts';
+import type { LessonTextContext } from '../../../views/lessons/lesson-text.ts';
+import { PlayTool, Tool } from '../../../screen/bar/bar.tsx';
+
+interface MainButton {
+  readonly label: string;
+  /** Set if the button skips something that the learner was asked to do. */
+  readonly skips?: true;
+}
+
+function mainButtonOf(
+  context: LessonTextContext,
+  player: Player,
+  progress: LessonProgress,
+  scenario: Scenario,
+): MainButton {
+  const { says: text, words } = context;
+  const { lesson, phase, chosen } = progress;
+  const step = stepOf(progress);
+  if (!lesson || !step || progress.unplayable) return { label: text.lesson.leave };
+  if (phase === 'playing') return { label: text.lesson.skip, skips: true };
+  if (phase === 'waiting') {
+    if (step.bet && chosen === null) return { label: text.bet.justShow, skips: true };
+    return { label: step.gate ? gateText(context, scenario, step) : text.bet.show };
+  }
+  if (step.exercise && !isDone(progress)) return { label: text.lesson.skipTask, skips: true };
+  const next = player.beside(1);
+  if (next) return { label: next.lesson === lesson ? words.buttons.next : text.lesson.next };
+  if (closingPanel(lesson, progress.talk) === 'recap') return { label: text.recap.title };
+  return { label: builtInLesson(lesson.id) === lesson ? text.lesson.toCard : text.lesson.finish };
+}
+
+export function LessonBar() {
+  const context = useLessonTextContext();
+  const player = usePlayer();
+  const progress = useProgress();
+  const actions = useActions();
+  const scenario = useApp((state) => state.scenario);
+  const isFree = useApp((state) => state.stopAt === null);
+  const button = useRef<HTMLButtonElement>(null);
+  const { lesson, scenes, phase } = progress;
+  // If focus is lost, e.g. because the lesson moved on or a panel closed, focus the main button.
+  useEffect(() => {
+    if (document.activeElement === document.body) button.current?.focus({ preventScroll: true });
+  });
+  useSubject(context && lesson && `${titleOf(context, lesson)} (${progress.step + 1})`);
+  if (!context) return <footer className="bar" />;
+  const { words, says: text } = context;
+  const parts = [...new Set(scenes.map(({ part }) => part))];
+  const part = scenes[progress.step]?.part;
+  const tasks = lesson?.steps.filter(({ exercise }) => exercise) ?? [];
+  const task = tasks.indexOf(stepOf(progress)!) + 1;
+  // In a classroom presentation, count progress over the presentation's steps, which span several lessons.
+  const stops = stopsOf(progress.talk);
+  const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
+  // Split the title at the colon; narrow screens show only the first part.
+  const [term, gloss] = lesson ? titleOf(context, lesson).split(/(?=: )(.*)/s) : [];
+  const { label, skips } = mainButtonOf(context, player, progress, scenario);
+  return (
+    <footer className="bar lesson-bar" aria-label={words.bar.label} data-free={isFree}>
+      {lesson && part && (
+        <>
+          <button type="button" className="tool lesson-back" onClick={() => player.back()}>
+            <ToolIcon kind="onward" />
+            <span>{text.lesson.back}</span>
+          </button>
+          <button type="button" className="lesson-where" onClick={() => actions.openPanel('parts')}>
+            <b>
+              {term}
+              <span className="only-wide">{gloss}</span>
+            </b>{' '}
+            <span>
+              {text.lesson.parts[part]}
+              {task > 0 && tasks.length > 1 && ` ${task}`} ·{' '}
+              {stop < 0
+                ? text.lesson.where({ n: parts.indexOf(part) + 1, of: parts.length })
+                : text.lesson.where({ n: stop + 1, of: stops.length })}
+            </span>
+          </button>
+          {(isFree || phase === 'playing') && <PlayTool />}
+          {isFree && <TaskTools progress={progress} words={words} />}
+        </>
+      )}
+      <button
+        ref={button}
+        type="button"
+        className={skips ? 'button quiet lesson-on' : 'button lesson-on'}
+        // The first click of a double click may turn this button into Skip; the second must not trigger that.
+        onClick={({ detail }) => (detail < 2 || !skips) && player.on()}
+      >
+        {label}
+      </button>
+    </footer>
+  );
+}
+
+function TaskTools({
+  progress,
+  words,
+}: {
+  progress: LessonProgress;
+  words: LessonTextContext['words'];
+}) {
+  const actions = useActions();
+  const isBroken = useApp(({ slice }) => anyBroken(slice));
+  const isChanged = useApp(({ changes }) => changes.done.length > 0);
+  const may = stepOf(progress)?.exercise?.may;
+  return (
+    <>
+      <Tool
+        icon="undo"
+        label={words.bar.undo}
+        disabled={!isChanged && !progress.live?.conduct.hands}
+        onClick={actions.undo}
+      />
+      {(may?.includes('heal') ?? true) && (
+        <Tool
+          icon="repair"
+          label={words.bar.repairAll}
+          disabled={!isBroken}
+          onClick={actions.repairAll}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,203 @@
+import { createElement, useEffect, useLayoutEffect } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { Scenario } from '../../../engine/index.ts';
+import { allMet, readingsIn } from '../../../engine/index.ts';
+import { isBetSettled, stepOf } from '../../../app/lesson/progress.ts';
+import type { LessonProgress, Unplayable } from '../../../app/lesson/progress.ts';
+import { builtInLesson } from '../../../app/lesson/talks.ts';
+import { loadProblems } from '../../../i18n/problems/load.ts';
+import { problemText } from '../../../i18n/problems.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useLazy } from '../../../kit/lazy.ts';
+import { linkTerms } from '../../../kit/terms.tsx';
+import { useLessonTextContext, usePlayer, useProgress } from '../../../views/lessons/kit.ts';
+import type { LessonTextProps } from '../../../views/lessons/kit.ts';
+import { readingText, stepText, lessonTextOf } from '../../../views/lessons/lesson-text.ts';
+import { BetOptions, BetResult } from './bet.tsx';
+import { ReplyExercise } from './reply-exercise.tsx';
+import { StepFigureView, StaleNote } from './figure.tsx';
+import type { StepProps } from './step.ts';
+import { LessonTask } from './task.tsx';
+import { useLessonKeys } from './use-lesson-keys.ts';
+import './lesson.css';
+
+export { LessonBar } from './lesson-bar.tsx';
+
+const loadCode = async () => (await import('./task-code.tsx')).TaskCode;
+
+export function LessonCorner() {
+  const context = useLessonTextContext();
+  const player = usePlayer();
+  const progress = useProgress();
+  const exercise = stepOf(progress)?.exercise;
+  const isForPairs = progress.talk > 0 && exercise !== undefined && !exercise.answers;
+  const code = useLazy(isForPairs ? loadCode : null);
+  return (
+    <div className="corner lesson-corner" data-map-overlay="">
+      {isForPairs && context && code && createElement(code, { tongue: context })}
+      {context && (
+        <button
+          type="button"
+          className="chip skip"
+          aria-label={context.says.lesson.leave}
+          onClick={() => player.leave()}
+        >
+          <ToolIcon kind="close" />
+          <span className="only-wide">{context.says.lesson.leave}</span>
+        </button>
+      )}
+    </div>
+  );
+}
+
+export function Column() {
+  const context = useLessonTextContext();
+  const progress = useProgress();
+  const { lesson, unplayable } = progress;
+  const step = stepOf(progress);
+  useLessonKeys();
+  usePhones(progress);
+  useBetSettled(progress);
+  useLessonLockNotice(context?.says.lesson.led);
+  if (!context) return null;
+  if (unplayable) return <Refusal tongue={context} unplayable={unplayable} />;
+  return lesson && step && <Step {...{ tongue: context, progress, lesson, step }} />;
+}
+
+/**
+ * Tells the map whether the learner has answered the lesson's prediction question. Until then the map must not mark
+ * replicas that refuse requests, as that could give away the answer.
+ */
+function useBetSettled(progress: LessonProgress): void {
+  const { screen } = useShell();
+  const betSettled = isBetSettled(progress);
+  useLayoutEffect(() => {
+    screen.setState({ betSettled });
+    return () => screen.setState({ betSettled: false });
+  }, [screen, betSettled]);
+}
+
+/** The kind of content shown below the lesson's caption, so that the stylesheet can make space for it. */
+function belowOf({ step, progress: { phase } }: StepProps) {
+  if (step.bet && phase !== 'playing') return phase === 'waiting' ? 'bet' : 'result';
+  if (!step.exercise || phase !== 'over') return 'nothing';
+  return step.exercise.answers ? 'desk' : 'task';
+}
+
+/** The state of the clients' controls in this step: usable (`free`), read-only (`watched`) or hidden (`idle`). */
+function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
+  const { exercise } = step;
+  if (exercise && (exercise.may?.some((free) => clients.some(({ id }) => id === free)) ?? true))
+    return 'free';
+  const isUsed = progress.scenes[progress.step]!.run.interventions.some(
+    ({ kind }) => kind === 'invoke',
+  );
+  return isUsed || !clients.some(({ workload }) => workload) ? 'watched' : 'idle';
+}
+
+function Step(props: StepProps) {
+  const { tongue: context, progress, lesson, step } = props;
+  const { says: text } = context;
+  const scenario = useApp((state) => state.scenario);
+  const marked = progress.marks[progress.step];
+  const below = belowOf(props);
+  const { live } = progress;
+  const note = step.exercise?.notes?.find((one) => live && allMet(one.if, live.readings));
+  const caption =
+    lessonTextOf(context, lesson, note?.say) ??
+    stepText(context, { lesson, step, scenario }, marked?.readings ?? null);
+  const isSaid = progress.scenes[progress.step]?.part === 'say';
+  const isUntrue = progress.phase === 'over' && marked?.holds === false;
+  const drawing = progress.phase === 'over' ? marked?.drawing : null;
+  return (
+    <div
+      className="lesson"
+      data-below={below}
+      data-large={step.large}
+      data-said={isSaid}
+      data-crowd={scenario.clients.some(({ workload }) => workload)}
+      data-rule={step.exercise?.may?.includes('rule') ?? true}
+      data-phones={phonesOf(props, scenario)}
+    >
+      <div className="lesson-said" aria-live="polite" aria-atomic="true">
+        {below === 'result' ? (
+          <BetResult {...props} />
+        ) : (
+          <p className="lesson-caption">
+            {isSaid && <small>{text.lesson.sayIt} </small>}
+            {linkTerms(caption, builtInLesson(lesson.id) === lesson)}
+          </p>
+        )}
+        {isUntrue && (
+          <p className="lesson-otherwise">
+            <b>{text.lesson.otherwise}</b>{' '}
+            {readingsIn(step.holds ?? [])
+              .map((name) => readingText(context, name, marked.readings))
+              .join(' · ')}
+          </p>
+        )}
+      </div>
+      {drawing && <StepFigureView {...props} drawing={drawing} />}
+      {progress.phase === 'over' && !step.exercise && !isSaid && <StaleNote tongue={context} />}
+      {below === 'bet' && <BetOptions key={progress.visit} {...props} />}
+      {below === 'task' && <LessonTask key={progress.visit} {...props} />}
+      {below === 'desk' && <ReplyExercise key={progress.visit} {...props} />}
+    </div>
+  );
+}
+
+function Refusal({
+  tongue: context,
+  unplayable,
+}: LessonTextProps & { readonly unplayable: Unplayable }) {
+  const { lesson: text } = context.says;
+  const problems = useLazy(loadProblems);
+  const why = (): string | null => {
+    if (unplayable.kind === 'failed') return text.failed;
+    if (unplayable.kind === 'unfit') {
+      const { problem } = unplayable;
+      return problems && problemText(problems, { ...problem, field: problem.path });
+    }
+    const { readings, right } = unplayable.marked;
+    const read = Object.keys(readings).map((name) => readingText(context, name, readings));
+    return `${text.notOne({ step: unplayable.step + 1, right: right.length })} ${read.join(' · ')}`;
+  };
+  return (
+    <div className="lesson" data-below="refusal">
+      <div className="lesson-said" role="alert">
+        <p className="lesson-caption">{text.refused}</p>
+        <p className="lesson-otherwise">{why()}</p>
+      </div>
+    </div>
+  );
+}
+
+function usePhones({ lesson, step }: LessonProgress): void {
+  const { screen } = useShell();
+  const clients = useApp(useShallow((state) => state.slice.phones.map(({ client }) => client)));
+  useEffect(() => {
+    const asked = (lesson?.steps.slice(0, step + 1) ?? [])
+      .flatMap(({ acts = [] }) => acts)
+      .flatMap((act) => (act.kind === 'invoke' ? [act] : []));
+    const amounts = asked.flatMap(({ client, act }) =>
+      act.kind === 'change' && act.change.kind === 'pay' ? [[client, act.change.amount]] : [],
+    );
+    const used = clients.filter((client) => asked.some((act) => act.client === client));
+    const [first = '', second = ''] = clients.length > 2 ? used : [];
+    screen.setState({ amounts: Object.fromEntries(amounts), cards: [first, second] });
+  }, [screen, lesson, step, clients]);
+}
+
+/** While a lesson controls the run, replaces the generic "run is locked" notice with the lesson's `message`. */
+function useLessonLockNotice(message: string | undefined): void {
+  const { store } = useShell().app;
+  useEffect(
+    () =>
+      store.subscribe(({ notice, stopAt }) => {
+        if (message !== undefined && stopAt !== null && notice?.key === 'locked')
+          store.setState({ notice: { key: 'told', parameters: { story: message } } });
+      }),
+    [store, message],
+  );
+}

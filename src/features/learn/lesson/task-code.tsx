@@ -1,0 +1,27 @@
+/** Shows an exercise's URL as a QR code, so that the audience can do the exercise on their phones. */
+import { useMemo } from 'react';
+import { fragmentOf } from '../../../app/lesson/links.ts';
+import { loadShare } from '../../../i18n/share/load.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import { useProgress } from '../../../views/lessons/kit.ts';
+import type { LessonTextProps } from '../../../views/lessons/kit.ts';
+import { isLocalOnly, usePageAddress } from '../../../views/share/page-address.ts';
+import { qrDataUrl } from '../../../views/share/share-qr.tsx';
+
+export function TaskCode({ tongue: context }: LessonTextProps) {
+  const { lesson, step } = useProgress();
+  const address = usePageAddress();
+  const warning = useLazy(isLocalOnly(address) ? loadShare : null)?.reach.notOnPhones;
+  const code = useMemo(
+    () => lesson && qrDataUrl(`${address.url}#${fragmentOf({ lesson, step })}`),
+    [address, lesson, step],
+  );
+  return (
+    code && (
+      <figure className="lesson-code only-wide">
+        <img src={code} alt="" />
+        <figcaption>{warning ?? context.says.task.scan}</figcaption>
+      </figure>
+    )
+  );
+}

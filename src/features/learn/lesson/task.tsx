@@ -1,0 +1,172 @@
+import { useEffect, useState } from 'react';
+import type { Condition, Dimension } from '../../../engine/index.ts';
+import { settingCombinations, isMet, readingsIn } from '../../../engine/index.ts';
+import { isSpaceTried } from '../../../app/lesson/progress.ts';
+import { useActions, useApp } from '../../../kit/context.ts';
+import { usePlayer } from '../../../views/lessons/kit.ts';
+import { Tick } from '../sheets/tick.tsx';
+import {
+  lessonActionText,
+  readingMeans,
+  readingName,
+  lessonTextOf,
+  readingValueText,
+  wantedText,
+} from '../../../views/lessons/lesson-text.ts';
+import { useEntry } from './step.ts';
+import type { StepProps } from './step.ts';
+
+const HINT_AFTER_MS = 60_000;
+/** Offer "Try all" only if there are at least this many combinations of settings. Fewer are quicker to try by hand. */
+const WORTH_TRYING = 5;
+
+export function LessonTask(props: StepProps) {
+  const { tongue: context, progress, lesson, step } = props;
+  const { task: text } = context.says;
+  const player = usePlayer();
+  const actions = useActions();
+  const scenario = useApp((state) => state.scenario);
+  const { goal, hint, hands: maxInterventions, offers = [], space = [] } = step.exercise!;
+  const [open, setOpen] = useState<'hint' | 'means' | null>(null);
+  useEffect(() => {
+    const timer = setTimeout(() => setOpen((now) => now ?? 'hint'), HINT_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  const turn = (part: typeof open) => ({
+    'aria-expanded': open === part,
+    onClick: () => setOpen(open === part ? null : part),
+  });
+  const settings = space.length > 0 ? settingCombinations(space).length : 0;
+  return (
+    <div className="lesson-below lesson-task">
+      <ul ref={useEntry<HTMLUListElement>()} tabIndex={-1} className="lesson-goal">
+        {goal.map((condition, index) => (
+          <GoalLine key={index} {...props} condition={condition} />
+        ))}
+        {maxInterventions !== undefined && (
+          <li>{text.hands({ n: progress.live?.conduct.hands ?? 0, of: maxInterventions })}</li>
+        )}
+      </ul>
+      <TaskStatus {...props} />
+      {space.map((dimension) => (
+        <Choice key={dimension.path} {...props} dimension={dimension} />
+      ))}
+      {offers.length > 0 && !progress.solution && (
+        <div className="lesson-offers">
+          {offers.map((offer, index) => (
+            <button
+              key={index}
+              type="button"
+              className="button quiet"
+              onClick={() => actions.intervene(offer)}
+            >
+              {lessonActionText(context, scenario, offer)}
+            </button>
+          ))}
+        </div>
+      )}
+      <div className="lesson-aids">
+        {settings >= WORTH_TRYING && (
+          <button type="button" className="link" onClick={() => actions.openPanel('cells')}>
+            {text.tryAll({ n: settings })}
+          </button>
+        )}
+        {hint !== undefined && !progress.solution && (
+          <button type="button" className="link" {...turn('hint')}>
+            {text.hint}
+          </button>
+        )}
+        <button type="button" className="link" onClick={() => player.again()}>
+          {text.again}
+        </button>
+        <button
+          type="button"
+          className="link lesson-info"
+          aria-label={text.means}
+          {...turn('means')}
+        >
+          <span aria-hidden="true">?</span>
+        </button>
+      </div>
+      <div className="lesson-aside" aria-live="polite">
+        {open === 'hint' && !progress.solution && <p>{lessonTextOf(context, lesson, hint)}</p>}
+        {open === 'means' &&
+          readingsIn(goal).map((name) => (
+            <p key={name}>
+              <b>{readingName(context, name)}:</b> {readingMeans(context, name)}
+            </p>
+          ))}
+      </div>
+    </div>
+  );
+}
+
+function GoalLine({
+  tongue: context,
+  progress,
+  condition,
+}: StepProps & { readonly condition: Condition }) {
+  const { task: text } = context.says;
+  const [name] = condition;
+  const readings = progress.live?.readings ?? progress.marks[progress.step]?.readings;
+  const value = readings?.[name] ?? null;
+  const met = readings !== undefined && isMet(condition, readings);
+  return (
+    <li>
+      <Tick is={met ? 'met' : 'open'} label={met ? text.met : text.open} />
+      <span>
+        {readingName(context, name)}:{' '}
+        <b>{value === null ? '–' : readingValueText(context, name, value)}</b>{' '}
+        <small>({text.goal({ wanted: wantedText(context, condition) })})</small>
+      </span>
+    </li>
+  );
+}
+
+function TaskStatus({ tongue: context, progress }: StepProps) {
+  const { task: text, lesson } = context.says;
+  const actions = useActions();
+  const { solution, live, cells } = progress;
+  const foul = live?.conduct.foul;
+  const solve = cells?.filter(({ solves }) => solves).length ?? 0;
+  return (
+    <output className="lesson-standing" data-solved={solution !== null}>
+      {solution && (
+        <>
+          <b>{text.solved}</b>{' '}
+          <button type="button" className="link" onClick={() => actions.openPanel('parts')}>
+            {lesson.solutionLink}
+          </button>
+        </>
+      )}
+      {foul && (foul === 'too-many' ? text.tooMany : text.notFree)}
+      {!solution && !foul && isSpaceTried(progress) && text.tried({ n: cells!.length, solve })}
+    </output>
+  );
+}
+
+function Choice({
+  tongue: context,
+  lesson,
+  dimension,
+}: StepProps & { readonly dimension: Dimension }) {
+  const actions = useActions();
+  const { path, values, say } = dimension;
+  const now = useApp(({ run }) => run.settings.findLast((one) => one.path === path)?.value);
+  const name = lessonTextOf(context, lesson, say) ?? say;
+  return (
+    <fieldset className="lesson-choice" aria-label={name}>
+      <b aria-hidden="true">{name}</b>
+      {values.map((value) => (
+        <button
+          key={value}
+          type="button"
+          aria-pressed={value === now}
+          onClick={() => actions.tune([{ path, value }])}
+        >
+          {lessonTextOf(context, lesson, String(value)) ?? value}
+        </button>
+      ))}
+    </fieldset>
+  );
+}

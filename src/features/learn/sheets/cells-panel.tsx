@@ -1,0 +1,80 @@
+import { useEffect } from 'react';
+import type { SettingsOutcome } from '../../../engine/index.ts';
+import { isMet } from '../../../engine/index.ts';
+import { isSpaceTried, stepOf } from '../../../app/lesson/progress.ts';
+import { useActions } from '../../../kit/context.ts';
+import { Panel } from '../../../kit/panel/panel.tsx';
+import {
+  readingName,
+  readingText,
+  lessonTextOf,
+  wantedText,
+} from '../../../views/lessons/lesson-text.ts';
+import { useLessonTextContext, usePlayer, useProgress } from '../../../views/lessons/kit.ts';
+import { NoLesson } from './no-lesson.ts';
+import { Tick } from './tick.tsx';
+
+export function CellsPanel() {
+  const context = useLessonTextContext();
+  const player = usePlayer();
+  const actions = useActions();
+  const progress = useProgress();
+  const { goal = [], space = [] } = stepOf(progress)?.exercise ?? {};
+  const hasSpace = space.length > 0;
+  useEffect(() => {
+    if (hasSpace) player.trySpace();
+  }, [player, hasSpace]);
+  const { lesson, cells } = progress;
+  if (!lesson || !hasSpace) return <NoLesson />;
+  if (!context) return null;
+  const { task: text } = context.says;
+  const labelOf = (key: SettingsOutcome['settings'][number]['value']): string =>
+    lessonTextOf(context, lesson, String(key)) ?? String(key);
+  const nameOf = ({ settings }: SettingsOutcome): string =>
+    settings
+      .map(({ value }, index) => `${labelOf(space[index]!.say)}\u00a0${labelOf(value)}`)
+      .join(' ');
+  const solve = cells?.filter(({ solves }) => solves).length ?? 0;
+  return (
+    <Panel title={text.allSettings}>
+      <output className="panel-lead">
+        {isSpaceTried(progress) && text.tried({ n: cells!.length, solve })}
+      </output>
+      <p className="second">{text.cells}</p>
+      <ol className="learn-goals">
+        {goal.map((condition, index) => (
+          <li key={index}>
+            {readingName(context, condition[0])}: {wantedText(context, condition)}
+          </li>
+        ))}
+      </ol>
+      <div
+        className="learn-cells"
+        style={{ gridTemplateColumns: `repeat(${space.at(-1)?.values.length ?? 1}, 1fr)` }}
+      >
+        {cells?.map((cell) => (
+          <button
+            key={nameOf(cell)}
+            type="button"
+            data-solves={cell.solves}
+            onClick={() => {
+              actions.openPanel(null);
+              actions.tune(cell.settings);
+            }}
+          >
+            {nameOf(cell)}{' '}
+            <span>
+              {goal.map((condition, index) => (
+                <Tick
+                  key={index}
+                  is={isMet(condition, cell.readings) ? 'met' : 'wrong'}
+                  label={readingText(context, condition[0], cell.readings)}
+                />
+              ))}
+            </span>
+          </button>
+        ))}
+      </div>
+    </Panel>
+  );
+}

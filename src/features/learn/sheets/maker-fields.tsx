@@ -1,0 +1,148 @@
+import type { DraftGoal, LessonDraft, ReadingValue } from '../../../engine/index.ts';
+import { LESSON_LIMITS } from '../../../engine/index.ts';
+import { LESSON_GOALS_MAX, choicesOf, subjectsOf } from '../state/maker.ts';
+import type { MadeLesson, LessonSourceRun } from '../state/maker.ts';
+import { readingName, readingValueText } from '../../../views/lessons/lesson-text.ts';
+import { Checkbox, Select } from '../../../kit/inputs.tsx';
+import type { Option } from '../../../kit/inputs.tsx';
+import type { LessonTextProps } from '../../../views/lessons/kit.ts';
+
+export interface LessonMakerProps extends LessonTextProps {
+  readonly material: LessonSourceRun;
+  readonly draft: LessonDraft;
+  readonly change: (news: Partial<LessonDraft>) => void;
+  /** The lesson last built from the draft, or null if none yet. */
+  readonly made: MadeLesson | null;
+}
+
+interface Field {
+  readonly label: string;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}
+
+export function MakerTextField({ label, value, onChange }: Field) {
+  return (
+    <label className="field">
+      {label}
+      <input
+        type="text"
+        maxLength={LESSON_LIMITS.text}
+        value={value}
+        onChange={(event) => onChange(event.target.value)}
+      />
+    </label>
+  );
+}
+
+function ChoiceField({ label, ...select }: Field & { readonly options: readonly Option[] }) {
+  return (
+    <label className="field">
+      {label}
+      <Select {...select} />
+    </label>
+  );
+}
+
+/** A select for a metric. An empty string in `names` is the "none" option. */
+export function ReadingField({
+  tongue: context,
+  names,
+  ...field
+}: LessonTextProps & Field & { readonly names: readonly string[] }) {
+  const nameOf = (name: string): string =>
+    name === '' ? context.says.maker.noNumber : readingName(context, name);
+  return <ChoiceField {...field} options={names.map((name) => [name, nameOf(name)])} />;
+}
+
+export function MakerTask(props: LessonMakerProps) {
+  const { tongue: context, material, draft, change } = props;
+  const { maker: messages } = context.says;
+  const { task } = draft;
+  const names = subjectsOf(material, 0);
+  // The exercise's default goal: the learner's run must match the author's run on the metric named `reading`.
+  const goalOf = (reading: string): DraftGoal => ({ reading, is: 'is' });
+  return (
+    <div className="maker-act">
+      <Checkbox
+        checked={task !== null}
+        onChange={() => change({ task: task ? null : { say: '', goals: [goalOf(names[0]!)] } })}
+      >
+        <b>{messages.task}</b>
+      </Checkbox>
+      {task && (
+        <div className="maker-inner">
+          <p className="second">{messages.taskMeans}</p>
+          <MakerTextField
+            label={messages.taskSays}
+            value={task.say}
+            onChange={(say) => change({ task: { ...task, say } })}
+          />
+          {[...task.goals, null].slice(0, LESSON_GOALS_MAX).map((goal, index) => {
+            const put = (...next: DraftGoal[]): void =>
+              change({ task: { ...task, goals: task.goals.toSpliced(index, 1, ...next) } });
+            return (
+              <fieldset key={index} aria-label={messages.number({ n: index + 1 })}>
+                <ReadingField
+                  tongue={context}
+                  label={messages.number({ n: index + 1 })}
+                  names={index === 0 ? names : ['', ...names]}
+                  value={goal?.reading ?? ''}
+                  onChange={(reading) => (reading === '' ? put() : put(goalOf(reading)))}
+                />
+                {goal && <Wanted {...props} goal={goal} put={put} />}
+              </fieldset>
+            );
+          })}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Wanted({
+  tongue: context,
+  made,
+  goal,
+  put,
+}: LessonMakerProps & { goal: DraftGoal; put: (goal: DraftGoal) => void }) {
+  const { maker: messages } = context.says;
+  const { reading } = goal;
+  const now = made?.now[reading];
+  if (now === undefined) return <p className="second">{context.says.bet.marking}</p>;
+  const to = goal.to === undefined ? now : goal.to;
+  const format = (value: ReadingValue): string => readingValueText(context, reading, value);
+  const choices = choicesOf(reading);
+  return (
+    <>
+      {choices ? (
+        <ChoiceField
+          label={messages.compare}
+          options={[...new Set([...choices, now])].map((one) => [JSON.stringify(one), format(one)])}
+          value={JSON.stringify(to)}
+          onChange={(value) => put({ ...goal, to: JSON.parse(value) as ReadingValue })}
+        />
+      ) : (
+        <div className="maker-pair">
+          <ChoiceField
+            label={messages.compare}
+            options={Object.entries(messages.compares)}
+            value={goal.is}
+            onChange={(is) => put({ ...goal, is: is as DraftGoal['is'] })}
+          />
+          <label className="field">
+            {messages.value}
+            <input
+              type="number"
+              value={typeof to === 'number' ? to : ''}
+              onChange={({ target }) =>
+                put({ ...goal, to: target.value === '' ? null : Number(target.value) })
+              }
+            />
+          </label>
+        </div>
+      )}
+      <p className="second">{messages.now({ value: format(now) })}</p>
+    </>
+  );
+}

@@ -1,0 +1,204 @@
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Lesson, LessonDraft } from '../../../engine/index.ts';
+import { LESSON_LIMITS } from '../../../engine/index.ts';
+import { fragmentOf } from '../../../app/lesson/links.ts';
+import { interventionGroups, makeLesson, subjectsOf } from '../state/maker.ts';
+import type { InterventionGroup, MadeLesson, LessonSourceRun } from '../state/maker.ts';
+import { loadProblems } from '../../../i18n/problems/load.ts';
+import { problemText } from '../../../i18n/problems.ts';
+import { useActions, useApp, useShell } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import { Panel } from '../../../kit/panel/panel.tsx';
+import { saveFile } from '../../../kit/save-file.ts';
+import { lessonActionText, titleOf, wantedText } from '../../../views/lessons/lesson-text.ts';
+import { QuietButton } from '../../../kit/buttons.tsx';
+import { Checkbox } from '../../../kit/inputs.tsx';
+import { useLessonTextContext, usePlayer } from '../../../views/lessons/kit.ts';
+import type { LessonTextProps } from '../../../views/lessons/kit.ts';
+import { LessonLink } from './lesson-link.tsx';
+import { MakerInterventions } from './maker-interventions.tsx';
+import { MakerTask, ReadingField, MakerTextField } from './maker-fields.tsx';
+import type { LessonMakerProps } from './maker-fields.tsx';
+import { demoOf } from '../state/draft-storage.ts';
+import '../../../views/lessons/learn.css';
+
+export function MakerPanel() {
+  const context = useLessonTextContext();
+  const { store } = useShell().app;
+  const { holdFor } = useActions();
+  // Snapshot the run when the panel opens; the lesson is built from the snapshot.
+  const [material, setMaterial] = useState<LessonSourceRun>(() => store.getState());
+  const isLesson = useApp((state) => state.lesson !== null);
+  useEffect(() => {
+    holdFor(true);
+    return () => holdFor(false);
+  }, [holdFor]);
+  if (!context) return null;
+  const { maker: text } = context.says;
+  const isEmpty = material.run.interventions.length === 0;
+  return (
+    <Panel title={text.title}>
+      {(isLesson || isEmpty) && <p>{isLesson ? text.inLesson : text.empty}</p>}
+      {!isLesson && (
+        <MakerInterventions tongue={context} material={material} onChange={setMaterial} />
+      )}
+      {!isLesson && !isEmpty && <Form tongue={context} material={material} />}
+    </Panel>
+  );
+}
+
+function Form({
+  tongue: context,
+  material,
+}: LessonTextProps & { readonly material: LessonSourceRun }) {
+  const { maker: text } = context.says;
+  const { app } = useShell();
+  const { open } = usePlayer();
+  const { language } = context;
+  const demo = demoOf(app, material);
+  const draft = useStore(demo.store);
+  const [last, setLast] = useState<{ of: LessonDraft; made: MadeLesson | null } | null>(null);
+  useEffect(() => {
+    let isWanted = true;
+    void makeLesson(open, material, draft, language)
+      .catch(() => null)
+      .then((made) => isWanted && setLast({ of: draft, made }));
+    return () => {
+      isWanted = false;
+    };
+  }, [open, material, draft, language]);
+  const change = (fields: Partial<LessonDraft>): void => demo.save(material, fields);
+  const makerProps = { tongue: context, material, draft, change, made: last?.made ?? null };
+  return (
+    <>
+      <MakerTextField
+        label={text.name}
+        value={draft.title}
+        onChange={(title) => change({ title })}
+      />
+      <p className="second">{text.lead}</p>
+      {interventionGroups(material.run).map((group, index) => (
+        <StepFields key={group.at} {...makerProps} hand={group} number={index + 1} />
+      ))}
+      <MakerTask {...makerProps} />
+      <MakerTextField
+        label={text.closing}
+        value={draft.closing}
+        onChange={(closing) => change({ closing })}
+      />
+      <h3>{text.share}</h3>
+      <div aria-busy={last?.of !== draft}>
+        {last && <Outcome tongue={context} made={last.made} />}
+      </div>
+    </>
+  );
+}
+
+function StepFields(
+  props: LessonMakerProps & { readonly hand: InterventionGroup; readonly number: number },
+) {
+  const { tongue: context, material, draft, change, made, hand: group, number } = props;
+  const { maker: text } = context.says;
+  const { at } = group;
+  const written = draft.acts[at] ?? { say: '', bet: null };
+  const write = (news: Partial<typeof written>): void =>
+    change({ acts: { ...draft.acts, [at]: { ...written, ...news } } });
+  const { bet } = written;
+  const name = `${number}. ${group.acts.map((act) => lessonActionText(context, material.scenario, act)).join(' · ')}`;
+  const subjects = subjectsOf(material, at);
+  return (
+    <section className="maker-act" aria-label={name}>
+      <h3>{name}</h3>
+      <MakerTextField
+        label={text.sentence}
+        value={written.say}
+        onChange={(say) => write({ say })}
+      />
+      <Checkbox
+        checked={bet !== null}
+        onChange={() =>
+          write({ bet: bet ? null : { reading: subjects[0]!, ask: '', replies: {} } })
+        }
+      >
+        {text.askBefore}
+      </Checkbox>
+      {bet && (
+        <div className="maker-inner">
+          <ReadingField
+            tongue={context}
+            label={text.about}
+            names={subjects}
+            value={bet.reading}
+            onChange={(reading) => write({ bet: { ...bet, reading, replies: {} } })}
+          />
+          <MakerTextField
+            label={text.question}
+            value={bet.ask}
+            onChange={(ask) => write({ bet: { ...bet, ask } })}
+          />
+          <p className="second">{text.options}</p>
+          {made?.options[at]?.map(({ condition, id, isRight }) => {
+            const option = wantedText(context, condition);
+            return (
+              <div key={id}>
+                {isRight && (
+                  <p>
+                    <b>{text.isRight({ option })}</b>
+                  </p>
+                )}
+                <MakerTextField
+                  label={isRight ? text.why : text.reply({ option })}
+                  value={bet.replies[id] ?? ''}
+                  onChange={(reply) =>
+                    write({ bet: { ...bet, replies: { ...bet.replies, [id]: reply } } })
+                  }
+                />
+              </div>
+            );
+          })}
+        </div>
+      )}
+    </section>
+  );
+}
+
+function Outcome({
+  tongue: context,
+  made,
+}: LessonTextProps & { readonly made: MadeLesson | null }) {
+  const { maker: text, lesson } = context.says;
+  const problems = useLazy(made?.lesson.ok === false ? loadProblems : null);
+  if (!made) return <p role="alert">{lesson.failed}</p>;
+  if (made.task !== 'sound') return <p role="alert">{text[made.task]}</p>;
+  if (made.lesson.ok) return <Ready tongue={context} lesson={made.lesson.value} />;
+  const { problem } = made.lesson;
+  return (
+    <p role="alert">
+      {problem.kind === 'too-large'
+        ? text.tooMany({ steps: LESSON_LIMITS.steps, acts: LESSON_LIMITS.acts })
+        : problems && problemText(problems, { ...problem, field: problem.path })}
+    </p>
+  );
+}
+
+function Ready({ tongue: context, lesson }: LessonTextProps & { readonly lesson: Lesson }) {
+  const { maker: text } = context.says;
+  const player = usePlayer();
+  const fragment = fragmentOf({ lesson, step: 0 });
+  const save = (): void =>
+    saveFile(
+      'lesson.json',
+      new Blob([JSON.stringify(lesson, null, 2)], { type: 'application/json' }),
+    );
+  return (
+    <>
+      {fragment === '' && <p>{text.tooLong}</p>}
+      <LessonLink fragment={fragment} title={titleOf(context, lesson)} />
+      <div className="panel-buttons learn-buttons">
+        <QuietButton onClick={() => player.tryOut(lesson)}>{text.tryIt}</QuietButton>
+        <QuietButton onClick={save}>{text.save}</QuietButton>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,77 @@
+import { Fragment } from 'react';
+import { fragmentOf } from '../../../app/lesson/links.ts';
+import { useActions, useApp } from '../../../kit/context.ts';
+import { Panel } from '../../../kit/panel/panel.tsx';
+import { stepText, titleOf } from '../../../views/lessons/lesson-text.ts';
+import { RowButton } from '../../../kit/buttons.tsx';
+import { useLessonTextContext, usePlayer, useProgress } from '../../../views/lessons/kit.ts';
+import { LessonLink } from './lesson-link.tsx';
+import { NoLesson } from './no-lesson.ts';
+
+export function PartsPanel() {
+  const context = useLessonTextContext();
+  const player = usePlayer();
+  const actions = useActions();
+  const scenario = useApp((state) => state.scenario);
+  const { lesson, scenes, step: here, talk, marks, solution } = useProgress();
+  if (!lesson) return <NoLesson />;
+  if (!context) return null;
+  const { lesson: text, menu } = context.says;
+  const title = titleOf(context, lesson);
+  const link = <LessonLink title={title} fragment={fragmentOf({ lesson, step: here }, solution)} />;
+  // Hide the captions of steps that follow the next prediction question, since they would reveal its answer.
+  const bet = lesson.steps.findIndex((step, index) => step.bet && index >= here);
+  const isRevealed = (index: number): boolean => bet < 0 || index <= bet;
+  return (
+    <Panel title={title}>
+      {solution && (
+        <>
+          <h3>{text.solutionLink}</h3>
+          <p className="second">{text.solutionMeans}</p>
+          {link}
+        </>
+      )}
+      {lesson.steps.map((step, index) => {
+        const { part } = scenes[index]!;
+        const isFirst = part !== scenes[index - 1]?.part;
+        return (
+          <Fragment key={index}>
+            {isFirst && <h3 className="panel-group">{text.parts[part]}</h3>}
+            <RowButton
+              className="learn-step"
+              aria-current={index === here ? 'step' : undefined}
+              onClick={() => player.start({ lesson, step: index }, talk)}
+            >
+              {isRevealed(index) || step.exercise
+                ? stepText(context, { lesson, step, scenario }, marks[index]?.readings ?? null)
+                : text.later({ n: index + 1 })}
+            </RowButton>
+          </Fragment>
+        );
+      })}
+      {!solution && (
+        <>
+          <h3>{text.stepLink}</h3>
+          {link}
+        </>
+      )}
+      <RowButton onClick={() => actions.openPanel('inspect')}>
+        <b>{context.words.bar.inspect}</b>
+      </RowButton>
+      <RowButton onClick={() => actions.openPanel('teach')}>
+        <b>{context.says.handout.print}</b>
+      </RowButton>
+      <RowButton onClick={() => actions.openPanel('learn')}>
+        <b>{menu.all}</b>
+      </RowButton>
+      <RowButton
+        onClick={() => {
+          actions.openPanel(null);
+          player.leave();
+        }}
+      >
+        <b>{text.leave}</b>
+      </RowButton>
+    </Panel>
+  );
+}

@@ -1,0 +1,31 @@
+import { BEGINNER_PATH, NUMBERED } from '../../../app/lesson/talks.ts';
+import { useActions } from '../../../kit/context.ts';
+import { Panel } from '../../../kit/panel/panel.tsx';
+import { titleOf } from '../../../views/lessons/lesson-text.ts';
+import { Button, QuietButton } from '../../../kit/buttons.tsx';
+import { TermList } from '../../../views/lessons/definitions.tsx';
+import { useLessonTextContext, usePlayer } from '../../../views/lessons/kit.ts';
+
+const NEXT = NUMBERED[BEGINNER_PATH.length]!;
+
+export function RecapPanel() {
+  const context = useLessonTextContext();
+  const player = usePlayer();
+  const actions = useActions();
+  if (!context) return null;
+  const { recap: text, lesson } = context.says;
+  return (
+    <Panel title={text.title}>
+      <div className="learn-card">
+        <p>{text.lead}</p>
+        <TermList terms={text.points} />
+      </div>
+      <div className="panel-buttons learn-buttons learn-onward">
+        <Button onClick={() => actions.openPanel('interview')}>{text.interview}</Button>
+        <QuietButton onClick={() => player.start({ lesson: NEXT, step: 0 })}>
+          {lesson.next}: {titleOf(context, NEXT)}
+        </QuietButton>
+      </div>
+    </Panel>
+  );
+}

@@ -1,0 +1,213 @@
+/** State and worker jobs of the Operate panel. Closing the panel stops the jobs but keeps their results. */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import { isSameRunPart } from '../../engine/index.ts';
+import type { Run } from '../../engine/index.ts';
+import { BREAK_RUNS, GOALS, TARGETS, THRESHOLDS, alternativesTo } from '../../engine/internal.ts';
+import type { Rerun, BatteryPlan, BreakProgress, Incident } from '../../engine/internal.ts';
+import type { TaskPool, Targets, Thresholds } from '../../engine/internal.ts';
+import { openWatcher, startTasks } from '../../worker/batch/client.ts';
+import type { App } from '../../app/state/app.ts';
+import { autosaveTargets } from '../../app/my-work/targets.ts';
+
+export { linkTo } from '../../formats/link/link-to.ts';
+
+/** One incident report per run: undefined until the run is measured, null if the run is invalid. */
+type Incidents = readonly (Incident | null | undefined)[];
+
+export interface OperateState {
+  readonly thresholds: Thresholds;
+  readonly targets: Targets;
+  readonly showsTruth: boolean;
+  /** The displayed run and its incident report. */
+  readonly live: { readonly run: Run; readonly incident: Incident } | null;
+  readonly running: 'advice' | 'battery' | 'break' | null;
+  readonly failed: boolean;
+  readonly advice: {
+    readonly run: Run;
+    readonly before: Incident;
+    readonly others: readonly Rerun[];
+    readonly incidents: Incidents;
+  } | null;
+  readonly battery: {
+    readonly run: Run;
+    readonly plan: BatteryPlan | null;
+    readonly incidents: Incidents;
+  } | null;
+  /** Progress of the search for faults that break `run`. `goals` has one entry for each of `GOALS`, in order. */
+  readonly search: { readonly run: Run; readonly goals: readonly BreakProgress[] } | null;
+}
+
+/** True if both runs have the same scenario, mode and settings, ignoring seeds and interventions. */
+const isSameSystem = (a: Run, b: Run): boolean =>
+  a.mode === b.mode &&
+  isSameRunPart(a.settings, b.settings) &&
+  (a.scenario === b.scenario || isSameRunPart(a.scenario, b.scenario));
+
+/**
+ * Returns the stored results of the fault test suite (`battery`) and the fault search. Each is null unless `run` has
+ * the same scenario, mode and settings as a tested run.
+ */
+export function resultsFor(run: Run, { battery, search }: OperateState) {
+  const [tested, searched] = [
+    battery ? [battery.run, ...(battery.plan?.cases ?? []).map((one) => one.run)] : [],
+    search ? [search.run, ...search.goals.flatMap(({ found }) => found?.run ?? [])] : [],
+  ];
+  const has = (runs: readonly Run[], one?: Run): boolean =>
+    one !== undefined && runs.some((other) => isSameSystem(other, one));
+  const isShared =
+    (has(tested, searched[0]) || has(searched, tested[0])) && has([...tested, ...searched], run);
+  return {
+    battery: isShared || has(tested, run) ? battery : null,
+    search: isShared || has(searched, run) ? search : null,
+  };
+}
+
+/**
+ * After each refresh, the live incident report waits `REST_TIMES` times as long as the refresh took, but at least
+ * `REST_MS` and at most `REST_MAX_MS`.
+ */
+const [REST_MS, REST_TIMES, REST_MAX_MS] = [200, 3, 2000];
+
+/** Keeps the `live` incident report in sync with the run on screen. Returns a cleanup function. */
+function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): () => void {
+  let asked: { run: Run; until: number; thresholds: Thresholds; ms: number } | null = null;
+  let isBusy = false;
+  let isOpen = true;
+  let rest: ReturnType<typeof setTimeout> | undefined;
+  const askIfChanged = (): void => {
+    const { run, slice, replaying } = app.store.getState();
+    const { thresholds } = store.getState();
+    const isSame =
+      asked?.run === run && asked.until === slice.time && asked.thresholds === thresholds;
+    if (isBusy || isSame || replaying !== null) return;
+    isBusy = true;
+    asked = { run, until: slice.time, thresholds, ms: performance.now() };
+    worker.ask({ kind: 'watch', run, until: slice.time, thresholds });
+  };
+  const hear = (incident: Incident): void => {
+    if (!isOpen) return;
+    store.setState({ live: { run: asked!.run, incident } });
+    const pause = Math.min(REST_TIMES * (performance.now() - asked!.ms), REST_MAX_MS);
+    rest = setTimeout(
+      () => {
+        isBusy = false;
+        askIfChanged();
+      },
+      Math.max(REST_MS, pause),
+    );
+  };
+  store.setState({ live: null, failed: false });
+  const died = (): void => void (isOpen && store.setState({ failed: true }));
+  let worker: ReturnType<typeof openWatcher>;
+  try {
+    worker = openWatcher(hear, died);
+  } catch {
+    // The browser could not start a worker.
+    died();
+    return stop;
+  }
+  const subscriptions = [app.store.subscribe(askIfChanged), store.subscribe(askIfChanged)];
+  askIfChanged();
+  return () => {
+    isOpen = false;
+    for (const unsubscribe of subscriptions) unsubscribe();
+    clearTimeout(rest);
+    worker.close();
+    stop();
+  };
+}
+
+function createOperate(app: App) {
+  const store = createStore<OperateState>(() => ({
+    thresholds: THRESHOLDS,
+    targets: TARGETS.fintech,
+    showsTruth: false,
+    live: null,
+    running: null,
+    failed: false,
+    advice: null,
+    battery: null,
+    search: null,
+  }));
+  let pool: TaskPool | null = null;
+
+  const stop = (): void => {
+    pool?.stop();
+    pool = null;
+    store.setState({ running: null });
+  };
+  /** Cancels the current job and starts a new one. `then` runs when it finishes, and may start the next stage. */
+  const work = (running: OperateState['running'], start: () => TaskPool, then = stop): void => {
+    stop();
+    store.setState({ running, failed: false });
+    const own = (pool = start());
+    own.finished.then(
+      (isDone) => isDone && pool === own && then(),
+      () => store.setState({ running: null, failed: true }),
+    );
+  };
+
+  function advise(): void {
+    const { live } = store.getState();
+    if (!live) return;
+    const { run, incident: before } = live;
+    const others = alternativesTo(run, app.store.getState().scenario);
+    const reruns = others.map((other) => ({ run: other.run, until: before.at }));
+    const incidents: Incidents[number][] = others.map(() => undefined);
+    const show = () =>
+      store.setState({ advice: { run, before, others, incidents: [...incidents] } });
+    show();
+    work('advice', () =>
+      startTasks('incident', reruns, (incident, at) => {
+        incidents[at] = incident;
+        show();
+      }),
+    );
+  }
+
+  function runBattery(): void {
+    const { run } = app.store.getState();
+    let plan: BatteryPlan | null = null;
+    const incidents: Incidents[number][] = [];
+    const show = () => store.setState({ battery: { run, plan, incidents: [...incidents] } });
+    const measure = () =>
+      startTasks('incident', plan!.cases, (incident, at) => {
+        incidents[at] = incident;
+        show();
+      });
+    show();
+    work(
+      'battery',
+      () => startTasks('planBattery', [run], (planned) => void (plan = planned)),
+      () => work('battery', measure),
+    );
+  }
+
+  function searchForBreaks(): void {
+    const { run } = app.store.getState();
+    const goals = GOALS.map((): BreakProgress => ({ tried: 0, found: null, isOver: false }));
+    const show = () => store.setState({ search: { run, goals: [...goals] } });
+    const questions = GOALS.map((goal) => ({ run, goal, runs: BREAK_RUNS }));
+    show();
+    work('break', () =>
+      startTasks('break', questions, (progress, at) => {
+        goals[at] = progress;
+        show();
+      }),
+    );
+  }
+
+  const follow = (): (() => void) => followRun(app, store, stop);
+  const openTargets = autosaveTargets(app, store);
+  return { store, openTargets, follow, advise, runBattery, searchForBreaks, stop };
+}
+
+export type Operate = ReturnType<typeof createOperate>;
+
+const all = new WeakMap<App, Operate>();
+
+export function operateOf(app: App): Operate {
+  if (!all.has(app)) all.set(app, createOperate(app));
+  return all.get(app)!;
+}

@@ -1,0 +1,35 @@
+import { useActions, useApp, useMessages } from '../../../kit/context.ts';
+import { factor } from '../../../i18n/format.ts';
+import { Panel } from '../../../kit/panel/panel.tsx';
+import { Radio } from '../../../kit/inputs.tsx';
+
+const PRESETS = [1 / 25, 1 / 4, 1, 10, 100];
+
+export function SpeedPanel() {
+  const words = useMessages();
+  const actions = useActions();
+  const speed = useApp((state) => state.speed);
+  return (
+    <Panel title={words.speed.label}>
+      <fieldset>
+        <legend className="sr-only">{words.speed.label}</legend>
+        <Radio name="speed" checked={speed.auto} onChange={() => actions.setSpeed('auto')}>
+          {words.speed.auto} <small>{words.speed.autoMeans}</small>
+        </Radio>
+        {PRESETS.map((preset) => (
+          <Radio
+            key={preset}
+            name="speed"
+            checked={!speed.auto && speed.factor === preset}
+            onChange={() => actions.setSpeed(preset)}
+          >
+            {preset < 1 ? words.speed.slow({ factor: factor(preset) }) : factor(preset)}
+            {preset < 1 && (
+              <small>{words.speed.here({ millis: `${Math.round(preset * 1000)} ms` })}</small>
+            )}
+          </Radio>
+        ))}
+      </fieldset>
+    </Panel>
+  );
+}

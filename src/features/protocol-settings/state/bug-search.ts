@@ -1,0 +1,105 @@
+/** Searches random runs in a worker until an injected bug violates a property, then plays that run to the violation. */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import { isSameRunPart } from '../../../engine/index.ts';
+import type { Micros, Run } from '../../../engine/index.ts';
+import { encodeLink } from '../../../formats/link/link.ts';
+import { openTrial } from '../../../worker/batch/client.ts';
+import type { OpenTrial } from '../../../worker/batch/client.ts';
+import type { BugSearchResult, FromTrial } from '../../../worker/batch/messages.ts';
+import type { App } from '../../../app/state/app.ts';
+import type { InjectedBugName } from '../../../app/run/bugs.ts';
+import { perApp } from '../../../app/state/per-app.ts';
+import { startTrial } from '../../../app/jobs/trial.ts';
+
+export type { BugSearchResult } from '../../../worker/batch/messages.ts';
+
+export interface BugSearchState {
+  /** The injected bug being searched for, or null if idle. */
+  readonly mistake: InjectedBugName | null;
+  readonly runs: number;
+  /** True once a failing run is found and is being shrunk. */
+  readonly broken: boolean;
+  /** Why the last search failed: 'none' if no run violated the property, 'broke' on an error. */
+  readonly failed: 'none' | 'broke' | null;
+}
+
+/** Notices shown when a failing run is found (`coming`) and when playback reaches the violation (`now`). */
+export interface BugSearchText {
+  readonly coming: (runs: number, promise: string) => string;
+  readonly now: (caught: BugSearchResult) => string;
+}
+
+export interface BugSearch {
+  readonly store: StoreApi<BugSearchState>;
+  readonly begin: (bug: InjectedBugName, text: BugSearchText) => void;
+  readonly stop: () => void;
+}
+
+const NOTHING: BugSearchState = { mistake: null, runs: 0, broken: false, failed: null };
+
+/** Playback starts this long before the violation, so that the user first sees the healthy state. */
+const BEFORE: Micros = 2_000_000;
+
+const isOf = ({ seed, settings }: Run, { run }: BugSearchResult): boolean =>
+  seed === run.seed && isSameRunPart(settings, run.settings);
+
+/** Pauses playback at the violation found by the bug search, unless another run is opened first. */
+function holdAt(app: App, caught: BugSearchResult, story: string): void {
+  let shown = false;
+  const stop = app.store.subscribe(({ run, playhead, replaying }) => {
+    const here = isOf(run, caught);
+    if (here && !shown) shown = true;
+    else if (shown && !here) stop();
+    if (!here || replaying !== null || playhead < caught.breach.at) return;
+    stop();
+    app.actions.play(false);
+    // If the bug left a replica without a committed log entry, open that replica in the inspector to show its log.
+    if (caught.breach.evidence?.kind === 'lacks-committed')
+      app.actions.inspect(caught.breach.evidence.host);
+    app.store.setState({ notice: { key: 'told', parameters: { story } } });
+  });
+}
+
+export function createBugSearch(app: App, open: OpenTrial): BugSearch {
+  const store = createStore<BugSearchState>(() => NOTHING);
+  /** Next seed per bug, so that a repeated search finds a different run. */
+  const next = new Map<InjectedBugName, number>();
+  let close: (() => void) | null = null;
+
+  const end = (state: Partial<BugSearchState>): void => {
+    close?.();
+    close = null;
+    store.setState({ ...NOTHING, ...state });
+  };
+
+  const show = (caught: BugSearchResult, runs: number, { coming, now }: BugSearchText): void => {
+    const link = encodeLink({ run: caught.run, playhead: Math.max(0, caught.breach.at - BEFORE) });
+    if (!link.ok) {
+      end({ failed: 'broke' });
+      return;
+    }
+    end({});
+    app.actions.openLink(link.value, coming(runs, caught.promise));
+    holdAt(app, caught, now(caught));
+  };
+
+  const begin = (bug: InjectedBugName, text: BugSearchText): void => {
+    end({ mistake: bug });
+    const from = next.get(bug) ?? 1;
+    const onMessage = (message: FromTrial): void => {
+      if (message.kind === 'none') end({ failed: 'none' });
+      else if (message.kind === 'caught') {
+        next.set(bug, message.caught.seed + 1);
+        show(message.caught, store.getState().runs, text);
+      } else if (message.kind !== 'sampled')
+        store.setState({ runs: message.runs, broken: message.kind === 'broken' });
+    };
+    const died = (): void => end({ failed: 'broke' });
+    close = startTrial(open, { kind: 'hunt', mistake: bug, from }, onMessage, died);
+  };
+
+  return { store, begin, stop: () => end({}) };
+}
+
+export const bugSearchOf = perApp((app, open: OpenTrial = openTrial) => createBugSearch(app, open));

@@ -1,0 +1,128 @@
+import { useState } from 'react';
+import type { ReactNode } from 'react';
+import { runFile } from '../../../app/jobs/run-file.ts';
+import { runFileText } from '../../../app/persistence/documents.ts';
+import { exactSeconds } from '../../../i18n/format.ts';
+import { loadEnabledBugsText } from '../../../wording/bug-text.ts';
+import { loadMeters } from '../../../i18n/meters/load.ts';
+import type { ShareMessages } from '../../../i18n/share/en.ts';
+import { saveFile } from '../../../kit/save-file.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { csvOf, mergeTables } from '../../../formats/report/csv.ts';
+import type { Table } from '../../../formats/report/csv.ts';
+import { QuietButton } from '../../../kit/buttons.tsx';
+import { bySecond, totals } from './metrics.ts';
+import type { MetricsExportSource } from './metrics.ts';
+import { headingOf, pngPicture, svgPicture } from './picture.ts';
+
+interface ExportOptionsProps {
+  readonly says: ShareMessages;
+  readonly open: boolean;
+}
+
+/** Returns `save`, which builds and downloads export files, and `failed`, which is true if the last export failed. */
+function useSaving() {
+  const { app } = useShell();
+  const [failed, setFailed] = useState(false);
+  const save = (ending: string, make: () => Promise<Blob | readonly Blob[]>) => () => {
+    setFailed(false);
+    const { scenario, slice } = app.store.getState();
+    const end = `at-${exactSeconds(slice.time)}s.${ending}`;
+    make()
+      .then((content) => {
+        if (content instanceof File) saveFile(content.name, content);
+        else if (content instanceof Blob) saveFile(`${scenario.name}-${end}`, content);
+        else content.forEach((one, i) => saveFile(`${scenario.name}-system-${i + 1}-${end}`, one));
+      })
+      .catch(() => setFailed(true));
+  };
+  return { save, failed };
+}
+
+export function ExportOptions({ says: text, open }: ExportOptionsProps) {
+  const { keep } = text;
+  const { app, words, language } = useShell();
+  const at = useApp((state) => state.slice.time);
+  const { save, failed } = useSaving();
+  const states = () => [app, ...app.comparedApps()].map(({ store }) => store.getState());
+  const svg = async () => {
+    const systems = states().map(async (state) => {
+      const broken = await loadEnabledBugsText(state.scenario, language);
+      return { state, broken };
+    });
+    return svgPicture(words, await Promise.all(systems));
+  };
+  /** Builds a CSV. With several compared runs, adds a column titled `heading` that names each row's run. */
+  const table = async (
+    heading: string,
+    tableOf: (source: MetricsExportSource) => Table,
+  ): Promise<Blob> => {
+    const meters = await loadMeters(language);
+    const tables = states().map((state, i) => ({
+      of: headingOf(words, state, i),
+      table: tableOf({ words, meters, state }),
+    }));
+    return new Blob([csvOf(mergeTables(heading, tables))], { type: 'text/csv;charset=utf-8' });
+  };
+  // Each compared run is saved to its own file, because a run file holds only one run.
+  const run = async (): Promise<Blob | readonly Blob[]> => {
+    const files = states().map(
+      (state) => new Blob([runFileText(state.run, state.playhead)], { type: 'application/json' }),
+    );
+    return files.length === 1 ? files[0]! : files;
+  };
+  return (
+    <details className="panel-row share-fold" open={open}>
+      <summary>
+        <b>{keep.title}</b>
+      </summary>
+      {failed && <p role="alert">{keep.failed}</p>}
+      <ExportGroup title={keep.picture} means={keep.pictureMeans}>
+        <QuietButton onClick={save('png', async () => pngPicture(await svg()))}>
+          {keep.png}
+        </QuietButton>
+        <QuietButton
+          onClick={save('svg', async () => new Blob([await svg()], { type: 'image/svg+xml' }))}
+        >
+          {keep.svg}
+        </QuietButton>
+      </ExportGroup>
+      <ExportGroup title={keep.numbers} means={keep.numbersMean({ at })}>
+        <QuietButton onClick={save('csv', () => table('system', totals))}>
+          {keep.totals}
+        </QuietButton>
+        <QuietButton
+          onClick={save('by-second.csv', () =>
+            table(keep.system, (source) => bySecond(source, text)),
+          )}
+        >
+          {keep.bySecond}
+        </QuietButton>
+      </ExportGroup>
+      <ExportGroup title={keep.run} means={keep.runMeans}>
+        <QuietButton onClick={save('json', run)}>{keep.file}</QuietButton>
+      </ExportGroup>
+      <ExportGroup title={keep.history} means={keep.historyMeans}>
+        {(['jsonl', 'edn'] as const).map((format) => (
+          <QuietButton key={format} onClick={save(format, () => runFile(app, format))}>
+            {keep[format]}
+          </QuietButton>
+        ))}
+      </ExportGroup>
+    </details>
+  );
+}
+
+function ExportGroup(props: {
+  readonly title: string;
+  readonly means: string;
+  readonly children: ReactNode;
+}) {
+  return (
+    <section>
+      <h3>{props.title}</h3>
+      <small>{props.means}</small>
+      <div className="panel-buttons">{props.children}</div>
+    </section>
+  );
+}

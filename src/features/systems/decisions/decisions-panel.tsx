@@ -1,0 +1,156 @@
+/** Lists the operator decisions scripted in the scenario. Disabling or rescheduling one replays the run. */
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { Micros } from '../../../engine/index.ts';
+import { readingsInTemplate } from '../../../engine/internal.ts';
+import { changeDecision, decisionsOf, resetDecisions } from './decisions.ts';
+import type { Decision } from './decisions.ts';
+import { duration, wholeSeconds } from '../../../i18n/format.ts';
+import { loadDecisions } from './text/load.ts';
+import { loadFaultMessages } from '../../../i18n/faults/load.ts';
+import type { DecisionMessages } from './text/en.ts';
+import { useActions, useApp, useShell } from '../../../kit/context.ts';
+import { systemMessage } from '../../../kit/controls.ts';
+import { usePanelChunk } from '../../../kit/lazy.ts';
+import { Panel } from '../../../kit/panel/panel.tsx';
+import { storyTime } from '../../../kit/story-clock.ts';
+import { filled } from '../../../kit/system.ts';
+import { linkTerms } from '../../../kit/terms.tsx';
+import { useSampling } from '../../../kit/use-sampling.ts';
+import { interventionPhrase } from '../../../wording/time-phrases.ts';
+import { capital, faultTextContext } from '../../../wording/fault-text-context.ts';
+import { LinkButton, QuietButton } from '../../../kit/buttons.tsx';
+import { useEnding } from '../../../views/systems/use-said.ts';
+import './decisions.css';
+
+export function DecisionsPanel() {
+  const says = usePanelChunk(loadDecisions);
+  const hands = usePanelChunk(loadFaultMessages);
+  const shell = useShell();
+  const { tune, look } = useActions();
+  const run = useApp((state) => state.run);
+  const scenario = useApp((state) => state.scenario);
+  const decisions = useMemo(() => decisionsOf(run), [run]);
+  const seen = useSeen(decisions);
+  const ending = useEnding();
+  if (!says || !hands) return null;
+  const clock = shell.system?.record.clock;
+  const hand = faultTextContext(shell.words, hands, scenario);
+  const reset = resetDecisions(run);
+  return (
+    <Panel title={says.title}>
+      <p className="decisions-lead">
+        {decisions.length > 0 ? says.lead : says.none}{' '}
+        {clock &&
+          says.clock({
+            hour: clock.hour % 1_000_000 === 0 ? wholeSeconds(clock.hour) : duration(clock.hour),
+          })}
+      </p>
+      <div className="decisions-ending">
+        <p>{ending !== null && linkTerms(ending)}</p>
+        <LinkButton onClick={() => look(scenario.duration)}>
+          {says.toEnd({ time: storyTime(clock, scenario.duration) })}
+        </LinkButton>
+        <LinkButton
+          aria-disabled={reset.length === 0}
+          onClick={() => reset.length > 0 && tune(reset)}
+        >
+          {says.reset}
+        </LinkButton>
+      </div>
+      <ol className="plain-list decisions">
+        {decisions.map((decision) => (
+          <Row
+            key={decision.id}
+            says={says}
+            decision={decision}
+            what={
+              systemMessage(shell, `decision.${decision.id}`) ??
+              capital(interventionPhrase({ hand }, decision))
+            }
+            seen={seen(decision)}
+            onChange={(to) => tune([changeDecision(run, decision.id, to)])}
+          />
+        ))}
+      </ol>
+    </Panel>
+  );
+}
+
+/** Returns a function that describes what the operator could see just before making a given decision. */
+function useSeen(decisions: readonly Decision[]): (decision: Decision) => string | undefined {
+  const { system } = useShell();
+  const run = useApp((state) => state.run);
+  const templateOf = ({ id }: Decision) => systemMessage({ system }, `decision.${id}.seen`);
+  const before = ({ at }: Decision): Micros => Math.max(0, at - 1);
+  const explained = decisions.filter(templateOf);
+  const all = system?.record.readings ?? {};
+  const names = new Set(explained.flatMap((one) => readingsInTemplate(templateOf(one)!)));
+  const readings = Object.fromEntries(Object.entries(all).filter(([name]) => names.has(name)));
+  const times = explained.map(before).toSorted((a, b) => a - b);
+  const { results } = useSampling('decisions', times.length > 0 ? [{ run, readings, times }] : []);
+  return (decision) => {
+    const template = templateOf(decision);
+    // Until the metrics have been measured, use nulls, which are shown as dashes.
+    const values =
+      results[0]?.[times.indexOf(before(decision))] ??
+      Object.fromEntries(Object.keys(readings).map((name) => [name, null]));
+    return template && filled(template, all, values);
+  };
+}
+
+function Row(props: {
+  readonly says: DecisionMessages;
+  readonly decision: Decision;
+  readonly what: string;
+  readonly seen: string | undefined;
+  readonly onChange: (to: { at: Micros } | { off: boolean }) => void;
+}) {
+  const { says, decision, what, seen, onChange } = props;
+  const { at, by, off = false } = decision;
+  const shell = useShell();
+  const clock = shell.system?.record.clock;
+  const end = useApp(({ scenario }) => Math.max(scenario.duration, at));
+  const isPast = useApp(({ playhead }) => playhead >= at);
+  const slider = useRef<HTMLInputElement>(null);
+  const [dragged, setDragged] = useState<Micros | null>(null);
+  // Commit only when the slider is released. React's onChange fires on every move, so use the native event.
+  useEffect(() => {
+    const input = slider.current!;
+    const commit = (): void => {
+      onChange({ at: input.valueAsNumber });
+      setDragged(null);
+    };
+    input.addEventListener('change', commit);
+    return () => input.removeEventListener('change', commit);
+  }, [onChange]);
+  const time = storyTime(clock, dragged ?? at);
+  return (
+    <li data-off={off ? '' : undefined} data-past={isPast && !off ? '' : undefined}>
+      <b className="decision-time">{time}</b>
+      <span className="decision-what">
+        <b>{systemMessage(shell, `by.${by}`) ?? by}:</b> {what}
+      </span>
+      <QuietButton
+        aria-label={`${off ? says.restore : says.takeBack}: ${what}`}
+        onClick={() => onChange({ off: !off })}
+      >
+        {off ? says.restore : says.takeBack}
+      </QuietButton>
+      <input
+        ref={slider}
+        type="range"
+        aria-label={`${says.time}: ${what}`}
+        aria-valuetext={time}
+        disabled={off}
+        min={0}
+        max={end}
+        step={clock ? Math.ceil(clock.hour / 4) : end > 30_000_000 ? 1_000_000 : 100_000}
+        value={dragged ?? at}
+        onChange={({ target, nativeEvent }) =>
+          nativeEvent.type === 'input' && setDragged(target.valueAsNumber)
+        }
+      />
+      {seen && <small>{seen}</small>}
+    </li>
+  );
+}

@@ -1,0 +1,39 @@
+/** Operator decisions: scripted timeline entries attributed to a fictional person. The user can disable or move them. */
+import { writtenScenario } from '../../../engine/index.ts';
+import type { Micros, Run, Scenario } from '../../../engine/index.ts';
+import type { SettingChange } from '../../../app/state/state.ts';
+
+export type Decision = Scenario['timeline'][number] & { readonly id: string; readonly by: string };
+
+const isDecision = (entry: Scenario['timeline'][number]): entry is Decision =>
+  entry.id !== undefined && entry.by !== undefined;
+
+/** Returns the timeline's operator decisions (entries with `id` and `by`) in scenario order, including disabled ones. */
+export function decisionsOf(run: Run): Decision[] {
+  const written = writtenScenario(run);
+  return written.ok ? written.value.timeline.filter(isDecision) : [];
+}
+
+const DECISION_PATH = /^timeline\.[^.]+\.(at|off)$/;
+
+/** Returns the setting changes that restore each scripted event's default time and on/off state. */
+export const resetDecisions = ({ settings }: Run): SettingChange[] =>
+  settings
+    .filter(({ path }) => DECISION_PATH.test(path))
+    .map(({ path }) => ({ path, value: null }));
+
+/**
+ * Returns a setting change that reschedules, enables or disables the timeline entry `id`. Going back to the default
+ * removes the setting.
+ */
+export function changeDecision(
+  run: Run,
+  id: string,
+  to: { at: Micros } | { off: boolean },
+): SettingChange {
+  const path = `timeline.${id}.${'at' in to ? 'at' : 'off'}`;
+  const settings = run.settings.filter((setting) => setting.path !== path);
+  const { at, off = false } = decisionsOf({ ...run, settings }).find((one) => one.id === id) ?? {};
+  const [value, usual] = 'at' in to ? [to.at, at] : [to.off, off];
+  return { path, value: value === usual ? null : value };
+}

@@ -1,0 +1,162 @@
+import type { SystemRecord, Try } from '../../../engine/internal.ts';
+import { choicesInView, optionInForce } from '../../../app/run/choices.ts';
+import { mainService } from '../../../worker/shared/groups.ts';
+import { loadGallery } from '../../../i18n/gallery/load.ts';
+import type { GalleryMessages } from '../../../i18n/gallery/en.ts';
+import { useActions, useScreen, useShell, useMessages } from '../../../kit/context.ts';
+import type { ShellContext } from '../../../kit/context.ts';
+import { labelOf } from '../../../kit/controls.ts';
+import { usePanelChunk } from '../../../kit/lazy.ts';
+import { Panel } from '../../../kit/panel/panel.tsx';
+import { useSystemText } from '../../../kit/system.ts';
+import { linkTerms } from '../../../kit/terms.tsx';
+import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
+import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
+import { enterPresenterView } from '../../teach/presenter/presenter.ts';
+import { show } from '../../../views/systems/show.ts';
+import { tryTitle, useEnding } from '../../../views/systems/use-said.ts';
+import './systems.css';
+
+interface Props {
+  readonly says: GalleryMessages;
+}
+
+/**
+ * Returns the name of the case study's initial settings preset, or of its mode if no preset matches. The mode's name
+ * can mislead: "asynchronous replication" is simulated with a Raft mode.
+ */
+function firstChoice(shell: ShellContext, record: SystemRecord): string {
+  const { scenario } = record;
+  const { mode } = mainService(scenario);
+  const now = shell.app.store.getState();
+  const choices = choicesInView(record, scenario);
+  const run = { ...now.run, settings: [] };
+  const slice = { ...now.slice, switched: null };
+  const option = optionInForce(choices, { run, scenario, mode, slice });
+  return option ? labelOf(shell, choices, option).name : shell.words.rules[mode].term;
+}
+
+export function SystemPanel() {
+  const says = usePanelChunk(loadGallery);
+  const words = useMessages();
+  const shell = useShell();
+  const { system } = shell;
+  const { openPanel } = useActions();
+  const isRoom = useScreen(({ room }) => room);
+  // On a small screen the map has no demo controls, so list the demos first in this panel.
+  const areDemosFirst = useBreakpoint('compact');
+  if (!says) return null;
+  const toRoom = () => {
+    openPanel(null);
+    enterPresenterView(shell);
+  };
+  const { tries = [], endings } = system?.record ?? {};
+  const demos = tries.length > 0 && (
+    <>
+      <h3>{says.tries}</h3>
+      <ol className="plain-list system-tries">
+        {tries.map((one) => (
+          <TryRow key={one.id} says={says} one={one} />
+        ))}
+      </ol>
+    </>
+  );
+  return (
+    <Panel title={system?.text['name'] ?? system?.record.scenario.name ?? says.title}>
+      {areDemosFirst && demos}
+      <p>{system?.text['summary'] ?? system?.text['about']}</p>
+      {system?.text['why'] && (
+        <p className="second">
+          <strong>{firstChoice(shell, system.record)}.</strong> {system.text['why']}
+        </p>
+      )}
+      <p className="system-ways">
+        <button type="button" className="link" onClick={() => openPanel('systems')}>
+          {says.all}
+        </button>
+        {system?.base?.record.grid && (
+          <button type="button" className="link" onClick={() => openPanel('grid')}>
+            {PANEL_LABELS.grid[shell.language].title}
+          </button>
+        )}
+        {!isRoom && (
+          <button type="button" className="link" onClick={toRoom}>
+            {words.doors.room}
+          </button>
+        )}
+      </p>
+      {endings && <SoFar says={says} />}
+      {!areDemosFirst && demos}
+      <OftenSaid says={says} />
+    </Panel>
+  );
+}
+
+function SoFar({ says }: Props) {
+  const ending = useEnding();
+  return (
+    <>
+      <h3>{says.soFar}</h3>
+      <p className="panel-lead system-end">{ending !== null && linkTerms(ending)}</p>
+    </>
+  );
+}
+
+function Sentence({ name }: { readonly name: string }) {
+  const text = useSystemText(name);
+  return text !== null && linkTerms(text);
+}
+
+function TryRow({ says, one }: Props & { readonly one: Try }) {
+  const shell = useShell();
+  const title = tryTitle(shell.system?.text, one.id);
+  return (
+    <li>
+      <span>
+        <b>{title}</b>
+        <small>
+          <Sentence name={`try.${one.id}.see`} />
+        </small>
+      </span>
+      <button
+        type="button"
+        className="button quiet"
+        aria-label={says.showThis({ title })}
+        onClick={() => show(shell, one)}
+      >
+        {says.show}
+      </button>
+    </li>
+  );
+}
+
+/** A table of common claims about the case study (`said.N` texts) beside the simulated results (`measured.N`). */
+function OftenSaid({ says }: Props) {
+  const keys = Object.keys(useShell().system?.text ?? {}).filter((key) => key.startsWith('said.'));
+  if (keys.length === 0) return null;
+  return (
+    <details className="system-often">
+      <summary>{`${says.episode} / ${says.measured}`}</summary>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{says.episode}</th>
+            <th scope="col">{says.measured}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {keys.map((key) => (
+            <tr key={key}>
+              <td>
+                <Sentence name={key} />
+              </td>
+              <td>
+                <Sentence name={key.replace('said', 'measured')} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </details>
+  );
+}

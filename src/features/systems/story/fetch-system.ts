@@ -1,0 +1,28 @@
+/** Preloads the case study page's code and messages while the gallery is open, so that a case study opens at once. */
+import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
+import { focusOf } from '../../../app/run/focus.ts';
+import type { ShellContext } from '../../../kit/context.ts';
+import { preload } from '../../../kit/lazy.ts';
+import { loadFlows } from '../../../wording/use-flows.ts';
+
+/** Preloads the code for a case study's page. Failures are ignored, since a chunk is fetched again when it is needed. */
+export async function fetchSystem({
+  words,
+  language,
+}: Pick<ShellContext, 'words' | 'language'>): Promise<void> {
+  await Promise.allSettled([
+    import('../sheet/system-panel.tsx'),
+    import('./story.tsx'),
+    import('../../../screen/mode/focus-selector.tsx'),
+    import('../../../screen/trail/trail.tsx'),
+    import('../../../screen/phones/flow-phone.tsx'),
+    import('../../../screen/map/service-signs.ts'),
+    import('../../../kit/system-names.ts'),
+    preload(loadFlows, language),
+    import('../../../i18n/datatypes/page/index.ts').then(({ wordsAbout }) =>
+      Promise.all(
+        BUILT_IN_SYSTEMS.map(({ scenario }) => wordsAbout(words, language, focusOf(scenario).kept)),
+      ),
+    ),
+  ]);
+}

@@ -1,0 +1,125 @@
+import { useEffect, useState } from 'react';
+import type { Try } from '../../../engine/internal.ts';
+import { loadGallery } from '../../../i18n/gallery/load.ts';
+import type { GalleryMessages } from '../../../i18n/gallery/en.ts';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useLazy } from '../../../kit/lazy.ts';
+import { useSubject } from '../../../kit/use-subject.ts';
+import { hurry, show } from '../../../views/systems/show.ts';
+import { tryTitle, useSaid } from '../../../views/systems/use-said.ts';
+import { StoryLinks } from './story-links.tsx';
+import './story.css';
+
+export function StoryCard() {
+  const shell = useShell();
+  const system = shell.system?.hasStory === false ? undefined : shell.system;
+  const { openPanel } = useActions();
+  const says = useLazy(loadGallery);
+  const id = useApp(({ scenario }) => scenario.name);
+  const open = useApp(({ panel }) => panel === 'system');
+  const isLesson = useApp(({ lesson }) => lesson !== null);
+  const isRoom = useScreen(({ room }) => room);
+  const name = system ? (system.text['name'] ?? id) : says?.scenarios[id]?.name;
+  useSubject(isLesson ? null : (name ?? null));
+  // The `key` stops these links from remounting, and losing focus, when the case study finishes loading.
+  const links = <StoryLinks key="links" />;
+  if (!says || !system) return <section>{links}</section>;
+  const { tries = [] } = system.record;
+  return (
+    <section className="system-story" aria-label={says.tries}>
+      <button
+        type="button"
+        className="story-name"
+        aria-label={says.ofSystem({ name: name! })}
+        aria-expanded={open}
+        onClick={() => openPanel(open ? null : 'system')}
+      >
+        <span className="only-wide">{name}</span>
+        <span className="only-phone">{says.tries}</span>
+        <ToolIcon kind="down" />
+      </button>
+      {/* Hide the demo controls in presenter view, which has its own shortcut and caption for demos. */}
+      {!isRoom && tries.length > 0 && (
+        <>
+          <CurrentTry key={id} says={says} tries={tries} />
+          <TryCaption says={says} tries={tries} />
+        </>
+      )}
+      {links}
+    </section>
+  );
+}
+
+interface Props {
+  readonly says: GalleryMessages;
+  readonly tries: readonly Try[];
+}
+
+function CurrentTry({ says, tries }: Props) {
+  const shell = useShell();
+  const shown = useScreen(({ showing }) => tries.findIndex(({ id }) => id === showing?.id));
+  const isPlaying = useScreen(({ showing }) => showing?.over === false);
+  // When a demo starts playing, select it here, even if it was started elsewhere in the UI.
+  const [{ chosen, followed }, choose] = useState({ chosen: 0, followed: -1 });
+  if (followed !== shown) choose({ chosen: shown < 0 ? chosen : shown, followed: shown });
+  const one = tries[chosen] ?? tries[0]!;
+  const title = tryTitle(shell.system?.text, one.id);
+  const canSkip = isPlaying && chosen === shown;
+  return (
+    <div className="story-try" data-playing={canSkip ? '' : undefined}>
+      <p aria-live="polite">
+        <span className="story-count">{`${chosen + 1}/${tries.length}`}</span> {title}
+      </p>
+      <button
+        type="button"
+        className="button story-show"
+        aria-label={canSkip ? says.skip : says.showThis({ title })}
+        onClick={() => (canSkip ? hurry(shell.app) : show(shell, one))}
+      >
+        <span className="only-wide">{canSkip ? says.skip : says.show}</span>
+        <span className="only-phone" aria-hidden="true">
+          »
+        </span>
+      </button>
+      {tries.length > 1 && (
+        <button
+          type="button"
+          className="button quiet story-next"
+          aria-label={says.nextTry}
+          onClick={() => choose({ chosen: (chosen + 1) % tries.length, followed })}
+        >
+          {says.another}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** Shows a scripted demo's text in the main caption. When the demo ends, adds a button for the next demo. */
+export function TryCaption({ says, tries }: Props) {
+  const { app, screen, system } = useShell();
+  const { next: label } = useMessages().buttons;
+  const said = useSaid();
+  const ended = useScreen(({ showing }) => (showing?.over ? showing.id : null));
+  useEffect(() => {
+    if (said === null) return undefined;
+    screen.setState({ captionOverride: said });
+    return () => screen.setState({ captionOverride: null });
+  }, [screen, said]);
+  const isEnding = ended !== null && said !== null;
+  useEffect(() => {
+    if (!isEnding) return undefined;
+    const next = tries[tries.findIndex(({ id }) => id === ended) + 1];
+    const press = (): void => {
+      // This button is about to be removed, so move the focus elsewhere.
+      document.querySelector<HTMLElement>('.story-name')?.focus();
+      if (next) show({ app, screen }, next);
+      else app.actions.openPanel('systems');
+    };
+    const name = `${label}: ${next ? tryTitle(system?.text, next.id) : says.all}`;
+    screen.setState({ captionButton: { label, name, press } });
+    return () => screen.setState({ captionButton: null });
+  }, [app, screen, system, says, label, tries, ended, isEnding]);
+  return null;
+}

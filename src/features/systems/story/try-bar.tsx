@@ -1,0 +1,31 @@
+/** The bar that shows a scripted demo's caption and button while runs are compared side by side. */
+import { loadGallery } from '../../../i18n/gallery/load.ts';
+import { useScreen, useShell } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import { hurry } from '../../../views/systems/show.ts';
+import { TryCaption } from './story.tsx';
+
+export function TryBar() {
+  const { app, system } = useShell();
+  const says = useLazy(loadGallery);
+  const isRoom = useScreen(({ room }) => room);
+  const isPlaying = useScreen(({ showing }) => showing?.over === false);
+  const next = useScreen(({ captionButton }) => captionButton);
+  // Hide this bar in presenter view, which has its own keyboard shortcut and caption for demos.
+  if (!says || isRoom) return null;
+  return (
+    <>
+      <TryCaption says={says} tries={system?.record.tries ?? []} />
+      {(isPlaying || next) && (
+        <button
+          type="button"
+          className="button lanes-try"
+          aria-label={isPlaying ? says.skip : next?.name}
+          onClick={() => (isPlaying ? hurry(app) : next?.press())}
+        >
+          {isPlaying ? says.skip : next?.label}
+        </button>
+      )}
+    </>
+  );
+}

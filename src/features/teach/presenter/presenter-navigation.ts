@@ -1,0 +1,153 @@
+/**
+ * Handles the Next key in presenter view. It steps through the guided intro, a run's events or a scripted demo. Each
+ * demo step takes two presses: one announces it, the other performs it.
+ */
+import { createStore } from 'zustand/vanilla';
+import { wasCut } from '../../../app/run/fault-status.ts';
+import { isTuned, isVoted, currentMode } from '../../../app/run/main-service.ts';
+import type { Micros } from '../../../engine/index.ts';
+import type { State } from '../../../app/state/state.ts';
+import type { DailyPrice } from '../../../i18n/price/en.ts';
+import type { ShellContext } from '../../../kit/context.ts';
+import type { Screen } from '../../../kit/screen.ts';
+import { performDemoStep, remainingDemoSteps } from './demo-steps.ts';
+import type { DemoStep } from './demo-steps.ts';
+import { hurry } from '../../../views/systems/show.ts';
+
+type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
+
+interface PresenterState {
+  /** The current case study, stored here because the key handler outlives the React context that created it. */
+  readonly system?: ShellContext['system'];
+  /** True once the presenter view has announced the next demo step. Another key press performs it. */
+  readonly offered: boolean;
+  /** The demo steps already performed, so that a step that had no effect is not offered again. */
+  readonly shown: readonly string[];
+  /** The previous mode's median write latency, kept for comparison. `voted` is true if that mode was CP. */
+  readonly took: { readonly voted: boolean; readonly micros: Micros } | null;
+}
+
+const INITIAL_STATE: PresenterState = { offered: false, shown: [], took: null };
+
+export const presenterStore = createStore<PresenterState>(() => INITIAL_STATE);
+
+const nameOf = (step: DemoStep, { run, scenario }: State): string =>
+  step.kind === 'try'
+    ? `try ${scenario.name} ${step.id}`
+    : `${step.kind} ${'client' in step ? step.client : ''} ${run.interventions.length}`;
+
+export function nextDemoStep(
+  { app }: PresenterShell,
+  screen: Screen,
+  { shown, system }: PresenterState,
+): DemoStep {
+  const steps = remainingDemoSteps({ app, system }, screen);
+  const state = app.store.getState();
+  return steps.find((step) => !shown.includes(nameOf(step, state))) ?? steps.at(-1)!;
+}
+
+/** The median write latencies under CP and AP. Null unless both are known. */
+export function priceOf(state: State, { took }: PresenterState): DailyPrice | null {
+  const now = state.slice.meters.latency.write.p50;
+  const voted = isVoted(currentMode(state));
+  // The tunable mode is not part of the CP versus AP comparison.
+  if (isTuned(currentMode(state))) return null;
+  // `took` was measured before the mode switch. If `now` is the same value, the new mode has no measurement yet.
+  if (took === null || now === null || took.voted === voted || took.micros === now) return null;
+  return voted
+    ? { right: now, quick: took.micros, wasCut: false }
+    : { right: took.micros, quick: now, wasCut: false };
+}
+
+/** The median write latency so far. Null if there were no writes, or if a link was cut during the run. */
+const uncutWriteLatency = (state: State): Micros | null =>
+  wasCut(state) ? null : state.slice.meters.latency.write.p50;
+
+function showNext(shell: PresenterShell): void {
+  const { app, screen } = shell;
+  const state = app.store.getState();
+  const step = nextDemoStep(shell, screen.getState(), presenterStore.getState());
+  const micros = step.kind === 'rule' ? uncutWriteLatency(state) : null;
+  presenterStore.setState(({ shown }) => ({
+    offered: false,
+    // Opening another case study (a `system` step) resets the list of demo steps already shown.
+    shown: step.kind === 'system' ? [] : [...shown, nameOf(step, state)],
+    took: micros === null ? null : { voted: isVoted(currentMode(state)), micros },
+  }));
+  performDemoStep({ ...shell, system: presenterStore.getState().system }, step);
+}
+
+/** True if background clients send requests forever, so that the run's events never run out. */
+const isEndless = ({ scenario }: State): boolean =>
+  scenario.clients.some(({ workload }) => workload !== undefined);
+
+export function goOn(shell: PresenterShell): void {
+  const { store, actions } = shell.app;
+  const state = store.getState();
+  const isAnnounced =
+    presenterStore.getState().offered && shell.screen.getState().captionOverride !== null;
+  if (state.openingStep !== null) {
+    if (state.asked !== 'doors') actions.proceed();
+    // On the intro's closing screen, the first press announces the next demo step and the second performs it.
+    else if (isAnnounced) showNext(shell);
+    else presenterStore.setState({ offered: true });
+    return;
+  }
+  if (state.moment !== null) {
+    actions.leaveMoment();
+    return;
+  }
+  if (hurry(shell.app)) return;
+  // Perform the next demo step only once its caption is on screen. The caption is lazy-loaded and may appear late.
+  if (isAnnounced) {
+    showNext(shell);
+    return;
+  }
+  presenterStore.setState({ took: null });
+  // Pause at each step, so that its caption can be read.
+  actions.play(false);
+  if (isEndless(state)) presenterStore.setState({ offered: true });
+  else actions.requestTimeline({ kind: 'step', by: 'narrated', direction: 1 });
+}
+
+export function goBack({ app: { store, actions } }: PresenterShell): void {
+  presenterStore.setState({ offered: false, took: null });
+  if (store.getState().openingStep !== null) {
+    actions.undo();
+    return;
+  }
+  actions.play(false);
+  actions.requestTimeline({ kind: 'step', by: 'narrated', direction: -1 });
+}
+
+export function watchRun({ app: { store, actions }, screen }: PresenterShell): () => void {
+  presenterStore.setState(INITIAL_STATE);
+  // A demo started from a panel also counts as shown, so that the presenter's Next key does not offer it again.
+  const noteDemo = ({ showing }: Screen): void => {
+    const { shown } = presenterStore.getState();
+    const name = showing && nameOf({ kind: 'try', id: showing.id }, store.getState());
+    if (name && !shown.includes(name)) presenterStore.setState({ shown: [...shown, name] });
+  };
+  noteDemo(screen.getState());
+  const unwatchDemos = screen.subscribe(
+    (now, before) => now.showing !== before.showing && noteDemo(now),
+  );
+  const unwatchRun = store.subscribe((now, before) => {
+    const stepped = now.timelineResults?.stepped;
+    if (stepped && stepped !== before.timelineResults?.stepped) {
+      const isEnd = stepped.at === null && stepped.direction > 0;
+      presenterStore.setState({ offered: isEnd });
+      // Close any open panel, so that it does not hide the caption that says what comes next.
+      if (isEnd && now.panel !== null) actions.openPanel(null);
+    }
+    if (now.playing && !before.playing) presenterStore.setState({ offered: false });
+    // After an undo or restart, clear the list of demo steps already shown, unless a demo is still playing.
+    const isShown = screen.getState().showing?.over === false;
+    if (now.run.interventions.length < before.run.interventions.length && !isShown)
+      presenterStore.setState({ shown: [] });
+  });
+  return () => {
+    unwatchDemos();
+    unwatchRun();
+  };
+}

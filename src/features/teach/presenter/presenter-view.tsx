@@ -1,0 +1,102 @@
+import { useEffect } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { useStore } from 'zustand';
+import { loadPresenterMessages } from './text/load.ts';
+import type { PresenterMessages } from './text/en.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useApp, useScreen, useShell, useMessages } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import { loadTexts } from '../../../kit/load-system.ts';
+import { loadCatalogues, useCreateTimelineText } from '../../../wording/time-kit.ts';
+import type { Catalogues } from '../../../wording/time-kit.ts';
+import { goBack, goOn, presenterStore, nextDemoStep, priceOf } from './presenter-navigation.ts';
+import { demoStepText } from './demo-steps.ts';
+import { useSaid } from '../../../views/systems/use-said.ts';
+import { useStepText } from '../../../views/timeline/use-step-text.ts';
+
+export function PresenterView() {
+  const shell = useShell();
+  const words = useMessages();
+  const text = useLazy(loadPresenterMessages);
+  const catalogues = useLazy(loadCatalogues);
+  const free = useApp((state) => state.openingStep === null);
+  const { system } = shell;
+  useEffect(() => presenterStore.setState({ system }), [system]);
+  return (
+    <>
+      {text && catalogues && <StepCaption {...{ says: text, catalogues }} />}
+      {text && <Price says={text} />}
+      {text && (
+        <>
+          {/* Phones have no keyboard or presentation remote, so show a Back button. */}
+          <button type="button" className="tool room-tool only-phone" onClick={() => goBack(shell)}>
+            <ToolIcon kind="undo" />
+            <span>{words.buttons.back}</span>
+          </button>
+          <button
+            type="button"
+            className="tool room-tool room-leave"
+            onClick={() => shell.screen.setState({ room: false })}
+          >
+            <ToolIcon kind="close" />
+            <span>{text.leave}</span>
+          </button>
+        </>
+      )}
+      {/* Hide this button during the guided intro, which has its own Next button. */}
+      {free && text && (
+        <button type="button" className="button room-next" onClick={() => goOn(shell)}>
+          {words.buttons.next}
+        </button>
+      )}
+    </>
+  );
+}
+
+function StepCaption(props: { readonly says: PresenterMessages; readonly catalogues: Catalogues }) {
+  const { says: text, catalogues } = props;
+  const { screen } = useShell();
+  const context = useCreateTimelineText(catalogues);
+  const none = { before: text.begins, after: '' };
+  const stepped = useStepText({ ...context, says: { ...context.says, none } });
+  const guideCaption = useGuideCaption(text);
+  const caption = guideCaption ?? stepped;
+  useEffect(() => {
+    // `caption` is empty until the next event is known. Do not override the normal caption meanwhile.
+    screen.setState({ captionOverride: caption === '' ? null : caption });
+    return () => screen.setState({ captionOverride: null });
+  }, [screen, caption]);
+  return null;
+}
+
+/** Compares CP and AP latency on a healthy network. `aria-hidden`, because the caption says the same. */
+function Price({ says: text }: { readonly says: PresenterMessages }) {
+  const shown = useStore(presenterStore);
+  const price = useApp(useShallow((state) => (shown.offered ? null : priceOf(state, shown))));
+  return (
+    price && (
+      <p className="room-price" aria-hidden="true">
+        {text.dailyPrice(price)}
+      </p>
+    )
+  );
+}
+
+/** A caption that suggests the next demo or compares the modes' latency. Null if neither applies. */
+function useGuideCaption(text: PresenterMessages): string | null {
+  const shell = useShell();
+  const shown = useStore(presenterStore);
+  const screen = useScreen((state) => state);
+  const said = useSaid();
+  const texts = useLazy(loadTexts);
+  return useApp(
+    useShallow((state) => {
+      if (state.openingStep !== null && state.openingStep !== 'end') return null;
+      if (shown.offered)
+        return texts && demoStepText(shell, text, texts, nextDemoStep(shell, screen, shown));
+      if (state.openingStep !== null || said !== null) return said;
+      const price = priceOf(state, shown);
+      return price && text.dailyPrice(price);
+    }),
+  );
+}

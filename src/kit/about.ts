@@ -1,0 +1,67 @@
+/** Adapts UI text to the displayed key's data type: a train's delay, say, is in minutes, not rupees. */
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { useShallow } from 'zustand/shallow';
+import { CHANGES, focusOf } from '../app/run/focus.ts';
+import type { StoredValueKind } from '../app/run/focus.ts';
+import type { Messages } from '../i18n/en.ts';
+import { count } from '../i18n/format.ts';
+import type { ShellContext } from './context.ts';
+import { storyTime } from './story-clock.ts';
+import { kilometresAt } from './track-position.ts';
+
+/** Wording that shows values as plain numbers, used until the scenario's own wording has loaded. */
+const bare = (words: Messages): Messages => ({
+  ...words,
+  outcome: { ...words.outcome, sees: ({ sees }) => count(sees) },
+});
+
+/** Maps a kind of value that has a unit, such as minutes, to its unitless equivalent. `rupees` is returned unchanged. */
+const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
+  CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
+
+export function useFocusedShell(shell: ShellContext): ShellContext {
+  const { app, words: from, language, system } = shell;
+  const [unit, darkens, view, holdsTime] = useStore(
+    app.store,
+    useShallow(({ scenario }) => {
+      const { kept, settings, service, key } = focusOf(scenario);
+      // The stored values are timestamps if a client of this service writes timestamps. Also check the settings presets
+      // (`strategies`), since a side-by-side run may use one that turns this on.
+      const isTime =
+        scenario.clients.some((one) => one.service === service && one.workload?.writesTime) ||
+        Object.values(scenario.strategies ?? {})
+          .flat()
+          .some(({ path }) => path.endsWith('.writesTime'));
+      return [kept, settings.dynamo?.darkAfter !== undefined, `${service}.${key}`, isTime] as const;
+    }),
+  );
+  const [value, write, read, noun] = ['value', 'write', 'read', 'noun'].map(
+    (part) => system?.text[`${part}.${view}`],
+  );
+  const kept = system?.record.text && value !== undefined ? withoutUnit(unit) : unit;
+  const clock = holdsTime && kept === 'board' ? system?.record.clock : undefined;
+  const tracked = holdsTime && system?.record.track ? system.record : undefined;
+  const subject = useMemo(() => ({ from, kept, darkens }), [from, kept, darkens]);
+  // `words` is null if the messages failed to load.
+  const [loaded, setLoaded] = useState<{ subject: object; words: Messages | null }>();
+  useEffect(() => {
+    if (kept === 'rupees') return undefined;
+    let wanted = true;
+    // If the case study's values are timestamps in milliseconds, show them as times of day.
+    const asTime = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
+    const format = tracked ? (n: number) => kilometresAt(tracked, n) : asTime;
+    void import('../i18n/datatypes/page/index.ts')
+      .then(({ wordsAbout }) =>
+        wordsAbout(from, language, kept, darkens, { value, write, read, noun, format }),
+      )
+      .catch(() => null)
+      .then((words) => wanted && setLoaded({ subject, words }));
+    return () => {
+      wanted = false;
+    };
+  }, [subject, from, language, kept, darkens, value, write, read, noun, clock, tracked]);
+  if (kept === 'rupees') return shell;
+  const here = loaded?.subject === subject;
+  return { ...shell, kept, words: (here && loaded.words) || bare(from), wordless: !here };
+}

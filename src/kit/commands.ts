@@ -1,0 +1,168 @@
+/** Single-key shortcuts. The key listener executes them and the Keys panel lists them. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { App } from '../app/state/app.ts';
+import { PANELS } from '../app/state/panels.ts';
+import type { PanelId } from '../app/state/state.ts';
+import { oneWayCutBlock, MODES } from '../engine/index.ts';
+import { currentMode } from '../app/run/main-service.ts';
+import { MIDDLE, WHOLE, isWholeMap, panned, zoomedView } from '../map/render/view.ts';
+import type { MapViewTransform } from '../map/render/view.ts';
+import type { PanelMessages } from '../i18n/panels/en.ts';
+import { press } from './offered.ts';
+import { shownPhones } from './screen.ts';
+import type { Screen } from './screen.ts';
+import { toggleSideBySide } from './side-by-side.ts';
+
+interface KeyContext {
+  readonly app: App;
+  readonly screen: StoreApi<Screen>;
+  readonly target: Element | null;
+}
+
+/** Handles a keyboard shortcut. Returns false if it does not apply now, which leaves the key to the browser. */
+type KeyHandler = (context: KeyContext) => unknown;
+
+export interface KeyCommand {
+  /** Message key of the command's description in the Keys panel. */
+  readonly says: keyof PanelMessages['keys']['list'];
+  /** The key's label in the shortcut list: literal text, or a message id for a translated name. */
+  readonly shown: string;
+  /** Handlers by lower-case `KeyboardEvent.key`, prefixed with `shift+` where that matters. */
+  readonly keys?: Readonly<Record<string, KeyHandler>>;
+  readonly repeats?: true;
+}
+
+/** Zoom factor per press. `PAN` is the fraction of the viewport moved per press. */
+const ZOOM = 1.5;
+const PAN = 0.2;
+
+/**
+ * Builds a key handler that zooms or pans the map. Set `isPages` for a key that normally scrolls the page. Such a key
+ * moves the map only while it is zoomed in and no form field has focus.
+ */
+const changesView =
+  (change: (view: MapViewTransform) => MapViewTransform, isPages = true): KeyHandler =>
+  ({ screen, target }) => {
+    const { view, drawing } = screen.getState();
+    if (drawing || (isPages && (isWholeMap(view) || target?.closest('input, summary'))))
+      return false;
+    screen.setState({ view: change(view) });
+    return true;
+  };
+const closer = changesView((view) => zoomedView(view, MIDDLE, ZOOM), false);
+
+const cuts =
+  (index: number): KeyHandler =>
+  ({ app: { store, actions } }) => {
+    const { scenario } = store.getState();
+    const cut = scenario.cuts[index];
+    if (cut?.oneWay) actions.intervene(oneWayCutBlock(scenario, cut));
+    else if (cut) actions.cut(cut.fibres, cut.where);
+    return cut !== undefined;
+  };
+
+const pays =
+  (index: number): KeyHandler =>
+  ({ app, screen }) => {
+    const { store, actions } = app;
+    const { asked, slice } = store.getState();
+    const shown = screen.getState();
+    const phone = shownPhones(shown, slice.phones)[index];
+    if (asked === 'pay' && index === 0) actions.proceed();
+    else if (phone) press(app, shown, phone.client, index);
+  };
+
+const steps =
+  (direction: 1 | -1): KeyHandler =>
+  ({ app: { actions } }) =>
+    actions.requestTimeline({ kind: 'step', by: 'decision', direction });
+
+function nextMode({ app: { store, actions } }: KeyContext): void {
+  const state = store.getState();
+  if (state.asked === 'rule') actions.proceed();
+  else actions.setMode(MODES[(MODES.indexOf(currentMode(state)) + 1) % MODES.length] ?? 'cp');
+}
+
+/** The keyboard shortcuts, in display order. An entry without `keys` is only displayed; its key is handled elsewhere. */
+export const KEY_COMMANDS: readonly KeyCommand[] = [
+  { says: 'enter', shown: 'enter' },
+  {
+    says: 'cuts',
+    shown: '1 2 3',
+    keys: Object.fromEntries('123456789'.split('').map((key, index) => [key, cuts(index)])),
+  },
+  { says: 'zero', shown: '0', keys: { '0': ({ app }) => app.actions.repairAll() } },
+  { says: 'm', shown: 'M', keys: { m: nextMode } },
+  { says: 'pay', shown: 'Q / W', keys: { q: pays(0), w: pays(1) } },
+  { says: 'undo', shown: 'U', keys: { u: ({ app }) => app.actions.undo() } },
+  { says: 'redo', shown: 'Shift + U', keys: { 'shift+u': ({ app }) => app.actions.redo() } },
+  {
+    says: 'space',
+    shown: 'space',
+    keys: { ' ': ({ app }) => app.actions.play(!app.store.getState().playing) },
+  },
+  {
+    says: 'step',
+    shown: ', .',
+    keys: { ',': ({ app }) => app.actions.step(-1), '.': ({ app }) => app.actions.step(1) },
+    repeats: true,
+  },
+  { says: 'leap', shown: '[ ]', keys: { '[': steps(-1), ']': steps(1) } },
+  { says: 'beside', shown: 'S', keys: { s: ({ app }) => toggleSideBySide(app) } },
+  { says: 'a', shown: 'A', keys: { a: ({ app }) => app.actions.setSpeed('auto') } },
+  {
+    says: 'zoom',
+    shown: '+ / −',
+    // '=' is the '+' key without Shift.
+    keys: {
+      '+': closer,
+      '=': closer,
+      '-': changesView((view) => zoomedView(view, MIDDLE, 1 / ZOOM), false),
+    },
+    repeats: true,
+  },
+  {
+    says: 'pan',
+    shown: '← ↑ ↓ →',
+    keys: {
+      arrowleft: changesView((view) => panned(view, PAN, 0)),
+      arrowright: changesView((view) => panned(view, -PAN, 0)),
+      arrowup: changesView((view) => panned(view, 0, PAN)),
+      arrowdown: changesView((view) => panned(view, 0, -PAN)),
+    },
+    repeats: true,
+  },
+  { says: 'whole', shown: 'home', keys: { home: changesView(() => WHOLE) }, repeats: true },
+  { says: 'escape', shown: 'escape' },
+];
+
+export const PANEL_KEYS: readonly (readonly [key: string, panel: PanelId])[] = Object.entries(
+  PANELS,
+).flatMap(([panel, known]) => ('key' in known ? [[known.key, panel as PanelId] as const] : []));
+
+const toggles =
+  (panel: PanelId): KeyHandler =>
+  ({ app: { store, actions } }) => {
+    const { panel: open, page } = store.getState();
+    const behind = page === panel ? null : page;
+    actions.openPanel(open === panel ? behind : panel);
+  };
+
+const HANDLERS: ReadonlyMap<string, { readonly act: KeyHandler; readonly repeats: boolean }> =
+  new Map([
+    ...KEY_COMMANDS.flatMap(({ keys = {}, repeats = false }) =>
+      Object.entries(keys).map(([key, act]) => [key, { act, repeats }] as const),
+    ),
+    ...PANEL_KEYS.map(([key, panel]) => [key, { act: toggles(panel), repeats: false }] as const),
+  ]);
+
+/** Runs the key's command and returns whether it was handled. Ignores auto-repeat unless the command allows it. */
+export function runShortcut(
+  { key, shiftKey, repeat }: KeyboardEvent,
+  context: KeyContext,
+): boolean {
+  const name = key.toLowerCase();
+  const known = (shiftKey && HANDLERS.get(`shift+${name}`)) || HANDLERS.get(name);
+  if (!known || (repeat && !known.repeats)) return false;
+  return (context.screen.getState().keys[name] ?? known.act)(context) !== false;
+}

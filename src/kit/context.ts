@@ -1,0 +1,60 @@
+import { createContext, use } from 'react';
+import { useStore } from 'zustand';
+import type { StoreApi } from 'zustand/vanilla';
+import type { Run } from '../engine/index.ts';
+import type { SystemRecord, SystemText, Language } from '../engine/internal.ts';
+import type { ShownRecord } from '../app/run/choices.ts';
+import type { App } from '../app/state/app.ts';
+import type { Actions, State } from '../app/state/state.ts';
+import type { Messages } from '../i18n/en.ts';
+import type { ValueKind } from '../i18n/datatypes/record.ts';
+import type { Screen } from './screen.ts';
+
+export interface ShellContext {
+  readonly app: App;
+  /** In a side-by-side comparison, this run's position from the left: 2, 3, ... Undefined for the first run. */
+  readonly runIndex?: number;
+  /** The main run's `App`. Set in a side-by-side comparison, when `app` belongs to one of the other runs. */
+  readonly page?: App;
+  /** The case study that the run belongs to, with its text in the current language. */
+  readonly system?:
+    | {
+        readonly record: ShownRecord;
+        readonly text: SystemText;
+        /** For a run that is a variant of a case study: the original case study and scenario. */
+        readonly base?: { readonly record: SystemRecord; readonly scenario: Run['scenario'] };
+        /** False if the case study's scripted demos do not work with this run's custom scenario. */
+        readonly hasStory?: boolean;
+      }
+    | undefined;
+  readonly words: Messages;
+  /** What the stored values represent, such as seats or minutes; `words` is phrased to match. Unset for money. */
+  readonly kept?: ValueKind;
+  /** True while the wording for a non-money value (such as seats) is loading. No text should be shown yet. */
+  readonly wordless?: boolean;
+  /** The language of `words`. Follows `State.language` once its catalogue has loaded. */
+  readonly language: Language;
+  readonly screen: StoreApi<Screen>;
+  /** True when prerendering the static HTML, whose controls must remember clicks made before the script loads. */
+  readonly still?: boolean;
+}
+
+export const Shell = createContext<ShellContext | null>(null);
+
+export function useShell(): ShellContext {
+  const shell = use(Shell);
+  if (!shell) throw new Error('outside the shell');
+  return shell;
+}
+
+export const useMessages = (): Messages => useShell().words;
+export const useActions = (): Actions => useShell().app.actions;
+
+/** Subscribes to one part of the state; the selector must return a stable value. */
+export function useApp<T>(select: (state: State) => T): T {
+  return useStore(useShell().app.store, select);
+}
+
+export function useScreen<T>(select: (screen: Screen) => T): T {
+  return useStore(useShell().screen, select);
+}

@@ -1,0 +1,118 @@
+import { useEffect, useMemo } from 'react';
+import type { Mode } from '../engine/index.ts';
+import {
+  changesTo,
+  comparedChoices,
+  optionForMode,
+  optionInForce,
+  slidersOf,
+} from '../app/run/choices.ts';
+import type { Chosen, Control, ControlOption } from '../app/run/choices.ts';
+import { currentMode } from '../app/run/main-service.ts';
+import type { App } from '../app/state/app.ts';
+import { useApp, useShell } from './context.ts';
+import type { ShellContext } from './context.ts';
+import { takeKeys } from './keys.ts';
+import { toggleSideBySide } from './side-by-side.ts';
+import { useSystems } from './systems.ts';
+
+type Naming = Pick<ShellContext, 'system' | 'words'>;
+
+export const systemMessage = (
+  { system }: Pick<Naming, 'system'>,
+  key: string,
+): string | undefined => (system && Object.hasOwn(system.text, key) ? system.text[key] : undefined);
+
+export function labelOf(shell: Naming, { slider }: Control, { id, mode }: ControlOption) {
+  const key = slider === null ? `choice.${id}` : `slider.${slider}.${id}`;
+  const usual = mode && shell.words.rules[mode];
+  return {
+    name: systemMessage(shell, key) ?? usual?.term ?? id,
+    gloss: systemMessage(shell, `${key}.gloss`) ?? usual?.name,
+  };
+}
+
+/** Applies the option that the user picked in a control, and replays the run with the same interventions. */
+export function choose({ store, actions }: App, control: Control, option: ControlOption): void {
+  const state = store.getState();
+  const [changes, mode] = changesTo(control, option, state);
+  const isModeOnly = changes.every(
+    ({ path, value }) => value === null && state.run.settings.every((own) => own.path !== path),
+  );
+  if (mode && isModeOnly) actions.setMode(mode);
+  else actions.tune(changes, mode);
+}
+
+export function useOptionInForce(control: Control): ControlOption | undefined {
+  const id = useApp((state) => optionInForce(control, state)?.id);
+  return control.options.find((option) => option.id === id);
+}
+
+/** Binds the M key to cycle through `control`'s options, and S to compare options side by side. */
+export function useChoiceKey(control: Control): void {
+  const { app, screen, system } = useShell();
+  useEffect(() => {
+    const { options } = control;
+    const m = (): void => {
+      const now = optionInForce(control, app.store.getState());
+      const next = options[(options.findIndex((one) => one === now) + 1) % options.length];
+      if (next) choose(app, control, next);
+    };
+    return takeKeys(screen, { m, s: () => toggleSideBySide(app, system) });
+  }, [app, screen, system, control]);
+}
+
+export function useComparedChoices(): Control {
+  const record = useShell().system?.record;
+  const scenario = useApp((state) => state.scenario);
+  return useMemo(() => comparedChoices(record, scenario), [record, scenario]);
+}
+
+/** The mode's name as shown on its button. A case study may rename a mode, e.g. from CP to "Raft". */
+export function useModeName(mode: Mode | undefined): string | undefined {
+  const shell = useShell();
+  const choices = useComparedChoices();
+  const scenario = useApp((state) => state.scenario);
+  if (!mode) return undefined;
+  const option = optionForMode(choices, scenario, mode) ?? { id: mode, mode, settings: [] };
+  return labelOf(shell, choices, option).name;
+}
+
+export interface RunName {
+  readonly name: string;
+  /** Extra text beside the run's name. Undefined if the mode alone names the run. */
+  readonly detail: string | undefined;
+}
+
+/** Builds a side-by-side run's heading from its mode or preset, and any slider values that differ between runs. */
+export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
+  const record = shell.system?.record;
+  const choices = comparedChoices(record, run.scenario);
+  const differs = (control: Control): boolean =>
+    all.some((other) => optionInForce(control, other) !== optionInForce(control, run));
+  const steps = (record ? slidersOf(record, run.scenario) : [])
+    .filter(differs)
+    .flatMap((slider) => {
+      const step = optionInForce(slider, run);
+      return step ? [labelOf(shell, slider, step).name] : [];
+    })
+    .join(', ');
+  const mode = currentMode(run);
+  const option = optionInForce(choices, run) ?? { id: mode, mode, settings: [] };
+  const { name, gloss = '' } = labelOf(shell, choices, option);
+  if (steps === '') return { name, detail: option.mode ? undefined : gloss };
+  return differs(choices) ? { name, detail: steps } : { name: steps, detail: name };
+}
+
+export function useRunName(): RunName {
+  const shell = useShell();
+  const all = useSystems();
+  // No need to subscribe to the compared runs' stores: they change together with the main store.
+  const nameOf = (run: Chosen): RunName =>
+    comparedRunName(
+      shell,
+      run,
+      all.map(({ store }) => store.getState()),
+    );
+  return JSON.parse(useApp((state) => JSON.stringify(nameOf(state)))) as RunName;
+}

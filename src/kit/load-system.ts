@@ -1,0 +1,63 @@
+/** Finds the case study that a scenario belongs to. Loaded on demand, because it imports every built-in case study. */
+import type { Run } from '../engine/index.ts';
+import {
+  BUILT_IN_SYSTEMS,
+  borrowedSystem,
+  builtInSystem,
+  loadText,
+  readCarriedSystem,
+  textIn,
+  withoutVariant,
+} from '../engine/internal.ts';
+import type { SystemText } from '../engine/internal.ts';
+import { loadGallery } from '../i18n/gallery/load.ts';
+import type { Notice } from '../app/state/state.ts';
+import type { ShellContext } from './context.ts';
+
+/** When invalid parts of a case study are left out, the warning names at most this many of them. */
+const MOST_LISTED = 5;
+
+function omissionNotice({ problem, omitted }: ReturnType<typeof readCarriedSystem>): Notice | null {
+  if (!problem) return null;
+  const { kind, path, parameters } = problem;
+  const more = omitted.length > MOST_LISTED ? ['…'] : [];
+  const parts = [...omitted.slice(0, MOST_LISTED), ...more].join(', ');
+  return {
+    key: 'systemOmitted',
+    parameters: { ...parameters, kind, field: path || 'system', parts },
+  };
+}
+
+/** Loads the scenario's case study. `notice` says which of its parts were unusable, and why. */
+export async function loadSystem(
+  scenario: Run['scenario'],
+  language: ShellContext['language'],
+): Promise<{ readonly system: ShellContext['system']; readonly notice: Notice | null }> {
+  const isPlain = typeof scenario !== 'string' && scenario.system === undefined;
+  const borrowed = isPlain ? borrowedSystem(scenario) : undefined;
+  const own = readCarriedSystem(scenario);
+  const found = borrowed ?? own.carried;
+  if (!found) return { system: undefined, notice: omissionNotice(own) };
+  const { record, builtIn } = found;
+  const baseScenario = withoutVariant(scenario);
+  // Report problems only in the base case study. A variant of it may leave parts out on purpose.
+  const ofBase = baseScenario === scenario ? own : readCarriedSystem(baseScenario);
+  const base = ofBase.carried?.record ?? record;
+  const system = {
+    record: { ...record, original: builtInSystem(builtIn ?? '')?.scenario },
+    text: builtIn ? await loadText(builtIn, language) : textIn(base.text, language),
+    base: { record: base, scenario: baseScenario },
+    hasStory: borrowed?.hasStory ?? true,
+  };
+  return { system, notice: omissionNotice(ofBase) };
+}
+
+export type Texts = Readonly<Record<string, SystemText>>;
+
+export async function loadTexts(language: ShellContext['language']): Promise<Texts> {
+  const texts = BUILT_IN_SYSTEMS.map(
+    async ({ scenario: { name } }) => [name, await loadText(name, language)] as const,
+  );
+  const [{ scenarios }, ...systems] = await Promise.all([loadGallery(language), ...texts]);
+  return { ...scenarios, ...Object.fromEntries(systems) };
+}

@@ -1,0 +1,41 @@
+/** Default scoreboard metrics for the displayed data type, used if the case study defines none. */
+import type { Readings, ScoreboardRow } from '../engine/internal.ts';
+import { viewIn } from '../app/run/choices.ts';
+import { focusOf } from '../app/run/focus.ts';
+import type { Focus } from '../app/run/focus.ts';
+import type { ControlMessages } from '../i18n/controls/en.ts';
+import { useApp, useShell } from './context.ts';
+import { systemMessage } from './controls.ts';
+
+const usualReadings = ({ service }: Focus) =>
+  ({
+    reconciliation: { measure: 'discrepancyAmount', service, unit: 'rupees' },
+    moneyCreated: { measure: 'moneyCreated', unit: 'rupees' },
+  }) as const satisfies Readings;
+
+const USUAL_ROWS: Readonly<Record<NonNullable<Focus['audit']>, ScoreboardRow>> = {
+  reconciliation: { reading: 'reconciliation' },
+  moneyCreated: { reading: 'moneyCreated', must: ['moneyCreated', 'is', 0] },
+};
+
+export function useScoreboard(says: ControlMessages['cases'] | undefined): {
+  readonly rows: readonly ScoreboardRow[];
+  readonly readings: Readings;
+  readonly labelOf: (reading: string) => string;
+} {
+  const shell = useShell();
+  const record = shell.system?.record;
+  const scenario = useApp((state) => state.scenario);
+  const rows = record && (viewIn(record, scenario)?.scoreboard ?? record.scoreboard);
+  if (rows) {
+    const labelOf = (name: string): string => systemMessage(shell, `reading.${name}`) ?? name;
+    return { rows, readings: record.readings, labelOf };
+  }
+  const looked = focusOf(scenario);
+  const { audit } = looked;
+  return {
+    rows: audit ? [USUAL_ROWS[audit]] : [],
+    readings: usualReadings(looked),
+    labelOf: (name) => (audit && says?.[audit]) ?? name,
+  };
+}

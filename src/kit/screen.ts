@@ -1,0 +1,97 @@
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import type { View } from '../engine/internal.ts';
+import { WHOLE } from '../map/render/view.ts';
+import type { MapViewTransform } from '../map/render/view.ts';
+import type { Term } from '../i18n/glossary/terms.ts';
+
+export interface FaultSelection {
+  readonly part: 'copy' | 'cable' | 'pair' | 'weather' | 'phone' | 'message';
+  readonly host: string | null;
+  readonly fibre: string | null;
+}
+
+export interface Screen {
+  /** Client id -> the amount that the client's write button sends. Defaults to the first amount offered. */
+  readonly amounts: Readonly<Record<string, number>>;
+  /** The views that the user can pick from in a case study. Each shows one key of one service. */
+  readonly views?: readonly View[] | undefined;
+  /** Prices edited by the user, keyed by case study name and then by metric name. */
+  readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  /** Client id -> index of the predefined money transfer that the client's pay button makes. */
+  readonly transfers?: Readonly<Record<string, number>>;
+  readonly section: 'none' | 'promises';
+  readonly view: MapViewTransform;
+  /** The ids of the two clients whose panels are shown. An empty string selects the default client. */
+  readonly cards: readonly [first: string, second: string];
+  /** The client whose payment the user is watching. Ignored once there is a payment with an id above `since`. */
+  readonly followed?: { readonly client: string; readonly since: number | undefined };
+  /** True in presenter view, which enlarges everything. */
+  readonly room: boolean;
+  /** Text that replaces the normal caption, such as a demo's narration or the presenter's current event, or null. */
+  readonly captionOverride: string | null;
+  /** True while the user draws a cut on the map. The map must not move meanwhile. */
+  readonly drawing: boolean;
+  readonly aim: FaultSelection;
+  /** The host whose value label on the map is highlighted during a scripted demo. */
+  readonly look: string | null;
+  /** The scripted demo being played. `say` is its current caption key; `over` is true once it has ended. */
+  readonly showing: {
+    readonly id: string;
+    readonly say: string | null;
+    readonly over: boolean;
+  } | null;
+  /** A button shown beside the caption; `name` is its accessible name. */
+  readonly captionButton: {
+    readonly label: string;
+    readonly name: string;
+    readonly press: () => void;
+  } | null;
+  /** Set by an open lesson, so that the presentation remote steps through the lesson instead of the run. */
+  readonly leader?: ((direction: 1 | -1) => void) | undefined;
+  /**
+   * False while a lesson's current or next step has an unanswered prediction question. The map must not reveal the
+   * answer during that time.
+   */
+  readonly betSettled: boolean;
+  /** While the user is placing a message-loss area on the map, how long the loss will last (µs). Otherwise null. */
+  readonly storm: number | null;
+  readonly subject: string | null;
+  readonly term: Term | null;
+  /** Name of the metric whose operations the `cases` panel lists. Null selects the panel's default view. */
+  readonly cases: string | null;
+  /** The open case study's keyboard handlers, by key. They override the app's single-key shortcuts. */
+  readonly keys: Readonly<Record<string, () => void>>;
+}
+
+export function shownPhones<T extends { readonly client: string }>(
+  { cards }: Screen,
+  phones: readonly T[],
+): readonly T[] {
+  const [first, second] = cards.map((client) => phones.find((phone) => phone.client === client));
+  const one = first ?? phones.find((phone) => phone !== second);
+  const other = second ?? phones.find((phone) => phone !== one);
+  return [one, other].filter((phone) => phone !== undefined);
+}
+
+export function createScreen(): StoreApi<Screen> {
+  return createStore<Screen>(() => ({
+    amounts: {},
+    room: false,
+    captionOverride: null,
+    section: 'none',
+    view: WHOLE,
+    cards: ['', ''],
+    drawing: false,
+    aim: { part: 'copy', host: null, fibre: null },
+    look: null,
+    showing: null,
+    captionButton: null,
+    betSettled: false,
+    storm: null,
+    subject: null,
+    term: null,
+    cases: null,
+    keys: {},
+  }));
+}

@@ -1,0 +1,27 @@
+import { useCallback, useMemo, useSyncExternalStore } from 'react';
+import type { App } from '../app/state/app.ts';
+import { useApp, useShell } from './context.ts';
+
+export function useSystems(): readonly App[] {
+  const shell = useShell();
+  const app = shell.page ?? shell.app;
+  const comparedRuns = useApp((state) => state.comparedRuns);
+  // `comparedRuns` is a dependency because it signals that `app.comparedApps()` has changed.
+  return useMemo(
+    () => [app, ...(comparedRuns.length > 0 ? app.comparedApps() : [])],
+    [app, comparedRuns],
+  );
+}
+
+/** Selects a value across the stores of all side-by-side runs. `select` must return a stable value. */
+export function useEverySystem<T>(select: (apps: readonly App[]) => T): T {
+  const apps = useSystems();
+  const subscribe = useCallback(
+    (listener: () => void) => {
+      const unsubscribers = apps.map(({ store }) => store.subscribe(listener));
+      return () => unsubscribers.forEach((unsubscribe) => unsubscribe());
+    },
+    [apps],
+  );
+  return useSyncExternalStore(subscribe, () => select(apps));
+}

@@ -1,0 +1,19 @@
+import type { Scenario } from '../engine/index.ts';
+import type { SystemRecord, TrackSettings } from '../engine/internal.ts';
+
+const METRES_PER_DEGREE = 111_200;
+
+/** Length in metres of a moving client's route, on a flat approximation of the earth. */
+export function trackLength(track: TrackSettings, { sites }: Scenario): number {
+  const [a, b] = [track.fromSite, track.toSite].map((id) => sites.find((site) => site.id === id)!);
+  const east = (b!.lon - a!.lon) * Math.cos(((a!.lat + b!.lat) * Math.PI) / 360);
+  return METRES_PER_DEGREE * Math.hypot(east, b!.lat - a!.lat);
+}
+
+/** A moving client's distance in metres from `fromSite` at time `ms`. It stops at the route's end. */
+export const trackPosition = (track: TrackSettings, scenario: Scenario, ms: number): number =>
+  Math.min(trackLength(track, scenario), (track.start ?? 0) + (track.speed * ms) / 3600);
+
+/** Formats the kilometres that the case study's moving client has covered at time `ms`. */
+export const kilometresAt = ({ track, scenario }: SystemRecord, ms: number): string =>
+  (trackPosition(track!, scenario, ms) / 1000).toFixed(2);

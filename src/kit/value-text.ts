@@ -1,0 +1,16 @@
+import type { DisplayValue } from '../engine/index.ts';
+import type { Messages } from '../i18n/en.ts';
+
+/** Formats a key's value: its list or text (`shown`) if that is non-empty, or else its number (`sees`). */
+export function displayValueText(
+  { outcome }: Messages,
+  shown: DisplayValue | null,
+  sees: number,
+): string {
+  const text = shown?.items.join(shown.as === 'lines' ? ' ' : ', ').trim() ?? '';
+  return text === '' ? outcome.sees({ sees }) : text;
+}
+
+/** The text of a replica's map label: `shown` if it is non-empty, otherwise the numeric value `sees`. */
+export const signText = (words: Messages, shown: DisplayValue | null, sees: number): string =>
+  shown?.items.some((item) => item !== '') ? words.map.brief(shown) : words.outcome.sees({ sees });

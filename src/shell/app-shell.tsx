@@ -1,0 +1,256 @@
+import { createElement, useCallback, useEffect, useState } from 'react';
+import type { ComponentType, ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { useShallow } from 'zustand/shallow';
+import { Bar } from '../screen/bar/bar.tsx';
+import { Caption } from '../screen/caption/caption.tsx';
+import { DashboardPlace } from '../screen/dashboard/dashboard-place.tsx';
+import { loadComparisonView } from '../features/compare/load-comparison.ts';
+import { Live } from '../screen/live/live.tsx';
+import { Header } from './header/header.tsx';
+import { PageHost } from './page-host.tsx';
+import { ModeRow } from '../screen/mode/mode.tsx';
+import { MapSwitch } from '../features/playground/map-switch.tsx';
+import { PanelHost } from '../screen/panels.tsx';
+import { Phones } from '../screen/phones/phones.tsx';
+import { Toast } from '../screen/toast/toast.tsx';
+import { LanguageCorner, Top } from '../screen/top/top.tsx';
+import { Trouble } from '../screen/trouble/trouble.tsx';
+import { VerdictPlace } from '../screen/verdict/verdict-place.tsx';
+import { useFocusedShell } from '../kit/about.ts';
+import { Shell, useActions, useApp, useScreen, useShell, useMessages } from '../kit/context.ts';
+import type { ShellContext } from '../kit/context.ts';
+import { useWithSystem } from '../kit/with-system.ts';
+import { useLazy } from '../kit/lazy.ts';
+import { useNames } from '../kit/names.ts';
+import { TrackPlace } from '../screen/track/track-place.tsx';
+import { TrailPlace } from '../screen/trail/trail-place.tsx';
+import type { Load } from '../kit/lazy.ts';
+import { enabledBugs } from '../app/run/fault-status.ts';
+import { OPENING_SCENARIO } from '../app/run/first-run.ts';
+import { focusOf } from '../app/run/focus.ts';
+import { isAsShipped } from '../engine/index.ts';
+import { isModeless } from '../app/state/panels.ts';
+import type { OpeningStepId, State } from '../app/state/state.ts';
+import { AppAlerts } from './alerts.tsx';
+import './shell.css';
+import './live-column.css';
+import './landscape.css';
+
+/** `map` is a prop so that the prerendered first frame can pass a static map. */
+export function AppShell(props: { readonly shell: ShellContext; readonly map: ReactNode }) {
+  const { map } = props;
+  const shell = useNames(useFocusedShell(useWithSystem(props.shell)));
+  const showsRun = useStore(shell.app.store, ({ page }) => page === null);
+  return (
+    <Shell value={shell}>
+      {showsRun && <BugBannerSlot />}
+      <Header />
+      <AppAlerts />
+      {showsRun && <SharedLinkSlot />}
+      <MainArea map={map} hidden={!showsRun} />
+      <PageHost />
+      <PanelHost />
+      <TermPlace />
+      <Live />
+    </Shell>
+  );
+}
+
+const loadTerm = async (language: ShellContext['language']) =>
+  (await import('../features/learn/glossary/term-dialog.tsx')).loadTermDialog(language);
+
+/** Lazy-loads the glossary dialog when a term is clicked. */
+function TermPlace() {
+  const { app, screen } = useShell();
+  const term = useScreen((state) => state.term);
+  const fail = useCallback(() => {
+    screen.setState({ term: null });
+    app.store.setState({ notice: { key: 'notFetched', parameters: {} } });
+  }, [app, screen]);
+  const loaded = useLazy(term && loadTerm, fail);
+  return term && loaded && <loaded.TermDialog says={loaded.says} term={term} />;
+}
+
+const loadBugBanner: Load<ComponentType> = async () =>
+  (await import('../features/protocol-settings/bug-banner/bug-banner.tsx')).BugBanner;
+
+/** Lazy-loads the injected-bug banner if this run has such a bug, or if a side-by-side run might. */
+function BugBannerSlot() {
+  const wanted = useApp(
+    ({ scenario, comparedRuns }) => comparedRuns.length > 0 || enabledBugs(scenario).length > 0,
+  );
+  const BugBannerComponent = useLazy(wanted ? loadBugBanner : null, useActions().cannotOpen);
+  return BugBannerComponent && createElement(BugBannerComponent);
+}
+
+const loadSharedLink: Load<ComponentType> = async (language) =>
+  (await import('../features/share/shared-link/shared-link-banner.tsx')).loadSharedLinkBanner(
+    language,
+  );
+
+function SharedLinkSlot() {
+  const hasLine = useApp(
+    ({ title, lock, embedded, run }) =>
+      title !== null || lock !== 'none' || embedded || isAsShipped(run),
+  );
+  const wanted = useApp(({ sent }) => Boolean(sent)) || hasLine;
+  const [failed, setFailed] = useState(false);
+  const SharedLinkComponent = useLazy(
+    wanted ? loadSharedLink : null,
+    useCallback(() => setFailed(true), []),
+  );
+  if (wanted && SharedLinkComponent) return createElement(SharedLinkComponent);
+  return hasLine && !failed && <div className="lent-awaited" />;
+}
+
+const loadEnd: Load<ComponentType> = async () =>
+  (await import('../features/opening/end-card.tsx')).EndCard;
+
+/**
+ * Renders the guided intro's closing screen, and preloads it a few steps earlier. If loading fails, the intro just ends
+ * without it.
+ */
+function EndPlace() {
+  const actions = useActions();
+  const beat = useApp((state) => state.openingStep);
+  const [isMissing, setMissing] = useState(false);
+  const near = beat === 'repair' || beat === 'settled' || beat === 'end';
+  const EndCard = useLazy(
+    near ? loadEnd : null,
+    useCallback(() => setMissing(true), []),
+  );
+  const isStuck = isMissing && !EndCard && beat === 'end';
+  useEffect(() => {
+    if (isStuck) actions.skipOpening();
+  }, [isStuck, actions]);
+  return EndCard && createElement(EndCard);
+}
+
+const loadPlate: Load<ComponentType> = async () =>
+  (await import('../features/systems/story/story.tsx')).StoryCard;
+
+function SystemPlace() {
+  const wanted = useApp(
+    ({ openingStep, run }) => openingStep === null && run.scenario !== OPENING_SCENARIO,
+  );
+  const Plate = useLazy(wanted ? loadPlate : null);
+  return <div className="system-place">{wanted && Plate && createElement(Plate)}</div>;
+}
+
+const loadScoreboard: Load<ComponentType> = async () =>
+  (await import('../screen/scoreboard/scoreboard.tsx')).Scoreboard;
+
+/** The scoreboard is hidden during a lesson, which shows its own metrics. */
+function ScoreboardPlace() {
+  const { system } = useShell();
+  const wanted = useApp(
+    ({ lesson, scenario }) => lesson === null && Boolean(system ?? focusOf(scenario).audit),
+  );
+  const Scoreboard = useLazy(wanted ? loadScoreboard : null);
+  return wanted && Scoreboard && createElement(Scoreboard);
+}
+
+const loadLesson = () => import('../features/learn/lesson/lesson.tsx');
+
+/** Lazy-loads the open lesson's components. `awaited` is true while they load. */
+function useLesson() {
+  const { cannotOpen } = useActions();
+  const learning = useApp((state) => state.lesson !== null);
+  const [failed, setFailed] = useState(false);
+  const fail = useCallback(() => {
+    setFailed(true);
+    cannotOpen();
+  }, [cannotOpen]);
+  const loaded = useLazy(learning ? loadLesson : null, fail);
+  return { lesson: learning && loaded, awaited: learning && !loaded && !failed };
+}
+
+const BEFORE_VERDICT: readonly (OpeningStepId | null)[] = [
+  'hello',
+  'agree',
+  'cut',
+  'parted',
+  'ask',
+];
+const BEFORE_MODE_CHOICE: readonly (OpeningStepId | null)[] = [...BEFORE_VERDICT, 'refused'];
+
+/** Whether the guided intro has revealed the mode selector (`rule`) and the linearizability result (`verdict`) yet. */
+function revealedParts({ openingStep, facts }: State): {
+  readonly rule: boolean;
+  readonly verdict: boolean;
+} {
+  const answered = openingStep !== 'refused' || (facts?.ravi?.outcome ?? null) !== null;
+  return {
+    rule: !BEFORE_MODE_CHOICE.includes(openingStep),
+    verdict: !BEFORE_VERDICT.includes(openingStep) && answered,
+  };
+}
+
+function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: boolean }) {
+  const words = useMessages();
+  const { still, wordless, system } = useShell();
+  const beat = useApp((state) => state.openingStep);
+  const rewinding = useApp((state) => state.rewinding);
+  // While a non-modal panel covers the side column, nothing in that column may take focus.
+  const covered = useApp(({ panel }) => isModeless(panel));
+  const revealed = useApp(useShallow(revealedParts));
+  const replaying = useApp((state) => state.replaying);
+  const comparing = useApp((state) => state.comparedRuns.length > 0);
+  const beside = useLazy(comparing ? loadComparisonView : null, useActions().cannotOpen);
+  const { lesson, awaited } = useLesson();
+  const isLive = beat === null;
+  const place = (
+    <div className="map">
+      {map}
+      {lesson ? <lesson.LessonCorner /> : <LanguageCorner />}
+      <MapSwitch />
+      <SystemPlace />
+      <TrailPlace overMap />
+      <TrackPlace part="close-up" />
+      <ScoreboardPlace />
+      <Trouble />
+      <EndPlace />
+    </div>
+  );
+  return (
+    <main
+      className="stage"
+      hidden={hidden}
+      data-opening={beat === null ? undefined : ''}
+      data-beat={beat ?? 'free'}
+      data-live={isLive ? '' : undefined}
+      data-playground={isLive && !system && !lesson ? '' : undefined}
+      data-awaited={awaited ? '' : undefined}
+      data-rewinding={rewinding ? '' : undefined}
+      data-blank={replaying === 'blank' || wordless === true ? '' : undefined}
+      data-before={replaying !== null && replaying !== 'blank' ? '' : undefined}
+    >
+      {comparing && beside ? (
+        <beside.ComparisonView says={beside.says} />
+      ) : (
+        <>
+          {still !== true && place}
+          <section className="side" aria-label={words.app.column} inert={covered}>
+            <Top />
+            {lesson ? <lesson.Column /> : <Caption />}
+            <div className={revealed.rule ? 'part-rule' : 'part-rule later'}>
+              <ModeRow />
+            </div>
+            {isLive && <DashboardPlace />}
+            <Phones />
+            {!isLive && (
+              <div className={revealed.verdict ? 'part-verdict' : 'part-verdict later'}>
+                <VerdictPlace />
+              </div>
+            )}
+          </section>
+        </>
+      )}
+      {!hidden && <Toast />}
+      {lesson ? <lesson.LessonBar /> : <Bar />}
+      {/* The prerendered maps come last in the HTML, so that on a slow connection the text appears first. */}
+      {still === true && place}
+    </main>
+  );
+}

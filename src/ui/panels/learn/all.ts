@@ -1,4 +1,0 @@
-export { CellsPanel } from './cells-panel.tsx';
-export { IntroPanel } from './definitions.tsx';
-export { PartsPanel } from './parts-panel.tsx';
-export { RecapPanel } from './recap-panel.tsx';

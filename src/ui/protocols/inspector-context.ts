@@ -1,9 +1,0 @@
-import type { ServiceInspection } from '../../store/state/state.ts';
-import type { TextContext } from '../text/parts.ts';
-
-export interface InspectorContext {
-  readonly tongue: TextContext;
-  readonly inspection: ServiceInspection;
-  readonly self: number;
-  readonly nameOf: (replica: number) => string;
-}

@@ -1,0 +1,163 @@
+/** Explains why a client missed a write, using only the cause that the engine recorded. */
+import type {
+  FoundViolation,
+  Intervention,
+  NamedCut,
+  OperationRecord,
+} from '../../engine/index.ts';
+import { modeAt, serialLevelIn } from '../../engine/internal.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
+import { fibreName, placeName } from '../../i18n/names.ts';
+import { clientName } from '../../wording/evidence.ts';
+import type { EvidenceContext } from '../../wording/evidence.ts';
+import { amountAsked } from '../../wording/phone-text.ts';
+
+interface Miss {
+  readonly write: OperationRecord;
+  readonly reader: OperationRecord;
+  /** `host` is the host that replied to the read; `holder` is one that had the missed write. */
+  readonly host: string | null;
+  readonly holder: string | null;
+}
+
+/** The write that was missed in a violation, and the operation that missed it. Null if either is unknown. */
+export function missedIn(evidence: EvidenceContext, { cause }: FoundViolation): Miss | null {
+  const write = evidence.operations.get(cause.missed ?? -1);
+  const reader = evidence.operations.get(cause.reader ?? -1);
+  if (!write || !reader) return null;
+  // Replica indices are relative to the operation's service.
+  const hosts = evidence.scenario.services[reader.service]?.hosts ?? [];
+  const hostOf = (replica: number | undefined) =>
+    replica === undefined ? null : (hosts[replica] ?? null);
+  return {
+    write,
+    reader,
+    host: hostOf(cause.replica),
+    holder: hostOf(cause.holder ?? cause.sender),
+  };
+}
+
+const missParams = (evidence: EvidenceContext, { write, reader }: Miss) => ({
+  who: clientName(evidence, write),
+  amount: amountAsked(write),
+  reader: clientName(evidence, reader),
+});
+
+/** True if both operations ran at LOCAL_SERIAL, with coordinators in different regions. */
+function isSeparatePaxos(
+  { scenario }: EvidenceContext,
+  { write, reader }: Miss,
+  interventions: readonly Intervention[],
+): boolean {
+  const service = scenario.services[reader.service];
+  if (!service) return false;
+  const isLocalSerial = ({ invokedAt }: OperationRecord) =>
+    serialLevelIn(service, modeAt(scenario, interventions, reader.service, invokedAt)) ===
+    'LOCAL_SERIAL';
+  const regionOf = ({ replica }: OperationRecord) => {
+    const host = scenario.hosts.find(({ id }) => id === service.hosts[replica]);
+    return scenario.sites.find(({ id }) => id === host?.site)?.region;
+  };
+  return [write, reader].every(isLocalSerial) && regionOf(write) !== regionOf(reader);
+}
+
+/** True if two updates overlapped in time and started from the same version. No size of quorum prevents that. */
+function isWriteRace({ write, reader }: Miss): boolean {
+  const areUpdates = [write, reader].every(
+    ({ op, outcome }) => op.f === 'update' && outcome === 'ok',
+  );
+  const overlap = reader.invokedAt < write.finishedAt && write.invokedAt < reader.finishedAt;
+  return areUpdates && overlap && write.seen?.id === reader.seen?.id;
+}
+
+export function causeText(
+  text: ProofMessages,
+  evidence: EvidenceContext,
+  violation: FoundViolation,
+  interventions: readonly Intervention[] = [],
+): string {
+  const { cause: words } = text;
+  const { cause } = violation;
+  const missed = missedIn(evidence, violation);
+  if (cause.kind === 'bug' || cause.kind === 'rollback') return words[cause.kind];
+  if (!missed) return words.late;
+  const { host } = missed;
+  const params = missParams(evidence, missed);
+  if (cause.kind === 'cut') return cutText(text, evidence, violation, { ...missed, ...params });
+  if (cause.kind === 'lag' && isSeparatePaxos(evidence, missed, interventions))
+    return words.localSerial(params);
+  if (host === null) return words.raced(params);
+  const at = { ...params, place: placeName(evidence.words, host) };
+  if (cause.lease) return words.lease(at);
+  if (cause.kind !== 'lag') return words[cause.kind](at);
+  if (cause.waited) return words[cause.waited](at);
+  if (isWriteRace(missed)) return words.concurrent(params);
+  const isOnItsWay = cause.flight !== undefined && cause.lag !== undefined;
+  return isOnItsWay ? words.lag(at) : words.raced(params);
+}
+
+/** True if both sides of a partition acknowledged a write. A one-way block does not count as a partition. */
+export function isSplitBrain(evidence: EvidenceContext, violation: FoundViolation): boolean {
+  const { kind, pair } = violation.cause;
+  const missed = missedIn(evidence, violation);
+  if (kind !== 'cut' || pair || !missed) return false;
+  return [missed.write, missed.reader].every(
+    ({ op, outcome }) => op.f !== 'read' && outcome === 'ok',
+  );
+}
+
+export function momentText(
+  text: ProofMessages,
+  evidence: EvidenceContext,
+  violation: FoundViolation,
+): string {
+  const missed = missedIn(evidence, violation);
+  if (!missed?.host) return causeText(text, evidence, violation);
+  const { kind, flight } = violation.cause;
+  const params = { ...missParams(evidence, missed), place: placeName(evidence.words, missed.host) };
+  const fate = flight === undefined ? 'unsent' : kind === 'lag' ? 'flying' : 'died';
+  return `${text.moment[fate](params)} ${text.moment.next(params)}`;
+}
+
+/** Explains how a partition caused a violation: a message was dropped, or a replica could not send it. */
+function cutText(
+  { cause: text }: ProofMessages,
+  evidence: EvidenceContext,
+  violation: FoundViolation,
+  params: Pick<Miss, 'host' | 'holder'> & Parameters<ProofMessages['cause']['apart']>[0],
+): string {
+  const { cause } = violation;
+  const { host, holder, ...who } = params;
+  const { scenario, words } = evidence;
+  if (cause.pair) {
+    const [from, to] = cause.pair.map((at) => placeName(words, scenario.hosts[at]?.id ?? ''));
+    return text.closed({ ...who, from: from!, to: to! });
+  }
+  if (host === null) return text.apart(who);
+  const place = placeName(words, host);
+  const fibres = causeLinks(evidence, violation).map((id) => fibreName(words, id));
+  if (cause.flight !== undefined && fibres[0] !== undefined) {
+    return text.died({ ...who, place, fibre: fibres[0] });
+  }
+  if (holder === null || fibres.length === 0) return text.apart(who);
+  return text.unsent({ ...who, place, fibres, holder: placeName(words, holder) });
+}
+
+/**
+ * The cut links to blame for a violation: the one that dropped the write's message, if any, or else those that formed
+ * the partition.
+ */
+export function causeLinks(
+  evidence: EvidenceContext,
+  violation: FoundViolation,
+): readonly string[] {
+  const { cause } = violation;
+  const indices = cause.fibre === undefined ? (cause.cut ?? []) : [cause.fibre];
+  const open = indices.flatMap((index) => evidence.scenario.fibres[index]?.id ?? []);
+  if (cause.fibre !== undefined) return open;
+  const { host = null, holder = null } = missedIn(evidence, violation) ?? {};
+  const parts = (cut: NamedCut): boolean =>
+    cut.fibres.every((fibre) => open.includes(fibre)) &&
+    cut.groups.some(({ hosts }) => hosts.includes(holder ?? '') && !hosts.includes(host ?? ''));
+  return evidence.scenario.cuts.find(parts)?.fibres ?? open;
+}

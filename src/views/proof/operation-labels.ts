@@ -1,0 +1,32 @@
+/** Labels a proof's operations by client, adding the amount or time where needed to tell them apart. */
+import type { OperationRecord } from '../../engine/index.ts';
+import type { OperationLabel } from '../../i18n/proof/en.ts';
+import { amountAsked, changeVerb } from '../../wording/phone-text.ts';
+import { clientName } from '../../wording/evidence.ts';
+import type { EvidenceContext } from '../../wording/evidence.ts';
+
+export type OperationLabeler = (operation: OperationRecord) => OperationLabel;
+
+const kindOf = ({ op }: OperationRecord): OperationLabel['f'] => {
+  if (op.f === 'read') return 'check';
+  return op.f === 'update' ? changeVerb(op.change) : 'write';
+};
+
+export function operationLabeler(
+  evidence: EvidenceContext,
+  operations: readonly OperationRecord[],
+): OperationLabeler {
+  return (one) => {
+    const f = kindOf(one);
+    const alike = operations.filter((other) => other.client === one.client && kindOf(other) === f);
+    const same = alike.filter((other) => amountAsked(other) === amountAsked(one));
+    const pays = f !== 'check';
+    return {
+      who: clientName(evidence, one),
+      f,
+      brief: false,
+      amount: alike.length > 1 && pays ? amountAsked(one) : null,
+      at: same.length > 1 && (alike.length > 1 || !pays) ? one.invokedAt : null,
+    };
+  };
+}

@@ -1,0 +1,119 @@
+import type {
+  OrderCycle,
+  FoundViolation,
+  Intervention,
+  OperationRecord,
+} from '../../engine/index.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
+import { amountAsked, balanceInReply, changeVerb } from '../../wording/phone-text.ts';
+import { clientName } from '../../wording/evidence.ts';
+import type { EvidenceContext } from '../../wording/evidence.ts';
+import { causeLinks } from './cause-text.ts';
+import { noteOf, proofRoles, buildProofDiagram } from './picture.ts';
+import type { ProofDiagramModel } from './picture.ts';
+
+export function runPicture(drawn: {
+  readonly says: ProofMessages;
+  readonly all: EvidenceContext;
+  readonly acts: readonly Intervention[];
+  readonly violation: FoundViolation;
+  readonly operations: readonly OperationRecord[];
+  readonly contradiction: OrderCycle | null;
+}): ProofDiagramModel {
+  const {
+    says: strings,
+    all: evidence,
+    acts: interventions,
+    violation,
+    operations,
+    contradiction,
+  } = drawn;
+  const blame = operations.findIndex(({ id }) => id === violation.blame);
+  const { partOf, arrows } = proofRoles(contradiction, blame);
+  const cut = cutAround(evidence, violation, interventions);
+  const at = positionsOf(operations, cut ? [cut.from, cut.to] : []);
+  const last = operations[blame];
+  return buildProofDiagram(
+    operations.map((one, place) => ({
+      who: clientName(evidence, one),
+      bar: {
+        text: barText(strings, one),
+        note: noteOf(strings, partOf(place)),
+        call: at(one.invokedAt, one.invokedIndex),
+        end: answered(one) ? at(one.finishedAt, one.finishedIndex) : Infinity,
+        part: partOf(place),
+      },
+    })),
+    arrows,
+    {
+      since: last
+        ? {
+            at: at(last.finishedAt, last.finishedIndex),
+            text: strings.since({ at: violation.time }),
+          }
+        : null,
+      band: cut && { from: at(cut.from), to: at(cut.to), text: strings.cut },
+    },
+  );
+}
+
+const answered = ({ outcome }: OperationRecord): boolean =>
+  outcome !== null && outcome !== 'unknown';
+
+function barText({ bar }: ProofMessages, one: OperationRecord): string {
+  const amount = amountAsked(one);
+  const left = balanceInReply(one);
+  if (one.op.f === 'read') return left === null ? bar.nothing : bar.check({ sees: left });
+  const f = one.op.f === 'update' ? changeVerb(one.op.change) : 'write';
+  switch (one.outcome) {
+    case 'ok':
+      return bar[f]({ amount, left: left ?? 0 });
+    case 'declined':
+      return bar.declined({ amount, left: left ?? 0 });
+    case 'failed':
+      return bar.refused({ f, amount });
+    case 'unknown':
+    case null:
+      return bar.noAnswer({ f, amount });
+  }
+}
+
+/**
+ * Returns a lookup of each event's rank in time order. On a tie, interventions (`moments`) come first, then operations
+ * in history order.
+ */
+function positionsOf(
+  operations: readonly OperationRecord[],
+  moments: readonly number[],
+): (time: number, index?: number) => number {
+  const key = (time: number, index: number): string => `${time} ${index}`;
+  const events = operations.flatMap((one) => [
+    [one.invokedAt, one.invokedIndex] as const,
+    ...(answered(one) ? [[one.finishedAt, one.finishedIndex] as const] : []),
+  ]);
+  const order = [...moments.filter(Number.isFinite).map((time) => [time, -1] as const), ...events]
+    .toSorted(([a, i], [b, j]) => a - b || i - j)
+    .map(([time, index]) => key(time, index));
+  return (time, index = -1) => (time === Infinity ? Infinity : order.indexOf(key(time, index)));
+}
+
+/** The interval during which the links that caused a violation were cut. Null if no cut caused it. */
+function cutAround(
+  evidence: EvidenceContext,
+  violation: FoundViolation,
+  interventions: readonly Intervention[],
+): { readonly from: number; readonly to: number } | null {
+  const { cause, time } = violation;
+  const fibres = cause.kind === 'cut' ? causeLinks(evidence, violation) : [];
+  const touches = (intervention: Intervention, kind: 'cut' | 'heal'): boolean =>
+    intervention.kind === kind && intervention.fibres.some((fibre) => fibres.includes(fibre));
+  const from = interventions
+    .filter((intervention) => touches(intervention, 'cut') && intervention.at <= (cause.at ?? time))
+    .reduce<number | null>((latest, { at }) => Math.max(latest ?? 0, at), null);
+  if (from === null) return null;
+  const healed = interventions.filter(
+    (intervention) =>
+      touches(intervention, 'heal') && intervention.at > from && intervention.at <= time,
+  );
+  return { from, to: Math.min(...healed.map(({ at }) => at), Infinity) };
+}

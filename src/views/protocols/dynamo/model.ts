@@ -1,0 +1,135 @@
+import type { DynamoConfig, ServiceModel } from '../../../engine/index.ts';
+import { isSerial } from '../../../engine/internal.ts';
+import { count, duration } from '../../../i18n/format.ts';
+import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
+import type { Fact } from '../../../kit/facts.tsx';
+import type { ProtocolUi, SimulatedFeatures } from '../protocol.ts';
+
+function dynamoRuns(
+  words: InsideMessages['modelCard']['dynamo'],
+  config: DynamoConfig,
+): SimulatedFeatures {
+  const { executed, leftOut, leftOutWhen } = words;
+  const { readRepair, hintedHandoff, antiEntropyInterval, quorum, stamp } = config;
+  const trees = antiEntropyInterval > 0;
+  return {
+    follows: words.follows,
+    executed: [
+      executed.ring,
+      executed.coordinator[config.membersCoordinate ? 'member' : 'any'],
+      ...(config.readFanout === 'quorum' ? [executed.nearest] : []),
+      executed.quorum[quorum],
+      ...(hintedHandoff ? [executed.hints] : []),
+      ...(readRepair === 'off' ? [] : [executed.repair[readRepair]]),
+      ...(trees ? [executed.merkle] : []),
+      executed.detector,
+      executed.lww,
+      executed.stamp[stamp === 'coordinator' && config.bareClock ? 'bareClock' : stamp],
+    ],
+    leftOut: [
+      ...(hintedHandoff ? [] : [leftOutWhen.hints]),
+      ...(readRepair === 'off' ? [leftOutWhen.repair] : []),
+      ...(trees ? [] : [leftOutWhen.antiEntropy]),
+      ...(stamp === 'client' ? [leftOutWhen.clientClock] : []),
+      ...Object.values(leftOut),
+    ],
+  };
+}
+
+/** Lists the features simulated for Dynamo with Paxos, which uses ballots as timestamps. Only plain reads repair. */
+function paxosRuns({ modelCard, paxos }: InsideMessages, config: DynamoConfig): SimulatedFeatures {
+  const { follows, executed, leftOut, leftOutWhen } = modelCard.dynamo;
+  const text = paxos.modelCard;
+  const { hintedHandoff, readRepair } = config;
+  const trees = config.antiEntropyInterval > 0;
+  return {
+    follows,
+    executed: [
+      executed.ring,
+      executed.coordinator[config.membersCoordinate ? 'member' : 'any'],
+      text.rounds,
+      ...(config.write === 'LOCAL_SERIAL' ? [text.local] : []),
+      text.empty,
+      text.durable,
+      text.backOff,
+      ...(config.partialAccept === 'unknown' ? [text.partialAccept] : []),
+      ...(isSerial(config.read) || readRepair === 'off' ? [] : [executed.repair[readRepair]]),
+      ...(hintedHandoff ? [executed.hints] : []),
+      ...(trees ? [executed.merkle] : []),
+      executed.detector,
+    ],
+    leftOut: [
+      ...(hintedHandoff ? [] : [leftOutWhen.hints]),
+      ...(trees ? [] : [leftOutWhen.antiEntropy]),
+      text.leftOut,
+      text.retries,
+      leftOut.deletes,
+      leftOut.gossip,
+      leftOut.merkle,
+    ],
+  };
+}
+
+function dynamoFacts(
+  { modelCard: card, asShipped }: InsideMessages,
+  { syncInterval, ...service }: ServiceModel,
+): Fact[] {
+  const config = service.config as DynamoConfig;
+  const { settings } = card.dynamo;
+  const { antiEntropyInterval } = config;
+  return [
+    [settings.n, count(config.n)],
+    [settings.read, String(config.read)],
+    [settings.write, String(config.write)],
+    [settings.quorum, settings.quorums[config.quorum]],
+    [settings.repair, settings.repairs[config.readRepair]],
+    [settings.readTimeout, duration(config.readTimeout)],
+    [settings.writeTimeout, duration(config.writeTimeout)],
+    [settings.speculative, speculative(card, config.speculativeRetry)],
+    [settings.heartbeat, duration(config.heartbeat)],
+    [settings.suspectAfter, duration(config.suspectAfter)],
+    [settings.hints, config.hintedHandoff ? card.on : card.off],
+    [settings.hintInterval, duration(config.hintInterval)],
+    [settings.hintWindow, duration(config.hintWindow)],
+    [settings.antiEntropy, antiEntropyInterval === 0 ? card.off : duration(antiEntropyInterval)],
+    [settings.stamp, settings.stamps[config.stamp]],
+    [asShipped.names.log, asShipped.values.log({ after: syncInterval })],
+  ];
+}
+
+function speculative(
+  { off, dynamo }: InsideMessages['modelCard'],
+  retry: DynamoConfig['speculativeRetry'],
+): string {
+  if (typeof retry === 'string') return dynamo.settings.share({ share: Number.parseFloat(retry) });
+  return retry === 0 ? off : duration(retry);
+}
+
+export const dynamoModel: Omit<ProtocolUi, 'Parts'> = {
+  whatRuns: (words, model) => {
+    const config = model.config as DynamoConfig;
+    return isSerial(config.write)
+      ? paxosRuns(words, config)
+      : dynamoRuns(words.modelCard.dynamo, config);
+  },
+  facts: dynamoFacts,
+  values: ({ asShipped: { values }, modelCard }, { model, copies }, whose) => {
+    const config = model.config as DynamoConfig;
+    return {
+      ...(copies && { copies: values.copies(copies) }),
+      coordinator: values.coordinator[config.membersCoordinate ? 'member' : 'any'],
+      fanout: values.fanout[config.readFanout],
+      detector: duration(config.suspectAfter),
+      speculation: speculative(modelCard, config.speculativeRetry),
+      log: values.log({ after: model.syncInterval }),
+      stamp: values.stamp[config.stamp],
+      clock: values.clock[config.bareClock ? 'bare' : 'raised'],
+      trees: values.trees({ every: config.antiEntropyInterval }),
+      hints: values.hints[config.handOffAt]({ every: config.hintInterval }),
+      backoff: values.backoff({ most: config.contentionBackoff }),
+      contention: duration(config.contentionTimeout ?? config.writeTimeout),
+      partialAccept: values.partialAccept[config.partialAccept ?? 'retry'],
+      retries: values.retries[whose],
+    };
+  },
+};

@@ -1,0 +1,68 @@
+import type { RaftConfig } from '../../../engine/index.ts';
+import { duration, span } from '../../../i18n/format.ts';
+import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
+import type { Fact } from '../../../kit/facts.tsx';
+import type { ProtocolUi, SimulatedFeatures } from '../protocol.ts';
+
+function raftRuns(
+  words: InsideMessages['modelCard']['raft'],
+  { preVote, checkQuorum, snapshotAfter, reads, membership }: RaftConfig,
+): SimulatedFeatures {
+  const { executed, leftOut, leftOutWhen } = words;
+  return {
+    follows: words.follows,
+    executed: [
+      executed.elections,
+      ...(preVote ? [executed.preVote] : []),
+      ...(checkQuorum ? [executed.checkQuorum] : []),
+      executed.log,
+      executed.reads[reads],
+      executed.sessions,
+      executed.snapshots({ after: snapshotAfter }),
+      executed.membership[membership],
+      executed.disk,
+      executed.gather,
+    ],
+    leftOut: [
+      ...(preVote ? [] : [leftOutWhen.preVote]),
+      ...(checkQuorum ? [] : [leftOutWhen.checkQuorum]),
+      ...Object.values(leftOut),
+    ],
+  };
+}
+
+function raftFacts(card: InsideMessages['modelCard'], config: RaftConfig): Fact[] {
+  const { settings } = card.raft;
+  const set = (on: boolean): string => (on ? card.on : card.off);
+  return [
+    [settings.election, span(config.electionTimeoutMin, config.electionTimeoutMax)],
+    [settings.heartbeat, duration(config.heartbeat)],
+    [settings.gather, duration(config.gather)],
+    [settings.preVote, set(config.preVote)],
+    [settings.checkQuorum, set(config.checkQuorum)],
+  ];
+}
+
+export const raftModel: Omit<ProtocolUi, 'Parts'> = {
+  whatRuns: ({ modelCard }, { config }) => raftRuns(modelCard.raft, config as RaftConfig),
+  facts: ({ modelCard }, { config }) => raftFacts(modelCard, config as RaftConfig),
+  values: ({ asShipped: { values } }, { model }, whose) => {
+    const {
+      electionTimeoutMin: min,
+      electionTimeoutMax: max,
+      ...config
+    } = model.config as RaftConfig;
+    return {
+      election: values.election({ min, max, beat: config.heartbeat }),
+      reads: values.reads[config.reads],
+      snapshots: values.snapshots({ after: config.snapshotAfter }),
+      leaderless:
+        config.requestTimeout > 0
+          ? values.leaderless.waits({ time: config.requestTimeout })
+          : values.leaderless.refused({ time: config.gather }),
+      votes: values.votes[config.stickyLeader && config.checkQuorum ? 'ignored' : 'heeded'],
+      disk: values.disk[config.diskStallsLeader ? 'replaced' : 'stays'],
+      retries: values.retries[whose],
+    };
+  },
+};

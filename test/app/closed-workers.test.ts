@@ -1,0 +1,82 @@
+/**
+ * Worker death is detected by the release of a Web Lock. Closing a worker also releases it, but must not count as a
+ * failure.
+ */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { createBugSearch } from '../../src/features/protocol-settings/state/bug-search.ts';
+import { createLaboratory } from '../../src/features/laboratory/state.ts';
+import { diagramStoreOf } from '../../src/features/inspect/messages/space-time/diagram-store.ts';
+import { openTrial } from '../../src/worker/batch/client.ts';
+import { openBrowser } from './browser.ts';
+import type { Browser } from './browser.ts';
+import { openAppHarness } from './app-harness.ts';
+
+let browser: Browser;
+beforeEach(() => {
+  browser = openBrowser();
+});
+afterEach(() => {
+  vi.unstubAllGlobals();
+});
+
+const alive = (): readonly boolean[] => browser.born.map((worker) => worker.alive());
+
+test('a bug search reports a failure if its worker is killed, but not if it is stopped or finishes', async () => {
+  const hunt = createBugSearch(openAppHarness().app, openTrial);
+  const telling = { coming: () => '', now: () => '' };
+  const failed = () => hunt.store.getState().failed;
+  const begin = async (): Promise<void> => {
+    hunt.begin('no-dedupe', telling);
+    await browser.settle();
+  };
+
+  await begin();
+  hunt.stop();
+  await browser.settle();
+  expect(failed()).toBeNull();
+
+  await begin();
+  browser.born.at(-1)?.say({ kind: 'none' });
+  await browser.settle();
+  expect(failed()).toBe('none');
+
+  await begin();
+  browser.born.at(-1)?.kill();
+  await browser.settle();
+  expect(failed()).toBe('broke');
+  expect(alive()).toEqual([false, false, false]);
+});
+
+test('a batch experiment reports a failure when its worker is killed, but not when the worker is closed normally', async () => {
+  const { store, measure } = createLaboratory(openTrial);
+  const now = () => ({ now: store.getState().now, broke: store.getState().broke });
+  measure('levels');
+  await browser.settle();
+  measure({ copies: 3, read: 1, write: 1, disks: 'disk' });
+  await browser.settle();
+  expect(now()).toEqual({ now: 'own', broke: false });
+  expect(alive()).toEqual([false, true]);
+
+  browser.born.at(-1)?.say({ kind: 'measured', runs: 1, measured: [], over: true });
+  await browser.settle();
+  expect(now()).toEqual({ now: null, broke: false });
+
+  measure('levels');
+  await browser.settle();
+  browser.born.at(-1)?.kill();
+  await browser.settle();
+  expect(now()).toEqual({ now: null, broke: true });
+});
+
+test('a killed space-time diagram worker is replaced by one new worker, which stops when the diagram is closed', async () => {
+  const diagram = diagramStoreOf(openAppHarness().app);
+  const close = diagram.open();
+  await browser.settle();
+  browser.born[0]?.kill();
+  await browser.settle();
+  expect(alive()).toEqual([false, true]);
+  expect(browser.born[1]?.asked).toEqual(browser.born[0]?.asked);
+  close();
+  await browser.settle();
+  expect(alive()).toEqual([false, false]);
+});

@@ -1,0 +1,131 @@
+import { expect, test } from 'vitest';
+import * as workshop from '../../src/app/lazy-features.ts';
+import type { LazyFeatures } from '../../src/app/lazy-features.ts';
+import { ISLAND } from '../engine/runs.ts';
+import { openAppHarness, freePlay } from './app-harness.ts';
+
+function delayedFeatures() {
+  let here: LazyFeatures | null = null;
+  let bring = (): void => undefined;
+  const coming = new Promise<LazyFeatures>((resolve) => {
+    bring = () => {
+      here = workshop;
+      resolve(workshop);
+    };
+  });
+  return {
+    late: { now: () => here, load: () => coming },
+    come: async () => {
+      bring();
+      // The extra `then` waits until the app's own callbacks on the loading promise (`coming`) have run.
+      await coming.then(() => undefined);
+    },
+  };
+}
+
+const SAVED_STATE = JSON.stringify({ openingSeen: true, fragment: '', playhead: 5 });
+
+test('a saved run is not overwritten while the app’s lazy-loaded code is still loading', () => {
+  const saved = new Map([
+    ['cap-local', SAVED_STATE],
+    ['cap-local-run', 'the run as text'],
+  ]);
+  const harness = openAppHarness({ saved, workshop: delayedFeatures().late });
+  harness.frames(300);
+  harness.app.stop();
+  expect(saved.get('cap-local-run')).toBe('the run as text');
+  expect(JSON.parse(saved.get('cap-local') ?? '')).toMatchObject({ fragment: '', playhead: 5 });
+});
+
+test('a mode chosen before its code has loaded is applied later, without losing interventions made meanwhile', async () => {
+  const slow = delayedFeatures();
+  const harness = freePlay({ workshop: slow.late });
+  harness.app.actions.setMode('ap');
+  harness.app.actions.cut(ISLAND);
+  harness.until((state) => state.slice.groups.length === 2);
+  await slow.come();
+  harness.until((state) => state.mode === 'ap');
+  expect(harness.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut']);
+});
+
+test('starting the guided intro cancels a mode change that is waiting for lazy-loaded code', async () => {
+  const slow = delayedFeatures();
+  const harness = freePlay({ workshop: slow.late });
+  harness.app.actions.setMode('ap');
+  harness.app.actions.startOpening();
+  await slow.come();
+  harness.frames(60);
+  expect(harness.state()).toMatchObject({ openingStep: 'hello', mode: 'cp' });
+});
+
+test('a saved run that loads late does not replace what the user started meanwhile', async () => {
+  const slow = delayedFeatures();
+  const saved = new Map([['cap-local', SAVED_STATE]]);
+  const harness = openAppHarness({ saved, workshop: slow.late });
+  harness.frames(5);
+  expect(harness.state().replaying).toBe('blank');
+  harness.app.actions.startOpening();
+  harness.frames(20);
+  await slow.come();
+  harness.frames(20);
+  expect(harness.state()).toMatchObject({ openingStep: 'hello', replaying: null });
+});
+
+test('an intervention before any run has loaded is ignored safely', () => {
+  const saved = new Map([['cap-local', SAVED_STATE]]);
+  const harness = openAppHarness({ saved, workshop: delayedFeatures().late });
+  harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
+  harness.frames(1_100);
+  expect(harness.state().trouble).toBeNull();
+  expect(harness.workersOpened()).toBeLessThanOrEqual(1);
+});
+
+test('a new intervention is queued if the worker has not yet confirmed the previous one', () => {
+  const harness = freePlay();
+  harness.app.actions.cut(['harbour']);
+  harness.app.actions.cut(['airoli']);
+  harness.until((state) => state.run.interventions.length === 2);
+  expect(harness.state().run.interventions).toMatchObject([
+    { kind: 'cut', fibres: ['harbour'] },
+    { kind: 'cut', fibres: ['airoli'] },
+  ]);
+});
+
+test('undo and redo wait until the worker has confirmed earlier actions', () => {
+  const harness = freePlay();
+  harness.app.actions.cut(['harbour']);
+  harness.until((state) => state.run.interventions.length === 1);
+  harness.app.actions.undo();
+  harness.app.actions.redo();
+  harness.frames(30);
+  expect(harness.state().run.interventions).toMatchObject([{ kind: 'cut', fibres: ['harbour'] }]);
+  harness.app.actions.redo();
+  harness.app.actions.cut(['airoli']);
+  harness.app.actions.undo();
+  harness.frames(30);
+  expect(harness.state().run.interventions).toMatchObject([{ kind: 'cut', fibres: ['harbour'] }]);
+});
+
+test('changing the seed discards an intervention that has not been applied yet, and leaves no undo step for it', () => {
+  const harness = freePlay();
+  harness.app.actions.cut(ISLAND);
+  harness.until((state) => state.slice.groups.length === 2);
+  harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
+  harness.app.actions.anotherSeed();
+  harness.until((state) => state.replaying === null && state.canUndo);
+  harness.frames(60);
+  expect(harness.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut']);
+  for (const kind of ['seed', 'cut']) {
+    harness.app.actions.undo();
+    harness.frames(60);
+    expect(harness.state().notice).toMatchObject({ key: 'undone', parameters: { kind } });
+  }
+});
+
+test('restarting the run clears the notice about the last intervention', () => {
+  const harness = freePlay();
+  harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
+  harness.until((state) => state.notice?.key === 'handDone');
+  harness.app.actions.startAgain();
+  expect(harness.state().notice).toBeNull();
+});

@@ -1,0 +1,62 @@
+/**
+ * Loads the released engine and the working tree's engine for the benchmarks that detect regressions (P1, P3, P5,
+ * P14). Both are bundled the same way and loaded fresh, so that neither carries JIT state from another benchmark.
+ */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type * as saturated from './saturated.ts';
+import type * as unwatched from './unwatched.ts';
+
+export type Engine = typeof saturated & typeof unwatched;
+
+const BASELINE = 'eb23c059bc21df9246a4413c5c1e1035514ea9ca';
+
+export const NO_BASELINE = `needs git, tar and commit ${BASELINE.slice(0, 8)} in this clone`;
+
+/** Extracts the sources of the released version (commit `BASELINE`) into `folder`. False on failure. */
+export function checkOut(root: string, folder: string, more: readonly string[] = []): boolean {
+  const archive = join(folder, 'baseline.tar');
+  const paths = ['package.json', 'tsconfig.json', 'src', ...more];
+  return (
+    spawnSync('git', ['archive', '--output', archive, BASELINE, ...paths], { cwd: root }).status ===
+      0 && spawnSync('tar', ['-xf', 'baseline.tar'], { cwd: folder }).status === 0
+  );
+}
+
+async function bundleEngine(benchmarks: string, folder: string): Promise<Engine> {
+  const { build } = await import('vite');
+  const entry = join(folder, 'engine.ts');
+  const modules = ['saturated.ts', 'unwatched.ts'].map((name) => join(benchmarks, name));
+  mkdirSync(folder);
+  writeFileSync(entry, modules.map((path) => `export * from ${JSON.stringify(path)};`).join('\n'));
+  await build({
+    configFile: false,
+    root: folder,
+    logLevel: 'silent',
+    ssr: { noExternal: true },
+    build: {
+      ssr: entry,
+      target: 'node20',
+      minify: false,
+      rolldownOptions: { output: { entryFileNames: 'engine.mjs', codeSplitting: false } },
+    },
+  });
+  return (await import(pathToFileURL(join(folder, 'dist', 'engine.mjs')).href)) as Engine;
+}
+
+export async function bothEngines(root: string): Promise<readonly [Engine, Engine] | null> {
+  const folder = mkdtempSync(join(tmpdir(), 'cap-local-baseline-'));
+  try {
+    if (!checkOut(root, folder)) return null;
+    symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
+    return [
+      await bundleEngine(join(root, 'test/bench'), join(folder, 'today')),
+      await bundleEngine(join(folder, 'src/cli/bench'), join(folder, 'then')),
+    ];
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}

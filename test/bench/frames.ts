@@ -1,0 +1,97 @@
+/** Benchmark P7: frame times in Chromium for a busy, partitioned run, alone and three side by side. */
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Run } from '../../src/engine/index.ts';
+import { measureImport } from './import.ts';
+import type { ImportTimings } from './import.ts';
+import { NO_CHROMIUM, withBuiltPage } from './page.ts';
+import type { BuiltPage } from './page.ts';
+import { CHARTS, HASH, openLink, partitioned, playground, waitFor } from './playground.ts';
+import { measuredRow, notMeasured, tenths } from './rows.ts';
+import type { BenchRow } from './rows.ts';
+import { COUNT_COMMITS, gapAt, watch } from './watch.ts';
+import type { PageProfile } from './watch.ts';
+
+const FROM = 20_000_000;
+const SECONDS = 10;
+const HEAVY_P95_MAX_MS = 33;
+const TASK_MAX_MS = 50;
+
+const WHOLE = playground('mumbai', 'heavy', 'cp');
+/** The run to benchmark. Its partition starts and heals within the measured interval. */
+const RUN = partitioned(WHOLE, FROM + 5_000_000, FROM + 10_000_000);
+const LIGHT = { ...playground('mumbai', 'light', 'cp'), interventions: RUN.interventions };
+
+const DASHED = `document.querySelector('.dashboard .live-line[data-style=other]') !== null`;
+const THREE = `document.querySelectorAll('.lane').length === 3 && !document.querySelector('.replay')`;
+
+interface Frames {
+  readonly light: PageProfile;
+  readonly alone: PageProfile;
+  readonly three: PageProfile;
+  readonly imported: ImportTimings;
+}
+
+export async function frameTimes(root: string): Promise<BenchRow> {
+  const frames = await withBuiltPage(root, measureFrames);
+  if (frames === null) return notMeasured('P7', NO_CHROMIUM);
+  const { light, alone, three, imported } = frames;
+  const details = {
+    heavyP95Ms: tenths(gapAt(alone, 0.95)),
+    medianMs: tenths(gapAt(alone, 0.5)),
+    maxMs: tenths(gapAt(alone, 1)),
+    mainMsAFrame: tenths(alone.main),
+    longTasks: alone.tasks.length,
+    longestTaskMs: longest(alone),
+    commitsASecond: tenths(alone.commits),
+    messagesInFlight: inFlight(),
+    frames: alone.gaps.length,
+    threeSystemsP95Ms: tenths(gapAt(three, 0.95)),
+    threeSystemsMedianMs: tenths(gapAt(three, 0.5)),
+    threeSystemsMainMsAFrame: tenths(three.main),
+    threeSystemsLongestTaskMs: longest(three),
+    threeSystemsCommitsASecond: tenths(three.commits),
+    importMs: Math.round(imported.tookMs),
+    importLongestTaskMs: Math.round(Math.max(0, ...imported.tasks)),
+  };
+  return measuredRow('P7', gapAt(light, 0.95), details, {
+    met:
+      Math.max(longest(alone), ...imported.tasks) <= TASK_MAX_MS &&
+      details.heavyP95Ms <= HEAVY_P95_MAX_MS,
+    reason: `also, with heavy traffic: p95 within ${HEAVY_P95_MAX_MS} ms and no task over ${TASK_MAX_MS} ms, nor while a file of 20,000 lines is checked`,
+  });
+}
+
+const longest = ({ tasks }: PageProfile): number => Math.round(Math.max(0, ...tasks));
+
+function inFlight(): number {
+  const simulation = createSimulation(RUN);
+  simulation.runUntil(FROM + (SECONDS * 1_000_000) / 2);
+  return simulation.flights(0).length;
+}
+
+/** Profiles playback in a browser. The JS expression `ready` must be true before playback, and `after` after it. */
+async function measurePlayback(
+  built: BuiltPage,
+  [run, ...compare]: readonly [Run, ...Run[]],
+  ready: string,
+  after = ready,
+): Promise<PageProfile> {
+  const link = { run, playhead: FROM, playing: true, compare };
+  const page = await openLink(built, link, COUNT_COMMITS);
+  await waitFor(page, `${HASH} !== '' && ${ready}`, 'the run');
+  const seen = await watch(page, SECONDS);
+  if (!(await page.evaluate(after))) throw new Error('the page did not keep showing the run');
+  await page.close();
+  return seen;
+}
+
+async function measureFrames(built: BuiltPage): Promise<Frames> {
+  const others = (['ap', 'tunable'] as const).map((mode) => ({ ...RUN, mode }));
+  return {
+    // The dashed line comes with the cut, whose frame must be measured too.
+    light: await measurePlayback(built, [LIGHT], CHARTS, DASHED),
+    alone: await measurePlayback(built, [RUN], CHARTS, DASHED),
+    three: await measurePlayback(built, [RUN, ...others], THREE),
+    imported: await measureImport(built, WHOLE),
+  };
+}

@@ -1,0 +1,89 @@
+/** The `bench` command. Most benchmarks report a ratio of timings, taken in alternating rounds to even out noise. */
+import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
+import { parsed } from '../../src/cli/options.ts';
+import { UsageError, showProgress } from '../../src/cli/usage.ts';
+import { batchSpeed } from './batch.ts';
+import { offlineCost } from './checks.ts';
+import { browserRate } from './browser.ts';
+import {
+  besideEtcd,
+  crowdedCost,
+  eventCost,
+  observationCost,
+  simulatedRate,
+  swarmRate,
+} from './engine.ts';
+import { decisionSpeed } from './decide.ts';
+import { frameTimes } from './frames.ts';
+import { checkGrowth } from './growth.ts';
+import { frameTransferCost } from './frame-transfer.ts';
+import { firstLoad } from './load.ts';
+import { pageMemory } from './memory.ts';
+import { queueCost } from './queue.ts';
+import { BENCH_GOALS, notMeasured } from './rows.ts';
+import { listsCost } from './lists.ts';
+import type { BenchRow, RowName } from './rows.ts';
+import { requestsTime } from './requests.ts';
+import { seekTimes } from './seek.ts';
+import { modeSwitchTime } from './mode-switch.ts';
+
+const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<BenchRow>>> = {
+  P1: eventCost,
+  P2: browserRate,
+  P3: simulatedRate,
+  P4: queueCost,
+  P5: observationCost,
+  P6: seekTimes,
+  P7: frameTimes,
+  P8: frameTransferCost,
+  P9: firstLoad,
+  P10: swarmRate,
+  P11: offlineCost,
+  P12: crowdedCost,
+  P13: modeSwitchTime,
+  P14: besideEtcd,
+  P15: listsCost,
+  P16: pageMemory,
+  P18: checkGrowth,
+  P19: batchSpeed,
+  P20: decisionSpeed,
+  P21: requestsTime,
+};
+const NAMES = Object.keys(BENCH_GOALS) as RowName[];
+
+export const BENCH_USAGE = 'npm run --silent bench -- [--only P1,P3] [--json] [--help]';
+
+export async function bench(argv: readonly string[], root: string): Promise<string> {
+  if (argv.includes('--help') || argv.includes('-h')) return `${BENCH_USAGE}\n`;
+  const { json, only } = options(argv);
+  const rows: Partial<Record<RowName, BenchRow>> = {};
+  for (const name of only) {
+    showProgress(`${name}: ${BENCH_GOALS[name].what}`);
+    const measure = MEASURES[name];
+    rows[name] = measure ? await measure(root) : notMeasured(name, 'not measured yet');
+  }
+  showProgress();
+  return json ? `${JSON.stringify(rows)}\n` : only.map((name) => line(name, rows[name]!)).join('');
+}
+
+function options(argv: readonly string[]): { json: boolean; only: RowName[] } {
+  const { values } = parsed(argv, { json: { type: 'boolean' }, only: { type: 'string' } }, false);
+  const selected = values.only?.split(',') ?? NAMES;
+  const unknownName = selected.find((name) => !Object.hasOwn(BENCH_GOALS, name));
+  if (unknownName !== undefined) {
+    const known = NAMES.join(', ');
+    throw new UsageError(CLI_WORDS.en.usage.rows({ known, given: unknownName }));
+  }
+  return { json: values.json ?? false, only: selected as RowName[] };
+}
+
+function line(name: RowName, row: BenchRow): string {
+  const { what, better } = BENCH_GOALS[name];
+  const bound = better === 'less' ? 'at most' : 'at least';
+  const state = row.met ? 'met' : 'not met';
+  const value = row.value === null ? '-' : `${row.value} ${row.unit}`;
+  const details = Object.entries(row.details ?? {}).map(([key, number]) => `${key} ${number}`);
+  const notes = [...details, ...(row.reason === undefined ? [] : [row.reason])].join(', ');
+  const text = `${name.padEnd(4)}${what}: ${value} (${bound} ${row.budget}; ${state})`;
+  return notes === '' ? `${text}\n` : `${text}\n    ${notes}\n`;
+}

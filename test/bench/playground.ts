@@ -1,0 +1,80 @@
+import type { Page } from 'playwright';
+import { builtIn } from '../../src/engine/index.ts';
+import type { Micros, Mode, Run } from '../../src/engine/index.ts';
+import { TRAFFIC } from '../../src/engine/internal.ts';
+import { encodeLink } from '../../src/formats/link/link.ts';
+import type { LinkContent } from '../../src/formats/link/link.ts';
+import type { BuiltPage } from './page.ts';
+import { pollPage } from './watch.ts';
+import { freshRun } from './saturated.ts';
+
+export const PAGE_TIMEOUT_MS = 900_000;
+/** The simulation counts as finished once no worker has posted a message for this long. */
+const QUIET_MS = 1000;
+
+export type MapName = 'mumbai' | 'india';
+
+export const playground = (scenario: MapName, traffic: 'light' | 'heavy', mode: Mode): Run => ({
+  ...freshRun(scenario, mode),
+  settings: [{ path: TRAFFIC, value: traffic }],
+});
+
+export function partitioned(run: Run, from: Micros, until: Micros): Run {
+  const { fibres } = builtIn(run.scenario as MapName)!.cuts[0]!;
+  const interventions = [
+    { kind: 'cut', at: from, fibres },
+    { kind: 'heal', at: until, fibres },
+  ] as const;
+  return { ...run, interventions: [...interventions] };
+}
+
+/** Page script that tracks whether workers are busy. `awaited` holds the workers that have yet to reply. */
+const TRACK_WORKERS = `window.heardMs = Infinity;
+  window.awaited = new Set();
+  window.Worker = class extends Worker {
+    constructor(...given) {
+      super(...given);
+      awaited.add(this);
+      this.addEventListener('message', ({ data }) => {
+        window.heardMs = performance.now();
+        if (data.type === 'fetching') awaited.add(this);
+        else awaited.delete(this);
+      });
+    }
+    postMessage(message, transfer) {
+      if (message.type === 'frame') awaited.add(this);
+      super.postMessage(message, transfer);
+    }
+    terminate() {
+      awaited.delete(this);
+      super.terminate();
+    }
+  };`;
+
+/** Page expression for the run's trace hash, which is empty until the run is ready. */
+export const HASH = `(document.querySelector('footer .run-hash')?.value ?? '')`;
+export const CHARTS = `document.querySelector('.dashboard .live-line') !== null`;
+const IS_IDLE = `${HASH} !== '' && ${CHARTS} && awaited.size === 0 && performance.now() - window.heardMs > ${QUIET_MS}`;
+
+export async function waitFor(page: Page, expression: string, what: string): Promise<void> {
+  if (!(await pollPage(page, expression, PAGE_TIMEOUT_MS))) throw new Error(`${what} did not come`);
+}
+
+export const waitUntilIdle = (page: Page): Promise<void> => waitFor(page, IS_IDLE, 'the run');
+
+/** Opens a share link in a new page. `script` runs before the page's own scripts. */
+export async function openLink(
+  { browser, address }: BuiltPage,
+  link: Pick<LinkContent, 'run' | 'playhead'> & Partial<LinkContent>,
+  script = '',
+): Promise<Page> {
+  const encoded = encodeLink(link);
+  if (!encoded.ok) throw new Error(`the run has no link: ${encoded.problem.kind}`);
+  const page = await browser.newPage({
+    viewport: { width: 1280, height: 720 },
+    serviceWorkers: 'block',
+  });
+  await page.addInitScript(TRACK_WORKERS + script);
+  await page.goto(`${address}#${encoded.value}`);
+  return page;
+}

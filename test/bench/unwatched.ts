@@ -1,0 +1,25 @@
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Run, Simulation } from '../../src/engine/index.ts';
+import { History } from '../../src/engine/history/recorder.ts';
+import { Trace } from '../../src/engine/kernel/trace.ts';
+
+class NoTrace extends Trace {
+  override event(): void {}
+  override message(): void {}
+  protected override fold(): void {}
+}
+
+class NoHistory extends History {
+  override invoke(): void {}
+  override complete(): void {}
+}
+
+export function runUnwatched(run: Run): Simulation {
+  const simulation = createSimulation(run, {
+    measured: false,
+    trace: new NoTrace(),
+    history: new NoHistory(),
+  });
+  simulation.runUntil(simulation.scenario.duration);
+  return simulation;
+}

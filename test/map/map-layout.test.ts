@@ -1,0 +1,411 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
+import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
+import {
+  centreOf,
+  distanceToRect,
+  grown,
+  holds,
+  insidePolygon,
+  overlaps,
+  squareAround,
+  signedArea,
+} from '../../src/map/render/geometry.ts';
+import type { Point, Rect } from '../../src/map/render/geometry.ts';
+import { clockwise, smoothed } from '../../src/map/render/coast.ts';
+import { connectedComponents } from '../../src/map/render/groups.ts';
+import { layOut } from '../../src/map/render/layout.ts';
+import { bubbleCorner, placeChips, placeCounter } from '../../src/map/render/plates.ts';
+import { fitTo, textWidth } from '../../src/map/render/text-width.ts';
+import { hullsOf } from '../../src/map/render/hulls.ts';
+import { misplacedNodes } from './misplaced-nodes.ts';
+import { en } from '../../src/i18n/en.ts';
+import { groupName } from '../../src/i18n/names.ts';
+
+const NAMES: Record<string, Record<string, [name: string, short: string]>> = {
+  English: {
+    'nariman-point': ['Nariman Point', 'Nariman Pt'],
+    worli: ['Worli', 'Worli'],
+    bkc: ['BKC', 'BKC'],
+    andheri: ['Andheri', 'Andheri'],
+    vashi: ['Vashi', 'Vashi'],
+  },
+  Hindi: {
+    'nariman-point': ['नरीमन पॉइंट', 'नरीमन पॉइंट'],
+    worli: ['वर्ली', 'वर्ली'],
+    bkc: ['BKC', 'BKC'],
+    andheri: ['अंधेरी', 'अंधेरी'],
+    vashi: ['वाशी', 'वाशी'],
+  },
+};
+const SIZES: [number, number][] = [
+  [760, 616],
+  [360, 288],
+  [704, 660],
+  [792, 840],
+  [1056, 1020],
+  [390, 592],
+  [390, 420],
+  [360, 390],
+  [360, 262],
+  [360, 248],
+  [322, 306],
+];
+const VIEWPORTS = Object.entries(NAMES).flatMap(([language, names]) =>
+  SIZES.map(([width, height]) => ({ language, width, height, names })),
+);
+const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
+const WEST = ['western-line', 'airoli'];
+const NAVI = ['harbour', 'sion-panvel-bridge', 'airoli'];
+
+describe.each(VIEWPORTS)(
+  'the map layout in $language at $width x $height',
+  ({ width, height, names }) => {
+    const texts = Object.entries(names).map(([host, [name, shortName]]) => ({
+      host,
+      name,
+      shortName,
+      value: '₹600',
+    }));
+    const layout = layOut(MUMBAI, { width, height }, texts);
+    const whole: Rect = { x: 0, y: 0, width, height };
+    const inside = (r: Rect): boolean =>
+      r.x >= 0 && r.y >= 0 && r.x + r.width <= width && r.y + r.height <= height;
+
+    test('replica labels are in the viewport and overlap no other label, node or link', () => {
+      expect(layout.signs).toHaveLength(5);
+      for (const sign of layout.signs) {
+        expect(inside(sign.rect)).toBe(true);
+        for (const other of layout.signs) {
+          if (other === sign) continue;
+          expect(overlaps(grown(sign.rect, layout.gap), other.rect)).toBe(false);
+        }
+        for (const node of Object.values(layout.nodes)) {
+          expect(overlaps(sign.rect, squareAround(node, 0.5 * layout.unit))).toBe(false);
+        }
+        const near = layout.cables.filter(({ points }) =>
+          points.some((p) => holds(grown(sign.rect, 0.5 * layout.cableWidth), p)),
+        );
+        expect(near.map(({ fibre }) => fibre)).toEqual([]);
+      }
+    });
+
+    test('each replica label is nearer to its own node than to any other', () => {
+      for (const { host, rect } of layout.signs) {
+        const [nearest] = Object.entries(layout.nodes).toSorted(
+          ([, a], [, b]) => distanceToRect(a, rect) - distanceToRect(b, rect),
+        );
+        expect(nearest![0]).toBe(host);
+      }
+    });
+
+    test('replica labels keep their places from ₹0 to ₹90,000', () => {
+      for (const value of ['₹0', '₹90,000']) {
+        const { signs } = layOut(
+          MUMBAI,
+          { width, height },
+          texts.map((text) => ({ ...text, value })),
+        );
+        expect(signs.map(({ rect }) => rect)).toEqual(layout.signs.map(({ rect }) => rect));
+      }
+    });
+
+    test('client markers are in the viewport and overlap neither replica labels nor each other', () => {
+      const pins = layout.people.map(({ pin }) => squareAround(pin, 0.82 * layout.unit));
+      expect(pins).toHaveLength(2);
+      for (const pin of pins) {
+        expect(inside(pin)).toBe(true);
+        expect(layout.signs.some(({ rect }) => overlaps(rect, pin))).toBe(false);
+        expect(pins.filter((other) => overlaps(other, pin))).toHaveLength(1);
+      }
+    });
+
+    test('every node lies on its own landmass', () => {
+      for (const land of [
+        { id: 'mainland', hosts: ['vashi'] },
+        { id: 'salsette', hosts: ['nariman-point', 'worli', 'bkc', 'andheri'] },
+      ]) {
+        const shape = layout.lands.find(({ id }) => id === land.id);
+        for (const host of land.hosts) {
+          const node = layout.nodes[host];
+          // Accept points 4 px away too, because smoothing shifts the coastline and the Worli site is on a narrow
+          // peninsula.
+          const probes = node
+            ? [
+                node,
+                ...[-4, 4].flatMap((d) => [
+                  { x: node.x + d, y: node.y },
+                  { x: node.x, y: node.y + d },
+                ]),
+              ]
+            : [];
+          expect(probes.some((p) => shape !== undefined && insidePolygon(p, shape.ring))).toBe(
+            true,
+          );
+        }
+      }
+    });
+
+    test.each([
+      ['the island city', ISLAND],
+      ['the western suburbs', WEST],
+      ['Navi Mumbai', NAVI],
+      ['the island city and Navi Mumbai', [...ISLAND, ...NAVI]],
+    ])(
+      'with %s cut off, the labels of the partition’s sides and the quorum counter overlap nothing',
+      (_, fibres) => {
+        const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
+        const chips = parts.map((hosts, i) => ({
+          group: String(i),
+          pattern: 1 as const,
+          name: 'South',
+          copies: `${hosts.length} of 5 copies`,
+          short: '2/5',
+          room: { full: 'answers alone', brief: 'answers' },
+          statement: { full: 'cannot decide', brief: 'refuses' },
+          hosts,
+        }));
+        const counter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
+        const corner: Rect = { x: width - 100, y: 0, width: 100, height: 44 };
+        const sides = placeChips(layout, chips, [corner]);
+        const plates = {
+          chips: sides,
+          counter: placeCounter(layout, counter, [corner, ...sides.map(({ rect }) => rect)]),
+        };
+        const placed = [
+          ...plates.chips.map(({ rect }) => rect),
+          ...(plates.counter ? [plates.counter] : []),
+        ];
+        expect(plates.chips).toHaveLength(parts.length);
+        // The quorum counter ("2 of 5") must stay near its host, or it would seem to belong to a different host.
+        const host = layout.nodes['nariman-point'];
+        const reach = host && plates.counter ? distanceToRect(host, plates.counter) : 0;
+        expect(reach).toBeLessThan(6.01 * layout.unit);
+        if (width > 360) expect(plates.counter).not.toBeNull();
+        for (const rect of placed) {
+          expect(inside(rect)).toBe(true);
+          expect(overlaps(rect, corner)).toBe(false);
+          expect(
+            placed.filter((other) => overlaps(grown(rect, layout.gap - 0.5), other)),
+          ).toHaveLength(1);
+          expect(
+            layout.signs.some((sign) => overlaps(grown(rect, layout.gap - 0.5), sign.rect)),
+          ).toBe(false);
+          expect(layout.cables.some(({ points }) => points.some((p) => holds(rect, p)))).toBe(
+            false,
+          );
+        }
+      },
+    );
+
+    test('the tooltip for a touch stays inside the viewport and does not cover the touched point', () => {
+      const size = { width: 180, height: 34 };
+      for (const share of [0, 0.25, 0.5, 0.75, 1]) {
+        const tip: Point = { x: share * width, y: (1 - share) * height };
+        const corner = bubbleCorner(layout, size, tip, [], 'finger');
+        expect(inside({ ...corner, ...size })).toBe(true);
+        expect(holds({ ...corner, ...size }, tip)).toBe(false);
+      }
+      expect(whole.width).toBe(width);
+    });
+
+    test.each([
+      ['the island city', ISLAND],
+      ['the western suburbs', WEST],
+      ['the island city and Navi Mumbai', [...ISLAND, ...NAVI]],
+    ])('with %s cut off, each site lies in its own side’s hull and in no other', (_, fibres) => {
+      const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
+      const groups = parts.map((hosts, i) => ({ hosts, pattern: ([1, 2, 3] as const)[i] ?? 3 }));
+      expect(misplacedNodes(layout, groups)).toEqual([]);
+    });
+  },
+);
+
+test('no area of the map is shaded when there is no partition', () => {
+  const texts = Object.keys(MUMBAI.hosts).map((host) => ({
+    host,
+    name: host,
+    shortName: host,
+    value: '₹600',
+  }));
+  const layout = layOut(MUMBAI, { width: 704, height: 660 }, texts);
+  const all = [{ hosts: Object.keys(MUMBAI.hosts), pattern: 2 as const }];
+  expect(hullsOf(layout, all)).toEqual([]);
+});
+
+test('a polygon keeps most of its area when it is ordered clockwise and smoothed', () => {
+  const square = [
+    { x: 0, y: 0 },
+    { x: 0, y: 10 },
+    { x: 10, y: 10 },
+    { x: 10, y: 0 },
+  ];
+  expect(signedArea(square)).toBeLessThan(0);
+  expect(signedArea(clockwise(square))).toBe(200);
+  const round = smoothed(clockwise(square), 2);
+  expect(round).toHaveLength(16);
+  expect(signedArea(round)).toBeGreaterThan(150);
+  expect(signedArea(round)).toBeLessThan(200);
+});
+
+test.each([
+  [306, false],
+  [282, false],
+  [262, false],
+  [260, true],
+  [248, false],
+  [236, false],
+])(
+  'on a phone, each partition side’s label is near that side (map height: %i px; both sides available: %s)',
+  (height, alone) => {
+    const texts = Object.entries(NAMES['English'] ?? {}).map(([host, [name, shortName]]) => ({
+      host,
+      name,
+      shortName,
+      value: '₹500',
+    }));
+    const layout = layOut(MUMBAI, { width: 360, height }, texts);
+    const side = (group: string, hosts: string[], full: string, brief: string, now: boolean) => ({
+      group,
+      pattern: 1 as const,
+      name: group,
+      copies: `${hosts.length} of 5 copies`,
+      short: `${hosts.length}/5`,
+      room: { full, brief },
+      statement: now ? { full, brief } : null,
+      hosts,
+    });
+    const south = ['nariman-point', 'worli'];
+    const words = ['akele jawab deta hai', 'akele jawab'] as const;
+    const chips = [
+      alone
+        ? side('South', south, ...words, true)
+        : side('South', south, 'tay nahi kar sakta', 'mana karta hai', true),
+      side('North', ['bkc', 'andheri', 'vashi'], ...words, alone),
+    ];
+    // The corner of the map that the language and Skip buttons cover during the guided intro.
+    const corner: Rect = { x: 250, y: height - 56, width: 110, height: 56 };
+    const reserved = alone ? [] : [corner];
+    const placed = placeChips(layout, chips, reserved);
+    expect(placed).toHaveLength(2);
+    const heights = Object.fromEntries(placed.map(({ chip, rect }) => [chip.group, rect.y]));
+    if (alone) expect(heights['North']).toBeLessThan(heights['South']!);
+    for (const { chip, rect } of placed) {
+      const reach = (isOwn: boolean): number =>
+        Math.min(
+          ...layout.signs
+            .filter(({ host }) => chip.hosts.includes(host) === isOwn)
+            .flatMap((sign) => [layout.nodes[sign.host]!, centreOf(sign.rect)])
+            .map((point) => distanceToRect(point, rect)),
+        );
+      // A label must be nearer to its own side of the partition than to the other, within a small tolerance.
+      const onItsSide = reach(true) <= reach(false) + (alone ? 0.5 * layout.unit : 0);
+      expect([chip.group, onItsSide]).toEqual([chip.group, true]);
+    }
+  },
+);
+
+test.each(
+  Object.keys(NAMES).flatMap((language) =>
+    [389, 434, 474, 483, 533, 578].map((height) => [language, height] as const),
+  ),
+)(
+  'on a phone, the southern side of a partition has its label below the northern side’s (language %s, map height %i px)',
+  (language, height) => {
+    const texts = Object.entries(NAMES[language] ?? {}).map(([host, [name, shortName]]) => ({
+      host,
+      name,
+      shortName,
+      value: '₹500',
+    }));
+    const layout = layOut(MUMBAI, { width: 390, height }, texts);
+    const chips = [
+      ['South', 'nariman-point', 'worli'],
+      ['North', 'bkc', 'andheri', 'vashi'],
+    ].map(([name = '', ...hosts]) => ({
+      group: name,
+      pattern: 1 as const,
+      name,
+      copies: `${hosts.length} of 5 copies`,
+      short: `${hosts.length}/5`,
+      room: { full: 'cannot decide', brief: 'refuses' },
+      statement: { full: 'cannot decide', brief: 'refuses' },
+      hosts,
+    }));
+    const corner: Rect = { x: 280, y: height - 56, width: 110, height: 56 };
+    const placed = placeChips(layout, chips, [corner]);
+    const heights = Object.fromEntries(placed.map(({ chip, rect }) => [chip.group, rect.y]));
+    expect(heights['South']).toBeGreaterThan(heights['North']!);
+  },
+);
+
+/** Font widths relative to the page’s font (1); 1.28 is a monospace font. */
+describe.each([1, 1.1, 1.2, 1.28])(
+  'the map layout with a font %f times as wide as the default',
+  (times) => {
+    beforeAll(() => void fitTo((text) => times * textWidth(text, 100)));
+    afterAll(() => void fitTo(() => 0));
+
+    test.each(MUMBAI_CUTS)(
+      'on a phone, the label of each partition side has room for its replica count (partition $id)',
+      ({ groups }) => {
+        const { statements, statementsBrief, ofCopies } = en.map;
+        const chips = groups.map(({ name, hosts }) => {
+          const statementText = {
+            full: statements['answers-alone'],
+            brief: statementsBrief['answers-alone'],
+          };
+          return {
+            group: name,
+            pattern: 1 as const,
+            name: groupName(en, name),
+            copies: ofCopies({ copies: hosts.length, of: 5 }),
+            short: `${hosts.length}/5`,
+            room: statementText,
+            statement: statementText,
+            hosts,
+          };
+        });
+        const texts = Object.entries(NAMES['English']!).map(([host, [name, shortName]]) => ({
+          host,
+          name,
+          shortName,
+          value: '₹600',
+        }));
+        for (const size of [
+          { width: 360, height: 260 },
+          { width: 390, height: 437 },
+        ]) {
+          const layout = layOut(MUMBAI, size, texts);
+          const placed = placeChips(layout, chips, []);
+          expect(placed.map(({ form }) => form.count)).toEqual(chips.map(() => expect.any(String)));
+        }
+      },
+    );
+  },
+);
+
+test.each([
+  [640, 659],
+  [704, 659],
+  [800, 820],
+  [1056, 1000],
+])(
+  'in presenter view at %i x %i, no replica label overlaps a network link or another label',
+  (width, height) => {
+    for (const names of Object.values(NAMES)) {
+      const texts = Object.entries(names).map(([host, [name, shortName]]) => ({
+        host,
+        name,
+        shortName,
+        value: '₹600',
+      }));
+      const { cables, signs } = layOut(MUMBAI, { width, height }, texts, 'wide', true);
+      for (const { host, rect } of signs) {
+        const under = cables.filter(({ points }) => points.some((p) => holds(rect, p)));
+        expect([host, under.map(({ fibre }) => fibre)]).toEqual([host, []]);
+        expect(signs.filter((other) => overlaps(other.rect, rect))).toHaveLength(1);
+      }
+    }
+  },
+);

@@ -1,0 +1,39 @@
+import type { Simulation } from '../../src/engine/index.ts';
+import { runProof } from '../../src/views/proof/run-proof.ts';
+import type { RunProof } from '../../src/views/proof/run-proof.ts';
+import { evidenceContext } from '../../src/wording/evidence.ts';
+import { en } from '../../src/i18n/en.ts';
+import type { Messages } from '../../src/i18n/en.ts';
+import { hiLatn } from '../../src/i18n/hi-latn.ts';
+import { hi } from '../../src/i18n/hi.ts';
+import type { ProofMessages } from '../../src/i18n/proof/en.ts';
+import { en as proofEn } from '../../src/i18n/proof/en.ts';
+import { hiLatn as proofHiLatn } from '../../src/i18n/proof/hi-latn.ts';
+import { hi as proofHi } from '../../src/i18n/proof/hi.ts';
+
+import { ISLAND, ms, pay } from '../engine/runs.ts';
+
+export * from '../engine/runs.ts';
+
+export const CUT = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
+/** Clients Asha and Ravi, on opposite sides of a partition, together pay more than the wallet holds. */
+export const DOUBLE_SPEND = [CUT, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
+
+export interface ProofCatalogues {
+  readonly words: Messages;
+  readonly says: ProofMessages;
+}
+
+export const EN: ProofCatalogues = { words: en, says: proofEn };
+export const HI_LATN: ProofCatalogues = { words: hiLatn, says: proofHiLatn };
+export const HI: ProofCatalogues = { words: hi, says: proofHi };
+
+export function violationProofs(
+  simulation: Simulation,
+  { words, says }: ProofCatalogues = EN,
+): RunProof[] {
+  const { scenario, history, run } = simulation;
+  const all = evidenceContext(words, scenario, history);
+  const acts = [...scenario.timeline, ...run.interventions];
+  return simulation.measures().violations.map((one) => runProof(says, all, one, acts));
+}

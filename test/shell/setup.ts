@@ -1,0 +1,32 @@
+import '@testing-library/jest-dom/vitest';
+import { createRequire } from 'node:module';
+import { cleanup, configure } from '@testing-library/react';
+import { afterAll, afterEach, beforeAll, vi } from 'vitest';
+import { fetchPanels } from '../../src/screen/panels.tsx';
+
+// A long timeout, because lazy chunks load slowly on a busy machine.
+configure({ asyncUtilTimeout: 60_000 });
+
+// Preloads the panels, as the real page does after the first interaction.
+beforeAll(() => fetchPanels('en'));
+afterEach(cleanup);
+if (typeof Element !== 'undefined' && !('setPointerCapture' in Element.prototype)) {
+  Object.defineProperty(Element.prototype, 'setPointerCapture', { value: () => undefined });
+}
+// Finishes pending dynamic imports so that the next test file sees fully loaded modules.
+afterAll(() => vi.dynamicImportSettled());
+
+/* Patches `getByText` so that a glossary link's text counts as part of the surrounding sentence. */
+const texts = createRequire(import.meta.url)('@testing-library/dom/dist/get-node-text.js') as {
+  getNodeText: (node: Element) => string;
+  plain?: (node: Element) => string;
+};
+const LINKED = 'linked-text, a[data-term]';
+const plain = (texts.plain ??= texts.getNodeText);
+const isOwn = (child: Node): boolean =>
+  child instanceof Element ? child.matches(LINKED) : child.nodeType === Node.TEXT_NODE;
+texts.getNodeText = (node) => {
+  if (node.matches(LINKED)) return '';
+  if (node.childElementCount === 0) return plain(node);
+  return [...node.childNodes].flatMap((child) => (isOwn(child) ? child.textContent : [])).join('');
+};

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { noticeText } from '../../src/wording/notice-text.ts';
+import { en } from '../../src/i18n/en.ts';
+import { hi } from '../../src/i18n/hi.ts';
+import { hiLatn } from '../../src/i18n/hi-latn.ts';
+
+test.each([en, hiLatn, hi])(
+  'in each language, every kind of notice has its own text instead of the “unknown notice” fallback',
+  (words) => {
+    for (const [key, sentence] of Object.entries(words.notices)) {
+      if (key === 'unknown') continue;
+      const said = noticeText(words, { key, parameters: {} });
+      if (typeof sentence === 'string') expect(said).toBe(sentence);
+      else expect(said).not.toBe(words.notices.unknown({ key }));
+    }
+  },
+);
