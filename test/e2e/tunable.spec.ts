@@ -72,7 +72,7 @@ test('a share link carries the quorum settings to another visitor @touch @prove'
 }) => {
   await openRun(page, runOf('tunable'), 4_000_000);
   const { link: before } = await readShareLink(page);
-  await openPanel(page);
+  await openQuorums(page);
   await number(page, 'write').selectOption('1');
   await page.keyboard.press('Escape');
   const { fragment, link } = await readShareLink(page);
@@ -82,13 +82,13 @@ test('a share link carries the quorum settings to another visitor @touch @prove'
   expect(link.prefixHash).toBe(replayed(link.run, link.playhead).prefixHash());
   await page.goto('about:blank');
   await openFreePlay(page, `./#${fragment}`);
-  await openPanel(page);
+  await openQuorums(page);
   await expect(number(page, 'write')).toHaveValue('1');
   await on.button({ page }, text.reset).click();
   await expect(panel(page)).toContainText(shares(3, 3, 1));
 });
 
-async function openPanel(page: Page): Promise<void> {
+async function openQuorums(page: Page): Promise<void> {
   await overlap(visiting(page)).click();
   await expect(panel(page)).toBeVisible();
 }
@@ -119,7 +119,7 @@ test('the quorum panel’s example run shows a consistency violation even though
   page,
 }) => {
   await openRun(page, runOf('tunable'), 4_000_000);
-  await openPanel(page);
+  await openQuorums(page);
   await page.getByRole('link', { name: text.seeRun }).click();
   const visit = visiting(page);
   await expect(page.locator('.toast')).toContainText(text.watch);
@@ -130,7 +130,7 @@ test('the quorum panel’s example run shows a consistency violation even though
   const pinned = decodeLink(HALF_DONE_WRITE);
   expect((await readShareLink(page)).link.run).toEqual(pinned.ok && pinned.value.run);
   await test.step('the counterexample uses overlapping quorums', async () => {
-    await openPanel(page);
+    await openQuorums(page);
     await expect(panel(page)).toContainText(shares(2, 2, 1));
     await page.getByRole('link', { name: text.seeRun }).click();
     await expect(panel(page)).toHaveCount(0);
