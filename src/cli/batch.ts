@@ -2,17 +2,13 @@
  * `--runs N`: runs seeds seed..seed+N-1 on all cores and summarises them. Results are sorted by seed before
  * aggregation, so the output does not depend on thread scheduling.
  */
-import { isAsShipped, latencies, modeOf } from '../engine/index.ts';
-import type { Micros, Mode, Run } from '../engine/index.ts';
-import { simulationFor, valuesOf } from '../engine/internal.ts';
-import type { Readings } from '../engine/internal.ts';
-import { droppedRequestsIn } from './findings.ts';
+import { isAsShipped } from '../engine/index.ts';
+import type { Mode, Run } from '../engine/index.ts';
+import type { BatchRunOptions, BatchRunResult } from './batch-run.ts';
 import type { DroppedRequests } from './findings.ts';
-import { simulateRun } from './report.ts';
-import { numericLeaves, summarise } from './statistics.ts';
+import { summarise } from './statistics.ts';
 import type { Summary } from './statistics.ts';
-import { onThreads } from './threads.ts';
-import { showProgress } from './usage.ts';
+import { runTasks } from './tasks.ts';
 
 export interface BatchReport {
   readonly scenario: string;
@@ -33,32 +29,16 @@ export interface BatchWarning extends DroppedRequests {
   readonly runs: number;
 }
 
-interface Result {
-  readonly scenario: string;
-  readonly mode: Mode;
-  readonly leaves: [string, number][];
-  readonly read: number[];
-  readonly write: number[];
-  readonly undone: DroppedRequests;
-}
-
-export interface BatchRunOptions {
-  readonly until: Micros;
-  readonly readings: Readings;
-  /** If true, computes only the requested metrics and skips the full report. */
-  readonly readingsOnly: boolean;
-}
-
 export async function simulateBatch(
   run: Run,
   runOptions: BatchRunOptions,
   runs: number,
 ): Promise<{ readonly many: BatchReport; readonly remarks: readonly BatchWarning[] }> {
-  let done = 0;
-  const results = await simulateSeeds({ run, ...runOptions }, runs, () =>
-    showProgress(`${++done} of ${runs} runs`),
-  );
-  showProgress();
+  const inputs = Array.from({ length: runs }, (_, index) => ({
+    ...runOptions,
+    run: { ...run, seed: run.seed + index },
+  }));
+  const results = (await runTasks('batchRun', inputs, (done) => `${done} of ${runs} runs`)).flat();
   const remarks = (['skipped', 'fullKeys', 'interventionWarnings'] as const).flatMap(
     (what): BatchWarning[] => {
       const having = results.filter(({ undone }) => undone[what]);
@@ -76,36 +56,7 @@ export async function simulateBatch(
   return { many: { ...summary(results), ...(isAsShipped(run) && { asShipped: true }) }, remarks };
 }
 
-function simulated(run: Run, { until, readings, readingsOnly }: BatchRunOptions) {
-  if (!readingsOnly) return simulateRun(run, until, null, readings);
-  const simulation = simulationFor(run, Object.values(readings), until);
-  simulation.runUntil(until);
-  return {
-    simulation,
-    report: { ...droppedRequestsIn(simulation), readings: valuesOf(readings, simulation) },
-  };
-}
-
-function simulateSeed(share: BatchRunOptions & { readonly run: Run }, index: number): Result {
-  const { simulation, report } = simulated({ ...share.run, seed: share.run.seed + index }, share);
-  const { read, write } = latencies(simulation.history);
-  const { skipped, fullKeys, interventionWarnings } = report;
-  return {
-    scenario: simulation.scenario.name,
-    mode: modeOf(simulation.scenario),
-    // Leave out the failure counts (`reasons`). Reports omit zero counts, so a mean over runs would be too high.
-    leaves: [...numericLeaves({ ...report, reasons: {} })],
-    undone: {
-      ...(skipped && { skipped }),
-      ...(fullKeys && { fullKeys }),
-      ...(interventionWarnings && { interventionWarnings }),
-    },
-    read: read.map((micros) => micros / 1000),
-    write: write.map((micros) => micros / 1000),
-  };
-}
-
-function summary(results: readonly Result[]): BatchReport {
+function summary(results: readonly BatchRunResult[]): BatchReport {
   const values = new Map<string, number[]>();
   for (const { leaves } of results) {
     for (const [name, value] of leaves) {
@@ -127,5 +78,3 @@ function summary(results: readonly Result[]): BatchReport {
     },
   };
 }
-
-const simulateSeeds = onThreads('batch', simulateSeed);

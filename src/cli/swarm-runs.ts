@@ -1,8 +1,8 @@
 /** Runs random fault-injection simulations on all cores. Results do not depend on thread scheduling. */
-import { createSimulation, shrinkFailure, trySeed } from '../engine/index.ts';
+import { createSimulation, shrinkFailure } from '../engine/index.ts';
 import type { SwarmFailure, Profile } from '../engine/index.ts';
 import { encodeLink } from '../formats/link/link.ts';
-import { onThreads } from './threads.ts';
+import { createTaskRunner } from './tasks.ts';
 import { showProgress } from './usage.ts';
 
 export interface SwarmResult {
@@ -28,19 +28,35 @@ export interface SwarmRequest {
   readonly links: boolean;
 }
 
+/** Resolves to each seed's failure or null, in order. With `untilFound`, the list ends at the first failure. */
+function trySeeds({ profile, from, runs, only }: SwarmRequest, untilFound: boolean) {
+  const inputs = { length: runs, at: (index: number) => [from + index, profile, only] as const };
+  const runner = createTaskRunner();
+  const results: (SwarmFailure | null)[] = [];
+  let done = 0;
+  let firstNotPassed = 0;
+  return new Promise<typeof results>((resolve, reject) => {
+    runner.start('swarmRun', inputs, {
+      onResult: (failure, index) => {
+        results[index] = failure;
+        showProgress(`${++done} of ${runs} runs`);
+        while (results[firstNotPassed] === null) firstNotPassed++;
+        if (!untilFound || !results[firstNotPassed]) return;
+        runner.stop();
+        resolve(results.slice(0, firstNotPassed + 1));
+      },
+      onDone: () => resolve(results),
+      onError: reject,
+    });
+  });
+}
+
 /** Runs the seeds in parallel. With `untilFound`, stops once the lowest failing seed is known. */
 export async function swarmOf(request: SwarmRequest, untilFound: boolean): Promise<SwarmResult> {
-  const { runs } = request;
   const startedAt = performance.now();
-  let [done, lowest] = [0, Infinity];
-  const tried = await trySeeds(request, runs, (breach, index) => {
-    if (breach) lowest = Math.min(lowest, index);
-    showProgress(`${++done} of ${runs} runs`);
-    return untilFound && index >= lowest;
-  });
+  const counted = await trySeeds(request, untilFound);
   showProgress();
 
-  const counted = untilFound ? tried.slice(0, lowest + 1) : tried;
   const breaches = counted.filter((breach) => breach !== null);
   const [failure] = breaches;
   return {
@@ -70,7 +86,3 @@ function linkOf(breach: SwarmFailure): string | null {
   const link = encodeLink({ run, playhead: first?.time ?? run.scenario.duration });
   return link.ok ? link.value : null;
 }
-
-const trySeeds = onThreads('swarm', ({ profile, from, only }: SwarmRequest, index) =>
-  trySeed(from + index, profile, only),
-);

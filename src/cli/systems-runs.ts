@@ -1,9 +1,9 @@
 /** Simulates a case study with many seeds on all cores. The result does not depend on thread scheduling. */
 import { borneOut } from '../engine/index.ts';
 import type { Borne } from '../engine/index.ts';
-import { distinct, measureClaims } from '../engine/internal.ts';
+import { distinct } from '../engine/internal.ts';
 import type { Claim, SystemRecord } from '../engine/internal.ts';
-import { onThreads } from './threads.ts';
+import { runTasks } from './tasks.ts';
 
 export interface EvaluatedClaim {
   readonly claim: Claim;
@@ -18,19 +18,11 @@ export async function claimsOf(
   // Copy only the data: a built-in case study also holds a function, which cannot be sent to a worker.
   const system = { scenario, variants, readings, claims };
   const setups = distinct(claims);
-  const measured = await measure({ system, setups, from }, setups.length * runs);
+  const seeds = Array.from({ length: runs }, (_, index) => from + index);
+  const inputs = seeds.flatMap((seed) => setups.map((setup) => [system, setup, seed] as const));
+  const measured = (await runTasks('claims', inputs)).flat();
   return claims.map((claim) => {
     const values = measured.flatMap((one) => one.get(claim.id) ?? []);
     return { claim, borne: borneOut(claim, values) };
   });
 }
-
-interface Request {
-  readonly system: SystemRecord;
-  readonly setups: ReturnType<typeof distinct>;
-  readonly from: number;
-}
-
-const measure = onThreads('systems', ({ system, setups, from }: Request, index) =>
-  measureClaims(system, setups[index % setups.length]!, from + Math.floor(index / setups.length)),
-);

@@ -1,43 +1,57 @@
-/** Runs the engine's tasks in parallel, with one worker thread per CPU core. */
+/** The command line's tasks, and the worker threads that run them, one a core. */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
-import { answerTask, startPool } from '../engine/internal.ts';
-import type { OpenTaskWorker, TaskInput, TaskName } from '../engine/internal.ts';
-import type { TaskQuestion, TaskResult } from '../engine/internal.ts';
+import { trySeed } from '../engine/index.ts';
+import { SHARED_TASKS, TaskRunner, measureClaims, taskReplies } from '../engine/internal.ts';
+import type {
+  OpenTaskWorker,
+  TaskInput,
+  TaskRequest,
+  TaskResult,
+  TaskTable,
+} from '../engine/internal.ts';
+import { measureBatchRun } from './batch-run.ts';
 import { showProgress } from './usage.ts';
+
+const TASKS = {
+  ...SHARED_TASKS,
+  batchRun: measureBatchRun,
+  claims: (input: Readonly<Parameters<typeof measureClaims>>) => [measureClaims(...input)],
+  swarmRun: (input: Readonly<Parameters<typeof trySeed>>) => [trySeed(...input)],
+} satisfies TaskTable;
+
+type Tasks = typeof TASKS;
 
 const ROLE = 'cap-local-tasks';
 
-const open: OpenTaskWorker = (hear, died) => {
+const openWorker: OpenTaskWorker = (onReply, onCrash) => {
   const worker = new Worker(fileURLToPath(import.meta.url), { workerData: ROLE });
-  worker.on('message', hear).on('error', died).on('exit', died);
+  worker.on('message', onReply).on('error', onCrash).on('exit', onCrash);
   return {
-    ask: (question) => worker.postMessage(question, []),
+    send: (request) => worker.postMessage(request, []),
     close: () => void worker.terminate(),
   };
 };
 
-/** Returns the results in the order of `inputs`. `progress` turns the count done so far into a status line. */
-export async function runTasks<Name extends TaskName>(
-  name: Name,
-  inputs: readonly TaskInput<Name>[],
-  progress?: (results: number) => string,
-): Promise<TaskResult<Name>[][]> {
-  const results = inputs.map((): TaskResult<Name>[] => []);
+export const createTaskRunner = () =>
+  new TaskRunner<Tasks>({ openWorker, maxWorkers: availableParallelism() });
 
-  let done = 0;
-  await startPool({ open, cores: availableParallelism() }, name, inputs, (result, task) => {
-    results[task]!.push(result);
-    if (progress) showProgress(progress(++done));
-  }).finished;
+/** Returns the results in the order of `inputs`. `progress` turns the count done so far into a status line. */
+export async function runTasks<Name extends keyof Tasks>(
+  name: Name,
+  inputs: readonly TaskInput<Tasks[Name]>[],
+  progress?: (results: number) => string,
+): Promise<TaskResult<Tasks[Name]>[][]> {
+  const onProgress = progress && ((done: number) => showProgress(progress(done)));
+  const results = await createTaskRunner().collect(name, inputs, onProgress);
   if (progress) showProgress();
   return results;
 }
 
 // Entry point of the worker threads, which load this same bundle.
 if (!isMainThread && workerData === ROLE) {
-  parentPort!.on('message', (question: TaskQuestion) =>
-    answerTask(question, (answer) => parentPort!.postMessage(answer, [])),
-  );
+  parentPort!.on('message', (request: TaskRequest) => {
+    for (const reply of taskReplies(TASKS, request)) parentPort!.postMessage(reply, []);
+  });
 }

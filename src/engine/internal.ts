@@ -83,11 +83,16 @@ export type { Standing } from './decision/standing.ts';
 export { parseDecisionFile } from './decision/schema.ts';
 export type { LoadPoint } from './decision/load.ts';
 export type { RunFigures } from './decision/measure.ts';
-export { startPool } from './task-pool.ts';
-export type { OpenTaskWorker, TaskPool } from './task-pool.ts';
-export { answerTask, sampled } from './tasks.ts';
-export type { Sample, Sampled, TaskAnswer, TaskQuestion } from './tasks.ts';
-export type { TaskInput, TaskListener, TaskName, TaskResult } from './tasks.ts';
+export { TaskRunner, taskReplies } from './task-runner.ts';
+export type {
+  OpenTaskWorker,
+  TaskInput,
+  TaskRequest,
+  TaskResult,
+  TaskRunnerOptions,
+  TaskTable,
+} from './task-runner.ts';
+export { SHARED_TASKS } from './tasks.ts';
 export { fitsPolicy, hasPolicy } from './scenario/references/policies.ts';
 export type { PolicyChange } from './event-log/policy-log.ts';
 export type { HealthCheck, PolicyTimer, RuleInForce } from './protocol/policy/notes.ts';

@@ -6,7 +6,6 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createBugSearch } from '../../src/features/protocol-settings/state/bug-search.ts';
 import { createLaboratory } from '../../src/features/laboratory/state.ts';
 import { diagramStoreOf } from '../../src/features/inspect/messages/space-time/diagram-store.ts';
-import { openTrial } from '../../src/worker/batch/client.ts';
 import { openBrowser } from './browser.ts';
 import type { Browser } from './browser.ts';
 import { openAppHarness } from './app-harness.ts';
@@ -22,7 +21,7 @@ afterEach(() => {
 const alive = (): readonly boolean[] => browser.born.map((worker) => worker.alive());
 
 test('a bug search reports a failure if its worker is killed, but not if it is stopped or finishes', async () => {
-  const hunt = createBugSearch(openAppHarness().app, openTrial);
+  const hunt = createBugSearch(openAppHarness().app);
   const telling = { coming: () => '', now: () => '' };
   const failed = () => hunt.store.getState().failed;
   const begin = async (): Promise<void> => {
@@ -36,7 +35,7 @@ test('a bug search reports a failure if its worker is killed, but not if it is s
   expect(failed()).toBeNull();
 
   await begin();
-  browser.born.at(-1)?.say({ kind: 'none' });
+  browser.born.at(-1)?.say({ kind: 'finished' });
   await browser.settle();
   expect(failed()).toBe('none');
 
@@ -47,8 +46,8 @@ test('a bug search reports a failure if its worker is killed, but not if it is s
   expect(alive()).toEqual([false, false, false]);
 });
 
-test('a batch experiment reports a failure when its worker is killed, but not when the worker is closed normally', async () => {
-  const { store, measure } = createLaboratory(openTrial);
+test('an experiment reports a failure when its worker is killed, but not when the worker is closed normally', async () => {
+  const { store, measure } = createLaboratory();
   const now = () => ({ now: store.getState().now, broke: store.getState().broke });
   measure('levels');
   await browser.settle();
@@ -57,7 +56,7 @@ test('a batch experiment reports a failure when its worker is killed, but not wh
   expect(now()).toEqual({ now: 'own', broke: false });
   expect(alive()).toEqual([false, true]);
 
-  browser.born.at(-1)?.say({ kind: 'measured', runs: 1, measured: [], over: true });
+  browser.born.at(-1)?.say({ kind: 'finished' });
   await browser.settle();
   expect(now()).toEqual({ now: null, broke: false });
 

@@ -121,7 +121,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'render/': ['atlas/', 'd3', 'topojson-client'],
   ...ordered(
     'worker',
-    ['base', 'shared', 'run', 'check', 'batch', 'space-time'],
+    ['base', 'shared', 'run', 'check', 'tasks', 'space-time'],
     [...ENGINE, 'history-io/', 'scenario-io/'],
   ),
   // The main thread's client never imports the code that runs in the worker.

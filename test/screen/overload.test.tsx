@@ -2,20 +2,14 @@ import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
-import type { OpenTrial } from '../../src/worker/batch/client.ts';
-import { runSamples } from '../../src/worker/batch/sample.ts';
 import { renderStage } from '../shell/render-app.tsx';
 import { find } from '../shell/user.ts';
+import { fakeTaskWorkers } from '../worker/task-workers.ts';
 
-/** Runs the batch worker's job in this process when a test calls `batch.run()`. */
-const batch = vi.hoisted(() => ({ run: (): void => undefined }));
-vi.mock('../../src/worker/batch/client.ts', () => {
-  const openTrial: OpenTrial = (question, hear) => {
-    batch.run = () => void (question.kind === 'sample' && runSamples(question, hear));
-    return () => undefined;
-  };
-  return { openTrial };
-});
+const workers = fakeTaskWorkers();
+vi.mock('../../src/worker/tasks/open-worker.ts', () => ({
+  openTaskWorker: (...listeners: Parameters<typeof workers.open>) => workers.open(...listeners),
+}));
 
 const textOf = (element: Element): string => element.textContent.replaceAll(/\s/g, ' ');
 
@@ -33,7 +27,7 @@ it('the train booking case study compares four ways to handle overload, and only
   const table = within(await screen.findByRole('table'));
   // Poll, because the panel requests its runs in a React effect that may fire after the table appears.
   await waitFor(() => {
-    act(() => batch.run());
+    act(() => workers.work());
     for (const cell of table.getAllByRole('button'))
       expect(cell.ariaLabel ?? cell.textContent).toMatch(/Sold twice: \d/);
   });

@@ -1,9 +1,8 @@
-/** Measures a list of runs in the batch worker. It can be stopped and later resumed where it left off. */
+/** Measures a list of runs in a worker. It can be stopped and later resumed where it left off. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { openTrial } from '../../worker/batch/client.ts';
-import type { Sample, Sampled, FromTrial } from '../../worker/batch/messages.ts';
-import { startTrial } from './trial.ts';
+import { createTaskRunner } from '../../worker/tasks/client.ts';
+import type { Sample, Sampled } from '../../worker/tasks/sample.ts';
 
 export type { Sample, Sampled };
 
@@ -19,26 +18,23 @@ export interface Sampling {
   readonly stop: () => void;
 }
 
-export function createSampling(samples: readonly Sample[], open = openTrial): Sampling {
+export function createSampling(samples: readonly Sample[]): Sampling {
   const store = createStore<SamplingState>(() => ({ results: [], status: 'stopped' }));
-  let close: (() => void) | null = null;
-  const end = (status: SamplingState['status']): void => {
-    close?.();
-    close = null;
-    store.setState({ status });
-  };
+  // One worker, so that results arrive in order.
+  const runner = createTaskRunner({ maxWorkers: 1 });
+  const isRunning = (): boolean => store.getState().status === 'running';
   const start = (): void => {
-    if (close) return;
-    const left = samples.slice(store.getState().results.length);
-    end(left.length === 0 ? 'done' : 'running');
-    if (left.length === 0) return;
-    const hear = (message: FromTrial): void => {
-      if (message.kind !== 'sampled') return;
-      const results = [...store.getState().results, message.values];
-      store.setState({ results });
-      if (results.length === samples.length) end('done');
-    };
-    close = startTrial(open, { kind: 'sample', samples: left }, hear, () => end('failed'));
+    if (isRunning()) return;
+    store.setState({ status: 'running' });
+    runner.start('sample', samples.slice(store.getState().results.length), {
+      onResult: (result) => store.setState(({ results }) => ({ results: [...results, result] })),
+      onDone: () => store.setState({ status: 'done' }),
+      onError: () => store.setState({ status: 'failed' }),
+    });
   };
-  return { store, start, stop: () => void (close && end('stopped')) };
+  const stop = (): void => {
+    runner.stop();
+    if (isRunning()) store.setState({ status: 'stopped' });
+  };
+  return { store, start, stop };
 }

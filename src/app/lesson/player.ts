@@ -3,15 +3,15 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameRun, isAlike, isSound, parseLesson, scenesOf } from '../../engine/index.ts';
 import type { Lesson, LessonStep, Parsed, Run, Scene, ProofWorld } from '../../engine/index.ts';
-import { openExaminer } from '../../worker/batch/client.ts';
-import type { OpenExaminer } from '../../worker/batch/client.ts';
+import type { OpenTaskWorker } from '../../engine/internal.ts';
+import { createTaskRunner } from '../../worker/tasks/client.ts';
+import { openTaskWorker } from '../../worker/tasks/open-worker.ts';
 import { OPENING_SCENARIO } from '../run/first-run.ts';
 import type { App } from '../state/app.ts';
 import type { LessonPlace, State } from '../state/state.ts';
 import { Finished } from './finished.ts';
-import { CLOSED, UNTRIED, isSpaceTried, stepOf } from './progress.ts';
+import { CLOSED, UNTRIED, stepOf } from './progress.ts';
 import type { LessonProgress, Unplayable } from './progress.ts';
-import { inquire } from './questions.ts';
 import { referee } from './referee.ts';
 import { NUMBERED, builtInLesson, closingPanel, stopsOf } from './talks.ts';
 import type { Stop } from './talks.ts';
@@ -45,7 +45,7 @@ const needsTime = ({ exercise }: LessonStep): boolean =>
 
 export class Player {
   readonly store: StoreApi<LessonProgress> = createStore<LessonProgress>(() => CLOSED);
-  readonly open: OpenExaminer;
+  readonly open: OpenTaskWorker;
   readonly finished: Finished;
   private readonly app: App;
   /** The lesson and step being played. If the app state differs from this, the user has navigated elsewhere. */
@@ -58,7 +58,7 @@ export class Player {
   /** True while the player itself updates the app, so that `onAppChange` ignores the change. */
   private isActing = false;
 
-  constructor(app: App, open: OpenExaminer) {
+  constructor(app: App, open: OpenTaskWorker) {
     this.app = app;
     this.open = open;
     this.finished = new Finished(app.storage);
@@ -140,12 +140,12 @@ export class Player {
     const { lesson, step, cells } = this.now;
     if (!lesson || cells) return;
     this.store.setState({ cells: [] });
-    const line = inquire(this.open, { kind: 'space', lesson, step }, (answer) => {
-      if (answer.kind !== 'cell') return this.refuse({ kind: 'failed' });
-      this.store.setState({ cells: [...(this.now.cells ?? []), answer.cell] });
-      if (isSpaceTried(this.now)) line.close();
+    const runner = createTaskRunner({ openWorker: this.open });
+    runner.start('lessonSettings', [{ lesson, step }], {
+      onResult: (cell) => this.store.setState({ cells: [...(this.now.cells ?? []), cell] }),
+      onError: () => this.refuse({ kind: 'failed' }),
     });
-    this.cleanups.push(line.close);
+    this.cleanups.push(runner.stop);
   }
 
   /**
@@ -206,20 +206,20 @@ export class Player {
     }
     this.close();
     this.store.setState({ lesson, talk, scenes: scenesOf(lesson) });
-    const { close } = inquire(this.open, { kind: 'walk', lesson }, (answer) => {
-      if (answer.kind !== 'marked') return this.refuse({ kind: 'failed' });
-      const { marked } = answer;
-      const step = this.now.marks.length;
-      this.store.setState({ marks: [...this.now.marks, marked] });
-      if (step === lesson.steps.length - 1) close();
-      if (lesson.steps[step]!.bet && marked.right.length !== 1)
-        this.refuse({ kind: 'bet', step, marked });
-      else if (step === this.now.step) {
-        this.trySeeds();
-        this.answerAsSent();
-      }
+    const runner = createTaskRunner({ openWorker: this.open });
+    runner.start('lessonSteps', [lesson], {
+      onResult: (marked, _, step) => {
+        this.store.setState({ marks: [...this.now.marks, marked] });
+        if (lesson.steps[step]!.bet && marked.right.length !== 1)
+          this.refuse({ kind: 'bet', step, marked });
+        else if (step === this.now.step) {
+          this.trySeeds();
+          this.answerAsSent();
+        }
+      },
+      onError: () => this.refuse({ kind: 'failed' }),
     });
-    this.endWalk = close;
+    this.endWalk = runner.stop;
   }
 
   /** Goes to lesson step `index`. With `keep`, the current run stays on screen, e.g. during an exercise attempt. */
@@ -292,11 +292,13 @@ export class Player {
     const { lesson, step, phase, marks } = this.now;
     const right = marks[step]?.right[0];
     if (!lesson || phase !== 'over' || right === undefined) return;
-    const line = inquire(this.open, { kind: 'seeds', lesson, step, right }, (answer) => {
-      if (answer.kind === 'seeds') this.store.setState({ seeds: answer });
-      if (answer.kind !== 'seeds' || answer.isLast) line.close();
+    const runner = createTaskRunner({ openWorker: this.open });
+    runner.start('lessonSeeds', [{ lesson, step, correctOption: right }], {
+      onResult: (seeds) => this.store.setState({ seeds }),
+      // The lesson can go on without this remark.
+      onError: () => undefined,
     });
-    this.cleanups.push(line.close);
+    this.cleanups.push(runner.stop);
   }
 
   private refuse(unplayable: Unplayable): void {
@@ -360,4 +362,6 @@ export class Player {
   }
 }
 
-export const playerOf = perApp((app, open: OpenExaminer = openExaminer) => new Player(app, open));
+export const playerOf = perApp(
+  (app, open: OpenTaskWorker = openTaskWorker) => new Player(app, open),
+);

@@ -8,11 +8,8 @@ import type {
   Measured,
   CustomQuorumSystem,
 } from '../../engine/index.ts';
-import { openTrial } from '../../worker/batch/client.ts';
-import type { OpenTrial } from '../../worker/batch/client.ts';
 import { perApp } from '../../app/state/per-app.ts';
-import { startTrial } from '../../app/jobs/trial.ts';
-import type { FromTrial } from '../../worker/batch/messages.ts';
+import { createTaskRunner, type PageTaskRunner } from '../../worker/tasks/client.ts';
 
 export const CUSTOM_EXPERIMENT = 'own';
 
@@ -37,34 +34,25 @@ export interface Laboratory {
   readonly stop: () => void;
 }
 
-export function createLaboratory(open: OpenTrial): Laboratory {
+export function createLaboratory(runner = createTaskRunner()): Laboratory {
   const store = createStore<Measuring>(() => ({ now: null, done: {}, broke: false }));
-  let close: (() => void) | null = null;
   const stop = (): void => {
-    close?.();
-    close = null;
+    runner.stop();
     store.setState({ now: null });
   };
   const measure = (experiment: string | CustomQuorumSystem): void => {
-    stop();
     const known = EXPERIMENTS.find(({ id }) => id === experiment);
     const id = known?.id ?? CUSTOM_EXPERIMENT;
     const of = (typeof experiment === 'string' ? known : customExperiment(experiment))?.runs ?? 0;
     const report = (progress: Omit<ExperimentProgress, 'of'>): void =>
       store.setState(({ done }) => ({ done: { ...done, [id]: { of, ...progress } } }));
-    const died = (): void => {
-      stop();
-      store.setState({ broke: true });
-    };
     report({ runs: 0, measured: [] });
     store.setState({ now: id, broke: false });
-    const hear = (message: FromTrial): void => {
-      if (message.kind !== 'measured') return;
-      const { runs, measured, over } = message;
-      report({ runs, measured });
-      if (over) stop();
-    };
-    close = startTrial(open, { kind: 'measure', experiment }, hear, died);
+    runner.start('experiment', [experiment], {
+      onResult: report,
+      onDone: stop,
+      onError: () => store.setState({ now: null, broke: true }),
+    });
   };
   return { store, measure, stop };
 }
@@ -82,4 +70,4 @@ export function fitting(
   return { n: count('fits'), of: published.length, open: count('open') };
 }
 
-export const laboratoryOf = perApp((_, open: OpenTrial = openTrial) => createLaboratory(open));
+export const laboratoryOf = perApp((_, runner?: PageTaskRunner) => createLaboratory(runner));

@@ -5,10 +5,10 @@ import { isSameRunPart } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { BREAK_RUNS, GOALS, TARGETS, THRESHOLDS, alternativesTo } from '../../engine/internal.ts';
 import type { Rerun, BatteryPlan, BreakProgress, Incident } from '../../engine/internal.ts';
-import type { TaskPool, Targets, Thresholds } from '../../engine/internal.ts';
-import { openWatcher, startTasks } from '../../worker/batch/client.ts';
+import type { Targets, Thresholds, TimedRun } from '../../engine/internal.ts';
 import type { App } from '../../app/state/app.ts';
 import { autosaveTargets } from '../../app/my-work/targets.ts';
+import { createTaskRunner } from '../../worker/tasks/client.ts';
 
 export { linkTo } from '../../formats/link/link-to.ts';
 
@@ -73,7 +73,7 @@ const [REST_MS, REST_TIMES, REST_MAX_MS] = [200, 3, 2000];
 function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): () => void {
   let asked: { run: Run; until: number; thresholds: Thresholds; ms: number } | null = null;
   let isBusy = false;
-  let isOpen = true;
+  const runner = createTaskRunner({ keepAlive: true });
   let rest: ReturnType<typeof setTimeout> | undefined;
   const askIfChanged = (): void => {
     const { run, slice, replaying } = app.store.getState();
@@ -83,11 +83,18 @@ function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): (
     if (isBusy || isSame || replaying !== null) return;
     isBusy = true;
     asked = { run, until: slice.time, thresholds, ms: performance.now() };
-    worker.ask({ kind: 'watch', run, until: slice.time, thresholds });
+    runner.start('liveIncident', [{ run, until: slice.time, thresholds }], {
+      onResult: (incident) => store.setState({ live: { run, incident } }),
+      onDone: scheduleRefresh,
+      onError: () => {
+        // Stay busy: the panel reports the failure until it is opened again.
+        isBusy = true;
+        clearTimeout(rest);
+        store.setState({ failed: true });
+      },
+    });
   };
-  const hear = (incident: Incident): void => {
-    if (!isOpen) return;
-    store.setState({ live: { run: asked!.run, incident } });
+  const scheduleRefresh = (): void => {
     const pause = Math.min(REST_TIMES * (performance.now() - asked!.ms), REST_MAX_MS);
     rest = setTimeout(
       () => {
@@ -98,22 +105,12 @@ function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): (
     );
   };
   store.setState({ live: null, failed: false });
-  const died = (): void => void (isOpen && store.setState({ failed: true }));
-  let worker: ReturnType<typeof openWatcher>;
-  try {
-    worker = openWatcher(hear, died);
-  } catch {
-    // The browser could not start a worker.
-    died();
-    return stop;
-  }
   const subscriptions = [app.store.subscribe(askIfChanged), store.subscribe(askIfChanged)];
   askIfChanged();
   return () => {
-    isOpen = false;
     for (const unsubscribe of subscriptions) unsubscribe();
     clearTimeout(rest);
-    worker.close();
+    runner.stop();
     stop();
   };
 }
@@ -130,23 +127,25 @@ function createOperate(app: App) {
     battery: null,
     search: null,
   }));
-  let pool: TaskPool | null = null;
+  const runner = createTaskRunner();
 
   const stop = (): void => {
-    pool?.stop();
-    pool = null;
+    runner.stop();
     store.setState({ running: null });
   };
-  /** Cancels the current job and starts a new one. `then` runs when it finishes, and may start the next stage. */
-  const work = (running: OperateState['running'], start: () => TaskPool, then = stop): void => {
-    stop();
-    store.setState({ running, failed: false });
-    const own = (pool = start());
-    own.finished.then(
-      (isDone) => isDone && pool === own && then(),
-      () => store.setState({ running: null, failed: true }),
-    );
-  };
+  const onError = (): void => store.setState({ running: null, failed: true });
+
+  function measureIncidents(runs: readonly TimedRun[], show: (incidents: Incidents) => void): void {
+    let incidents: Incidents = runs.map(() => undefined);
+    runner.start('incident', runs, {
+      onResult: (incident, at) => {
+        incidents = incidents.with(at, incident);
+        show(incidents);
+      },
+      onDone: stop,
+      onError,
+    });
+  }
 
   function advise(): void {
     const { live } = store.getState();
@@ -154,34 +153,25 @@ function createOperate(app: App) {
     const { run, incident: before } = live;
     const others = alternativesTo(run, app.store.getState().scenario);
     const reruns = others.map((other) => ({ run: other.run, until: before.at }));
-    const incidents: Incidents[number][] = others.map(() => undefined);
-    const show = () =>
-      store.setState({ advice: { run, before, others, incidents: [...incidents] } });
-    show();
-    work('advice', () =>
-      startTasks('incident', reruns, (incident, at) => {
-        incidents[at] = incident;
-        show();
-      }),
-    );
+    const advice = { run, before, others, incidents: others.map(() => undefined) };
+    store.setState({ running: 'advice', failed: false, advice });
+    measureIncidents(reruns, (incidents) => store.setState({ advice: { ...advice, incidents } }));
   }
 
   function runBattery(): void {
     const { run } = app.store.getState();
-    let plan: BatteryPlan | null = null;
-    const incidents: Incidents[number][] = [];
-    const show = () => store.setState({ battery: { run, plan, incidents: [...incidents] } });
-    const measure = () =>
-      startTasks('incident', plan!.cases, (incident, at) => {
-        incidents[at] = incident;
-        show();
-      });
-    show();
-    work(
-      'battery',
-      () => startTasks('planBattery', [run], (planned) => void (plan = planned)),
-      () => work('battery', measure),
-    );
+    store.setState({
+      running: 'battery',
+      failed: false,
+      battery: { run, plan: null, incidents: [] },
+    });
+    runner.start('planBattery', [run], {
+      onResult: (plan) =>
+        measureIncidents(plan.cases, (incidents) =>
+          store.setState({ battery: { run, plan, incidents } }),
+        ),
+      onError,
+    });
   }
 
   function searchForBreaks(): void {
@@ -190,12 +180,15 @@ function createOperate(app: App) {
     const show = () => store.setState({ search: { run, goals: [...goals] } });
     const questions = GOALS.map((goal) => ({ run, goal, runs: BREAK_RUNS }));
     show();
-    work('break', () =>
-      startTasks('break', questions, (progress, at) => {
+    store.setState({ running: 'break', failed: false });
+    runner.start('break', questions, {
+      onResult: (progress, at) => {
         goals[at] = progress;
         show();
-      }),
-    );
+      },
+      onDone: stop,
+      onError,
+    });
   }
 
   const follow = (): (() => void) => followRun(app, store, stop);

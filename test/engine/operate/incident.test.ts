@@ -9,7 +9,7 @@ import {
   isServed,
 } from '../../../src/engine/internal.ts';
 import type { Incident } from '../../../src/engine/internal.ts';
-import { watcher } from '../../../src/worker/batch/watch.ts';
+import { createIncidentReporter } from '../../../src/worker/tasks/live-incident.ts';
 import { THRESHOLDS } from '../../../src/engine/operate/targets.ts';
 import { ISLAND, SECOND, check, ms, pay, runOf, simulated } from '../runs.ts';
 
@@ -245,7 +245,7 @@ test('the incident report of a fault-free run has no alerts, no suspected replic
 });
 
 test('the worker’s incident report is the same whether computed incrementally or from scratch', () => {
-  const ask = watcher();
+  const ask = createIncidentReporter();
   const [calm, faulty] = [planted('cp', []), planted('cp', [cut(ISLAND)])];
   const steps = [
     [calm, 2.05],
@@ -255,12 +255,11 @@ test('the worker’s incident report is the same whether computed incrementally 
   ] as const;
   for (const [run, seconds] of steps) {
     const question = {
-      kind: 'watch',
       run,
       until: seconds * SECOND,
       thresholds: THRESHOLDS,
     } as const;
-    expect(ask(question)).toEqual(watcher()(question));
+    expect(ask(question)).toEqual(createIncidentReporter()(question));
   }
 });
 

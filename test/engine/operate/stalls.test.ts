@@ -16,7 +16,7 @@ import type { AlertName, Incident } from '../../../src/engine/internal.ts';
 import { SERVICE_MODES } from '../../../src/engine/protocol/modes.ts';
 import { Dice } from '../../../src/engine/swarm/dice.ts';
 import { summaryOf } from '../../../src/formats/report/operate/incident-report.ts';
-import { watcher } from '../../../src/worker/batch/watch.ts';
+import { createIncidentReporter } from '../../../src/worker/tasks/live-incident.ts';
 import { SECOND, ms, simulated } from '../runs.ts';
 import { CITIES, cutBetween, shop } from './shop.ts';
 import type { Shop } from './shop.ts';
@@ -70,9 +70,9 @@ describe('an outage in which no operation fails', () => {
   test('is not reported while a healthy blockchain is still confirming, at any playhead', () => {
     const nakamoto = { blockInterval: 2 * SECOND, confirmations: 6 };
     const run = shop({ ...patient, service: { mode: 'longest-chain', nakamoto } });
-    const ask = watcher();
+    const ask = createIncidentReporter();
     for (let until = SECOND; until <= UNTIL; until += 2 * SECOND) {
-      const incident = ask({ kind: 'watch', run, until, thresholds: THRESHOLDS });
+      const incident = ask({ run, until, thresholds: THRESHOLDS });
       expect([incident.kpis.longestOutage, alertsIn(incident, 'outage')]).toEqual([0, []]);
     }
     expect(reportOn(run).p99).toBeGreaterThan(7 * SECOND);

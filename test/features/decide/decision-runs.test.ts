@@ -1,8 +1,14 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_DECISION, planGrid, startPool } from '../../../src/engine/internal.ts';
-import type { DecisionFile, OpenTaskWorker, TaskQuestion } from '../../../src/engine/internal.ts';
+import {
+  DEFAULT_DECISION,
+  planGrid,
+  type DecisionFile,
+  type OpenTaskWorker,
+} from '../../../src/engine/internal.ts';
 import { resolveDecision } from '../../../src/formats/scenario/decision-file.ts';
 import { createGridRuns } from '../../../src/features/decide/state/decision-runs.ts';
+import type { TaskRequest } from '../../../src/engine/internal.ts';
+import { createTaskRunner } from '../../../src/worker/tasks/client.ts';
 
 const SITE = {
   readMs: [1],
@@ -20,7 +26,7 @@ const FIGURES = { sites: [SITE, SITE, SITE], messages: 1, lostMerges: 0, recover
 /** Creates the store for the Decide panel's simulations, with two fake workers that reply only when told to. */
 function harness() {
   const workers: {
-    question?: TaskQuestion;
+    question?: TaskRequest;
     isClosed: boolean;
     answer: () => void;
     die: () => void;
@@ -33,17 +39,17 @@ function harness() {
       answer: () => {
         const { failures } = worker.question!.input as { failures: unknown[] };
         runs += failures.length;
-        failures.forEach((_, nth) => hear({ kind: 'result', result: FIGURES, nth }));
+        failures.forEach(() => hear({ kind: 'result', result: FIGURES }));
         hear({ kind: 'finished' });
       },
     };
     workers.push(worker);
     return {
-      ask: (question) => (worker.question = question),
+      send: (question) => (worker.question = question),
       close: () => (worker.isClosed = true),
     };
   };
-  const grid = createGridRuns((...given) => startPool({ open, cores: 2 }, ...given));
+  const grid = createGridRuns(createTaskRunner({ openWorker: open, maxWorkers: 2 }));
   const busy = () => workers.filter(({ isClosed }) => !isClosed);
   const measure = (change: Partial<DecisionFile> = {}) => {
     const resolved = resolveDecision({ ...DEFAULT_DECISION, ...change });

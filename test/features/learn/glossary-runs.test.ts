@@ -1,6 +1,13 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { SYSTEMS, modelReportOfRun, scenesOf, walkLesson } from '../../../src/engine/index.ts';
-import type { Happening, RaftInspection, Simulation } from '../../../src/engine/index.ts';
+import {
+  SYSTEMS,
+  modelReportOfRun,
+  scenesOf,
+  walkLesson,
+  type Happening,
+  type RaftInspection,
+  type Simulation,
+} from '../../../src/engine/index.ts';
 import { playerOf } from '../../../src/app/lesson/player.ts';
 import { enabledBugs } from '../../../src/app/run/fault-status.ts';
 import { secondsToMicros } from '../../../src/app/run/small-runs.ts';
@@ -8,18 +15,17 @@ import { createScreen } from '../../../src/kit/screen.ts';
 import { ENTRIES } from '../../../src/features/learn/glossary/entries.ts';
 import { openExample } from '../../../src/features/learn/glossary/examples.ts';
 import { en } from '../../../src/i18n/en.ts';
-import { GLOSSARY_TERMS } from '../../../src/i18n/glossary/terms.ts';
-import type { Term } from '../../../src/i18n/glossary/terms.ts';
-import { examinerHere } from '../../engine/lesson/examiner.ts';
+import { GLOSSARY_TERMS, type Term } from '../../../src/i18n/glossary/terms.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { simulated } from '../../shell/runs.ts';
+import { fakeLessonWorkers } from '../../worker/task-workers.ts';
 
 /** Opens a glossary term's example run. A scripted demo is played to the end, so that all its interventions apply. */
 function open(term: Term) {
   const theatre = openAppHarness({ frameMs: 200 });
   const { app } = theatre;
   onTestFinished(app.stop);
-  const player = playerOf(app, examinerHere().open);
+  const player = playerOf(app, fakeLessonWorkers().open);
   app.actions.skipOpening();
   theatre.frame();
   const screen = createScreen();

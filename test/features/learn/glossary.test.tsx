@@ -10,16 +10,16 @@ import { en as says } from '../../../src/i18n/glossary/en.ts';
 import { GLOSSARY_TERMS, findTerms } from '../../../src/i18n/glossary/terms.ts';
 import { loadGlossary } from '../../../src/i18n/glossary/load.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';
-import { examinerHere } from '../../engine/lesson/examiner.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import { runOf } from '../../shell/runs.ts';
 import { change, find, get, textsOf } from '../../shell/user.ts';
+import { fakeLessonWorkers } from '../../worker/task-workers.ts';
 
 async function openPage(language: Language = 'en') {
   const house = await renderApp({
     free: true,
     language,
-    prepare: ({ app }) => void playerOf(app, examinerHere().open),
+    prepare: ({ app }) => void playerOf(app, fakeLessonWorkers().open),
   });
   const { app } = house.theatre;
   /** Runs `action`, then waits for the lazy imports and worker messages that it triggers. */

@@ -4,8 +4,8 @@ import type { Lesson } from '../../../src/engine/index.ts';
 import { playerOf } from '../../../src/app/lesson/player.ts';
 import type { Language } from '../../../src/engine/internal.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';
-import { examinerHere } from '../../engine/lesson/examiner.ts';
 import { renderApp } from '../../shell/render-app.tsx';
+import { fakeLessonWorkers } from '../../worker/task-workers.ts';
 
 export const lessonMainButton = () => document.querySelector<HTMLElement>('.lesson-on')!;
 
@@ -13,7 +13,7 @@ export async function renderLessonApp(
   options: { language?: Language; fragment?: string; seeds?: boolean } = {},
 ) {
   const { seeds, ...rest } = options;
-  const { open, work } = examinerHere(seeds);
+  const { open, work } = fakeLessonWorkers(seeds);
   const house = await renderApp({
     ...rest,
     free: options.fragment === undefined,

@@ -1,16 +1,14 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { BUGS, builtIn } from '../../../src/engine/index.ts';
-import type { Run } from '../../../src/engine/index.ts';
+import { BUGS, builtIn, type Run } from '../../../src/engine/index.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { firstViolatedProperty } from '../../../src/engine/swarm/swarm.ts';
 import { bugSearchOf } from '../../../src/features/protocol-settings/state/bug-search.ts';
-import { searchForBug } from '../../../src/worker/batch/bug-search.ts';
-import type { FromTrial } from '../../../src/worker/batch/messages.ts';
 import { en as says } from '../../../src/i18n/bugs/en.ts';
-import { renderApp, renderFreePlay } from '../../shell/render-app.tsx';
-import type { RenderedApp } from '../../shell/render-app.tsx';
+import { renderApp, renderFreePlay, type RenderedApp } from '../../shell/render-app.tsx';
 import { click, find } from '../../shell/user.ts';
+import { createTaskRunner } from '../../../src/worker/tasks/client.ts';
+import { fakeTaskWorkers } from '../../worker/task-workers.ts';
 import { openSettings } from './protocol-settings.ts';
 
 const CHARGED_TWICE = says.list['no-dedupe'].name;
@@ -148,14 +146,8 @@ it('starting the guided intro clears injected bugs', async () => {
 it('when a search of random runs exposes an injected bug, the app plays the failing run and pauses at the violation', async () => {
   const house = await renderApp({ free: true });
   const { app } = house.theatre;
-  const heard: FromTrial[] = [];
-  let closed = 0;
-  bugSearchOf(app, (question, hear) => {
-    if (question.kind !== 'hunt') throw new Error('nothing else is asked here');
-    searchForBug(structuredClone(question), (message) => void heard.push(structuredClone(message)));
-    for (const message of heard) queueMicrotask(() => hear(message));
-    return () => void closed++;
-  });
+  const workers = fakeTaskWorkers();
+  bugSearchOf(app, createTaskRunner({ openWorker: workers.open }));
   house.settle();
   const panel = await openSettings('Injected bugs');
   const name = says.list['truncate-always'].name;
@@ -163,12 +155,14 @@ it('when a search of random runs exposes an injected bug, the app plays the fail
   house.settleAfter(({ scenario }) => scenario.services['main']?.raft?.bug === 'truncate-always');
   click(says.hunt.show, panel);
   await act(async () => {
+    workers.work();
     await Promise.resolve();
   });
   const promise = says.promises['leader-completeness'];
-  expect(closed).toBe(1);
-  const n = heard.find((message) => message.kind === 'broken')!.runs;
-  expect(heard.filter(({ kind }) => kind === 'tried')).toHaveLength(n - 1);
+  expect(workers.closed()).toBe(1);
+  // One message for each run, and one with the failing run.
+  const n = workers.replies.length - 1;
+  expect(workers.replies[n - 1]).toMatchObject({ result: { kind: 'shrinking', runs: n } });
   expect(screen.getByText(says.hunt.coming({ n, what: promise }))).toBeVisible();
   house.until(({ playing, replaying }) => playing && replaying === null);
   const begun = house.state().playhead;

@@ -1,28 +1,24 @@
-/** Tests the Decisions panel and the grid that compares a case study's presets. The batch worker runs in-process. */
+/** Tests the Decisions panel and the grid that compares a case study's presets. Tasks run in-process. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import { SECOND, simulated } from '../../engine/runs.ts';
 import { builtInSystem, valuesOf } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
-import type { OpenTrial } from '../../../src/worker/batch/client.ts';
-import { runSamples } from '../../../src/worker/batch/sample.ts';
-import { renderApp, renderStage } from '../../shell/render-app.tsx';
-import type { RenderedApp } from '../../shell/render-app.tsx';
+import { renderApp, renderStage, type RenderedApp } from '../../shell/render-app.tsx';
 import { find, get } from '../../shell/user.ts';
+import { fakeTaskWorkers } from '../../worker/task-workers.ts';
 
-const batch = vi.hoisted(() => ({ waiting: [] as (() => void)[] }));
-vi.mock('../../../src/worker/batch/client.ts', () => {
-  const openTrial: OpenTrial = (question, hear) => {
-    const samples = question.kind === 'sample' ? question.samples : [];
-    batch.waiting = samples.map(
-      (one) => () => runSamples({ kind: 'sample', samples: [one] }, hear),
-    );
-    return () => void (batch.waiting = []);
-  };
-  return { openTrial };
-});
-const measureNext = () => act(() => batch.waiting.shift()!());
+const workers = fakeTaskWorkers();
+vi.mock('../../../src/worker/tasks/open-worker.ts', () => ({
+  openTaskWorker: (...listeners: Parameters<typeof workers.open>) => workers.open(...listeners),
+}));
+/** Delivers one run's result, and the end of its task. */
+const measureNext = () =>
+  act(() => {
+    workers.step();
+    workers.step();
+  });
 
 const settled = (house: RenderedApp): void => {
   house.settle();
@@ -123,11 +119,12 @@ it('the simulations that fill the “Compare all” table can be stopped and res
   );
 
   await user.click(await find.button('Stop'));
-  expect(batch.waiting).toEqual([]);
+  expect(workers.pending()).toBe(0);
+  const interrupted = workers.requests.splice(0).at(-1);
   expect(panel.textContent).toContain('1 of 24 runs');
   await find.button('4G, AP, storm. Not measured yet');
   await user.click(await find.button('Continue'));
-  expect(batch.waiting).toHaveLength(23);
+  expect(workers.requests).toEqual([interrupted]);
   for (let i = 0; i < 3; i++) measureNext();
   await find.button(
     /^4G, CP, storm\. .* Delhi served, last 2 s: 0\s% \(target missed\)\. Violations: 0$/,

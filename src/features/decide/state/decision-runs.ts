@@ -8,8 +8,8 @@ import {
   summariseCell,
 } from '../../../engine/internal.ts';
 import type { CellSummary, DecisionInput, GridPlan, LoadPoint } from '../../../engine/internal.ts';
-import type { RunFigures, TaskPool } from '../../../engine/internal.ts';
-import { startTasks } from '../../../worker/batch/client.ts';
+import type { RunFigures } from '../../../engine/internal.ts';
+import { createTaskRunner } from '../../../worker/tasks/client.ts';
 
 export type RunsStatus = 'running' | 'stopped' | 'done' | 'failed';
 
@@ -37,7 +37,7 @@ function unbroken(seeds: Seeds): number {
   return count;
 }
 
-export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
+export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUNS) {
   const store = createStore<GridState>(() => ({
     plan: null,
     cells: [],
@@ -48,7 +48,6 @@ export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
   const remembered = new Map<string, Map<string, Seeds>>();
   const summaries = new WeakMap<Seeds, CellSummary>();
   let figures: Seeds[][] = [];
-  let pool: TaskPool | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const recall = ({ rows }: GridPlan): Seeds[][] =>
@@ -84,12 +83,11 @@ export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
   };
 
   const stop = (): void => {
-    pool?.stop();
+    runner.stop();
     if (store.getState().status === 'running') show('stopped');
   };
 
   const measure = (plan: GridPlan): void => {
-    pool?.stop();
     figures = recall(plan);
     const work = Array.from({ length: seeds }, (_, i) =>
       plan.rows.flatMap(({ run, failures }, row) => {
@@ -107,25 +105,21 @@ export function createGridRuns(start = startTasks, seeds = DECISION_RUNS) {
       }),
     ).flat();
     show('running', plan);
-    const own = start(
-      'grid',
-      work.map(({ task }) => task),
-      (result, task, nth) => {
+    const inputs = work.map(({ task }) => task);
+    runner.start('grid', inputs, {
+      onResult: (result, task, nth) => {
         const { cells, i } = work[task]!;
         cells[nth]![i] = result;
         timer ??= setTimeout(() => show('running'), SHOW_EVERY);
       },
-    );
-    pool = own;
-    own.finished.then(
-      (isWhole) => isWhole && pool === own && show('done'),
-      () => pool === own && show('failed'),
-    );
+      onDone: () => show('done'),
+      onError: () => show('failed'),
+    });
   };
   return { store, measure, stop };
 }
 
-export const createExtraSiteRuns = () => createGridRuns(startTasks, EXTRA_SITE_RUNS);
+export const createExtraSiteRuns = () => createGridRuns(createTaskRunner(), EXTRA_SITE_RUNS);
 
 export interface LoadState {
   /** Identifies the inputs for which the load test `points` were measured (see `loadKeyOf`). */
@@ -145,26 +139,25 @@ export const loadKeyOf = ({
   machine,
 }: DecisionInput) => JSON.stringify([data, deadline, sites, roundTripsMs, levels, machine]);
 
-export function createLoadRuns(start = startTasks) {
+export function createLoadRuns(runner = createTaskRunner()) {
   const store = createStore<LoadState>(() => ({ key: '', points: [], status: 'stopped' }));
-  let pool: TaskPool | undefined;
   const stop = (): void => {
-    pool?.stop();
+    runner.stop();
     if (store.getState().status === 'running') store.setState({ status: 'stopped' });
   };
   const measure = (decision: DecisionInput): void => {
     const key = loadKeyOf(decision);
     if (store.getState().key === key && store.getState().status === 'done') return;
-    pool?.stop();
     store.setState({ key, points: decision.levels.map(() => []), status: 'running' });
     const tasks = decision.levels.map((level) => ({ decision, level }));
-    pool = start('load', tasks, (point, level) =>
-      store.setState(({ points }) => ({ points: points.with(level, [...points[level]!, point]) })),
-    );
-    pool.finished.then(
-      (isWhole) => isWhole && store.setState({ status: 'done' }),
-      () => store.setState({ status: 'failed' }),
-    );
+    runner.start('load', tasks, {
+      onResult: (point, level) =>
+        store.setState(({ points }) => ({
+          points: points.with(level, [...points[level]!, point]),
+        })),
+      onDone: () => store.setState({ status: 'done' }),
+      onError: () => store.setState({ status: 'failed' }),
+    });
   };
   return { store, measure, stop };
 }

@@ -24,7 +24,7 @@ import type {
   Run,
   RunMoment,
 } from '../../../engine/index.ts';
-import type { OpenExaminer } from '../../../worker/batch/client.ts';
+import type { OpenTaskWorker } from '../../../engine/internal.ts';
 import { focusOf } from '../../../app/run/focus.ts';
 import { RUN_END } from '../../../app/run/pacing.ts';
 import { switched } from '../../../app/run/tuning.ts';
@@ -178,7 +178,7 @@ const measured = new WeakMap<LessonSourceRun, Map<string, Promise<readonly Lesso
  * rerun the simulation.
  */
 function read(
-  open: OpenExaminer,
+  open: OpenTaskWorker,
   material: LessonSourceRun,
   name: string,
   sittings: readonly RunMoment[],
@@ -192,7 +192,7 @@ function read(
 
 /** Builds a lesson from a run and the author's draft. The promise rejects if the lesson's runs cannot be simulated. */
 export async function makeLesson(
-  open: OpenExaminer,
+  open: OpenTaskWorker,
   material: LessonSourceRun,
   draft: LessonDraft,
   language: Language,

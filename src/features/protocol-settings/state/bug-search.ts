@@ -1,18 +1,15 @@
 /** Searches random runs in a worker until an injected bug violates a property, then plays that run to the violation. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { isSameRunPart } from '../../../engine/index.ts';
-import type { Micros, Run } from '../../../engine/index.ts';
+import { isSameRunPart, type Micros, type Run } from '../../../engine/index.ts';
 import { encodeLink } from '../../../formats/link/link.ts';
-import { openTrial } from '../../../worker/batch/client.ts';
-import type { OpenTrial } from '../../../worker/batch/client.ts';
-import type { BugSearchResult, FromTrial } from '../../../worker/batch/messages.ts';
+import type { BugSearchResult } from '../../../worker/tasks/bug-search.ts';
 import type { App } from '../../../app/state/app.ts';
 import type { InjectedBugName } from '../../../app/run/bugs.ts';
 import { perApp } from '../../../app/state/per-app.ts';
-import { startTrial } from '../../../app/jobs/trial.ts';
+import { createTaskRunner } from '../../../worker/tasks/client.ts';
 
-export type { BugSearchResult } from '../../../worker/batch/messages.ts';
+export type { BugSearchResult } from '../../../worker/tasks/bug-search.ts';
 
 export interface BugSearchState {
   /** The injected bug being searched for, or null if idle. */
@@ -61,15 +58,13 @@ function holdAt(app: App, caught: BugSearchResult, story: string): void {
   });
 }
 
-export function createBugSearch(app: App, open: OpenTrial): BugSearch {
+export function createBugSearch(app: App, runner = createTaskRunner()): BugSearch {
   const store = createStore<BugSearchState>(() => NOTHING);
   /** Next seed per bug, so that a repeated search finds a different run. */
   const next = new Map<InjectedBugName, number>();
-  let close: (() => void) | null = null;
 
   const end = (state: Partial<BugSearchState>): void => {
-    close?.();
-    close = null;
+    runner.stop();
     store.setState({ ...NOTHING, ...state });
   };
 
@@ -86,20 +81,20 @@ export function createBugSearch(app: App, open: OpenTrial): BugSearch {
 
   const begin = (bug: InjectedBugName, text: BugSearchText): void => {
     end({ mistake: bug });
-    const from = next.get(bug) ?? 1;
-    const onMessage = (message: FromTrial): void => {
-      if (message.kind === 'none') end({ failed: 'none' });
-      else if (message.kind === 'caught') {
-        next.set(bug, message.caught.seed + 1);
-        show(message.caught, store.getState().runs, text);
-      } else if (message.kind !== 'sampled')
-        store.setState({ runs: message.runs, broken: message.kind === 'broken' });
-    };
-    const died = (): void => end({ failed: 'broke' });
-    close = startTrial(open, { kind: 'hunt', mistake: bug, from }, onMessage, died);
+    runner.start('bugSearch', [{ bugName: bug, firstSeed: next.get(bug) ?? 1 }], {
+      onResult: (progress) => {
+        if (progress.kind === 'found') {
+          next.set(bug, progress.result.seed + 1);
+          show(progress.result, store.getState().runs, text);
+        } else store.setState({ runs: progress.runs, broken: progress.kind === 'shrinking' });
+      },
+      // Showing a failing run stops the search, so it only finishes if there is none.
+      onDone: () => end({ failed: 'none' }),
+      onError: () => end({ failed: 'broke' }),
+    });
   };
 
   return { store, begin, stop: () => end({}) };
 }
 
-export const bugSearchOf = perApp((app, open: OpenTrial = openTrial) => createBugSearch(app, open));
+export const bugSearchOf = perApp(createBugSearch);

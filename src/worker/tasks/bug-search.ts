@@ -5,32 +5,50 @@ import {
   shrinkFailure,
   trySeed,
 } from '../../engine/index.ts';
-import type { Bug, Run, SwarmRun } from '../../engine/index.ts';
-import type { BugSearchResult, FromTrial, HuntQuestion } from './messages.ts';
+import type { Bug, Run, SwarmRun, SwarmViolation } from '../../engine/index.ts';
 
 /** The search gives up after this many runs, as the randomized tests do. */
 const MAX_RUNS = 2000;
 /** Maximum runs spent shrinking the failing run; small, because the user is waiting. */
 const MAX_SHRINK_RUNS = 60;
 
-export function searchForBug(question: HuntQuestion, post: (message: FromTrial) => void): void {
-  const { mistake: bugName, from } = question;
+export interface BugSearchResult {
+  readonly seed: number;
+  readonly promise: string;
+  /** The failing run. One of its settings injects the bug, so it can also be replayed without the bug. */
+  readonly run: Run;
+  readonly breach: SwarmViolation;
+}
+
+interface BugSearchInput {
+  readonly bugName: Bug['name'];
+  readonly firstSeed: number;
+}
+
+type BugSearchProgress =
+  | { readonly kind: 'searching' | 'shrinking'; readonly runs: number }
+  | { readonly kind: 'found'; readonly result: BugSearchResult };
+
+/** Tries random runs until the bug violates its property. Ends without `found` if none does. */
+export function* searchForBug({
+  bugName,
+  firstSeed,
+}: BugSearchInput): Generator<BugSearchProgress> {
   const bug = BUGS.find(({ name }) => name === bugName);
-  if (!bug) throw new Error(`no mistake is called ${bugName}`);
+  if (!bug) throw new Error(`no bug is called ${bugName}`);
   for (let runs = 1; runs <= MAX_RUNS; runs++) {
-    const caught = trySeed(from + runs - 1, bug.profile, bug.promise);
+    const caught = trySeed(firstSeed + runs - 1, bug.profile, bug.promise);
     if (!caught) {
-      post({ kind: 'tried', runs });
+      yield { kind: 'searching', runs };
       continue;
     }
-    post({ kind: 'broken', runs });
+    yield { kind: 'shrinking', runs };
     const run = shrinkFailure(caught, MAX_SHRINK_RUNS);
     const { seed, promise } = caught;
     const breach = locateViolation({ ...caught, run });
-    post({ kind: 'caught', caught: { seed, promise, breach, run: asSetting(run, bug) } });
+    yield { kind: 'found', result: { seed, promise, breach, run: asSetting(run, bug) } };
     return;
   }
-  post({ kind: 'none' });
 }
 
 /** Moves the injected bug from the scenario into the run's `settings`, so that the user can switch it off. */

@@ -4,8 +4,7 @@ import type { Run } from '../../engine/index.ts';
 import { Watch, incidentOf } from '../../engine/internal.ts';
 import type { Incident, Thresholds, TimedRun } from '../../engine/internal.ts';
 
-export interface WatchQuestion extends TimedRun {
-  readonly kind: 'watch';
+export interface LiveIncidentInput extends TimedRun {
   readonly thresholds: Thresholds;
 }
 
@@ -23,7 +22,7 @@ function addedTo({ simulation }: Watch, run: Run): Run['interventions'] | null {
   return isSame && added.every(({ at }) => at > simulation.now) ? added : null;
 }
 
-export function watcher(): (question: WatchQuestion) => Incident {
+export function createIncidentReporter(): (input: LiveIncidentInput) => Incident {
   let watch: Watch | null = null;
   return ({ run, until, thresholds }) => {
     const added = watch && watch.simulation.now <= until && addedTo(watch, run);

@@ -1,0 +1,57 @@
+/** One run of `--runs N`, reduced to the numbers that the summary needs. */
+import { latencies, modeOf } from '../engine/index.ts';
+import type { Micros, Mode, Run } from '../engine/index.ts';
+import { simulationFor, valuesOf } from '../engine/internal.ts';
+import type { Readings } from '../engine/internal.ts';
+import { droppedRequestsIn } from './findings.ts';
+import type { DroppedRequests } from './findings.ts';
+import { simulateRun } from './report.ts';
+import { numericLeaves } from './statistics.ts';
+
+export interface BatchRunResult {
+  readonly scenario: string;
+  readonly mode: Mode;
+  readonly leaves: [string, number][];
+  readonly read: number[];
+  readonly write: number[];
+  readonly undone: DroppedRequests;
+}
+
+export interface BatchRunOptions {
+  readonly until: Micros;
+  readonly readings: Readings;
+  /** If true, computes only the requested metrics and skips the full report. */
+  readonly readingsOnly: boolean;
+}
+
+function simulated(run: Run, { until, readings, readingsOnly }: BatchRunOptions) {
+  if (!readingsOnly) return simulateRun(run, until, null, readings);
+  const simulation = simulationFor(run, Object.values(readings), until);
+  simulation.runUntil(until);
+  return {
+    simulation,
+    report: { ...droppedRequestsIn(simulation), readings: valuesOf(readings, simulation) },
+  };
+}
+
+export function* measureBatchRun({
+  run,
+  ...options
+}: BatchRunOptions & { readonly run: Run }): Generator<BatchRunResult> {
+  const { simulation, report } = simulated(run, options);
+  const { read, write } = latencies(simulation.history);
+  const { skipped, fullKeys, interventionWarnings } = report;
+  yield {
+    scenario: simulation.scenario.name,
+    mode: modeOf(simulation.scenario),
+    // Leave out the failure counts (`reasons`). Reports omit zero counts, so a mean over runs would be too high.
+    leaves: [...numericLeaves({ ...report, reasons: {} })],
+    undone: {
+      ...(skipped && { skipped }),
+      ...(fullKeys && { fullKeys }),
+      ...(interventionWarnings && { interventionWarnings }),
+    },
+    read: read.map((micros) => micros / 1000),
+    write: write.map((micros) => micros / 1000),
+  };
+}

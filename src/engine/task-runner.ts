@@ -1,0 +1,162 @@
+/** Both ends of the protocol by which tasks run on workers. The page and the command line each supply the workers. */
+
+/** Tasks by name. Inputs and results cross threads, so they must be plain data. */
+export type TaskTable = Readonly<Record<string, (input: never) => Iterable<unknown>>>;
+export type TaskInput<Task extends TaskTable[string]> = Parameters<Task>[0];
+export type TaskResult<Task extends TaskTable[string]> =
+  ReturnType<Task> extends Iterable<infer Result> ? Result : never;
+
+export interface TaskRequest {
+  readonly name: string;
+  readonly input: unknown;
+}
+
+export type TaskReply =
+  | { readonly kind: 'result'; readonly result: unknown }
+  | { readonly kind: 'finished' }
+  | { readonly kind: 'failed'; readonly message: string };
+
+/** The worker's end: runs one task, and yields the messages to post. */
+export function* taskReplies(tasks: TaskTable, { name, input }: TaskRequest): Generator<TaskReply> {
+  try {
+    for (const result of tasks[name]!(input as never)) yield { kind: 'result', result };
+    yield { kind: 'finished' };
+  } catch (error) {
+    yield { kind: 'failed', message: (error instanceof Error && error.stack) || String(error) };
+  }
+}
+
+interface TaskWorker {
+  readonly send: (request: TaskRequest) => void;
+  readonly close: () => void;
+}
+
+export type OpenTaskWorker = (
+  onReply: (reply: TaskReply) => void,
+  onCrash: (reason?: unknown) => void,
+) => TaskWorker;
+
+export interface TaskRunnerOptions {
+  readonly openWorker: OpenTaskWorker;
+  readonly maxWorkers: number;
+  /** Keeps idle workers until `stop`, for tasks that resume the simulation of the task before. */
+  readonly keepAlive?: boolean;
+}
+
+interface TaskListener<Result> {
+  /** One input's results arrive in order. Those of different inputs interleave, unless there is only one worker. */
+  readonly onResult: (result: Result, inputIndex: number, resultIndex: number) => void;
+  readonly onDone?: () => void;
+  /** A task threw, or a worker died or could not start. The runner has stopped. */
+  readonly onError: (error: Error) => void;
+}
+
+/** An array, or a list too long to hold that makes each input on demand. */
+type Inputs<Input> = Pick<readonly Input[], 'length' | 'at'>;
+
+interface Job {
+  readonly name: string;
+  readonly inputs: Inputs<unknown>;
+  readonly listener: TaskListener<never>;
+  nextInput: number;
+}
+
+/** Runs one job at a time: a task for each of a list of inputs, assigned in order to the first free worker. */
+export class TaskRunner<Tasks extends TaskTable> {
+  private readonly options: TaskRunnerOptions;
+  private readonly busy = new Map<
+    TaskWorker,
+    { readonly inputIndex: number; resultCount: number }
+  >();
+  private readonly idle: TaskWorker[] = [];
+  private job: Job | null = null;
+
+  constructor(options: TaskRunnerOptions) {
+    this.options = options;
+  }
+
+  /** Cancels the job in progress, if any, and starts this one. */
+  start<Name extends keyof Tasks & string>(
+    name: Name,
+    inputs: Inputs<TaskInput<Tasks[Name]>>,
+    listener: TaskListener<TaskResult<Tasks[Name]>>,
+  ): void {
+    if (this.busy.size > 0) this.stop();
+    const job = (this.job = { name, inputs, listener, nextInput: 0 });
+    try {
+      while (job.nextInput < Math.min(this.options.maxWorkers, inputs.length))
+        this.assign(job, this.idle.pop() ?? this.open());
+    } catch (error) {
+      // Report it later, like any other failure, so that the caller can finish setting up.
+      void Promise.resolve().then(() => this.job === job && this.fail(error));
+    }
+    if (inputs.length === 0) listener.onDone?.();
+  }
+
+  /** Resolves to each input's results, in the order of `inputs`. Never settles if the job is cancelled. */
+  collect<Name extends keyof Tasks & string>(
+    name: Name,
+    inputs: readonly TaskInput<Tasks[Name]>[],
+    onProgress?: (resultCount: number) => void,
+  ): Promise<TaskResult<Tasks[Name]>[][]> {
+    const results = inputs.map((): TaskResult<Tasks[Name]>[] => []);
+    let count = 0;
+    return new Promise((resolve, reject) => {
+      this.start(name, inputs, {
+        onResult: (result, inputIndex) => {
+          results[inputIndex]!.push(result);
+          onProgress?.(++count);
+        },
+        onDone: () => resolve(results),
+        onError: reject,
+      });
+    });
+  }
+
+  /** Terminates the workers at once. The listener is not called again. */
+  readonly stop = (): void => {
+    const workers = [...this.busy.keys(), ...this.idle.splice(0)];
+    this.busy.clear();
+    this.job = null;
+    for (const worker of workers) worker.close();
+  };
+
+  private open(): TaskWorker {
+    const worker = this.options.openWorker(
+      (reply) => this.receive(worker, reply),
+      (reason) => {
+        if (this.busy.has(worker) || this.idle.includes(worker)) this.fail(reason);
+      },
+    );
+    return worker;
+  }
+
+  private assign(job: Job, worker: TaskWorker): void {
+    const inputIndex = job.nextInput++;
+    this.busy.set(worker, { inputIndex, resultCount: 0 });
+    worker.send({ name: job.name, input: job.inputs.at(inputIndex) });
+  }
+
+  private receive(worker: TaskWorker, reply: TaskReply): void {
+    const { job } = this;
+    const task = this.busy.get(worker);
+    // A closed worker's last messages may still arrive.
+    if (!job || !task) return;
+    if (reply.kind === 'result')
+      job.listener.onResult(reply.result as never, task.inputIndex, task.resultCount++);
+    else if (reply.kind === 'failed') this.fail(new Error(reply.message));
+    else if (job.nextInput < job.inputs.length) this.assign(job, worker);
+    else {
+      this.busy.delete(worker);
+      if (this.options.keepAlive) this.idle.push(worker);
+      else worker.close();
+      if (this.busy.size === 0) job.listener.onDone?.();
+    }
+  }
+
+  private fail(reason: unknown): void {
+    const { job } = this;
+    this.stop();
+    job?.listener.onError(reason instanceof Error ? reason : new Error('a worker died'));
+  }
+}

@@ -1,0 +1,37 @@
+import { markStep, scenesOf, trySpace, withSeed } from '../../engine/index.ts';
+import type { Lesson, RunMoment } from '../../engine/index.ts';
+
+/** Number of other random seeds on which the answer to a lesson's prediction question is rechecked. */
+const SEEDS = 20;
+/** Total simulated µs for rechecking a lesson's answer on other seeds. Long runs get fewer seeds. */
+const SEEDS_BUDGET = 1_200_000_000;
+
+export interface LessonReadingsInput {
+  readonly names: readonly string[];
+  readonly moment: RunMoment;
+  readonly before: RunMoment | null;
+}
+
+interface StepInput {
+  readonly lesson: Lesson;
+  readonly step: number;
+}
+
+/** Yields the outcome of each combination of settings that the step's exercise allows. */
+export const tryAllSettings = ({ lesson, step }: StepInput) =>
+  trySpace(lesson.steps[step]!.exercise!, scenesOf(lesson)[step]!);
+
+/** Counts the other seeds under which the step's prediction question has the same answer. */
+export function* tryOtherSeeds({
+  lesson,
+  step,
+  correctOption,
+}: StepInput & { readonly correctOption: number }) {
+  const all = Math.min(SEEDS, Math.floor(SEEDS_BUDGET / scenesOf(lesson)[step]!.until));
+  for (let runs = 1, same = 0; runs <= all; runs++) {
+    const other = withSeed(lesson, runs < lesson.run.seed ? runs : runs + 1);
+    const { right } = markStep(lesson.steps[step]!, scenesOf(other)[step]!);
+    if (right.length === 1 && right[0] === correctOption) same += 1;
+    yield { same, runs, isLast: runs === all };
+  }
+}

@@ -1,0 +1,26 @@
+import type { Micros, Run } from '../../engine/index.ts';
+import { simulationFor, valuesOf } from '../../engine/internal.ts';
+import type { Readings } from '../../engine/internal.ts';
+
+/** A run, and the metrics to measure in it at each of `times`, which must be ascending. */
+export interface Sample {
+  readonly run: Run;
+  readonly readings: Readings;
+  readonly times: readonly Micros[];
+}
+
+/** For each of `Sample.times`, the metrics' values by name. Null if the run could not be simulated. */
+export type Sampled = readonly Readonly<Record<string, number | null>>[] | null;
+
+export function measureSample({ run, readings, times }: Sample): Sampled {
+  try {
+    const simulation = simulationFor(run, Object.values(readings));
+    return times.map((time) => {
+      simulation.runUntil(time);
+      return valuesOf(readings, simulation);
+    });
+  } catch {
+    // Invalid settings fail only this sample, not the others.
+    return null;
+  }
+}

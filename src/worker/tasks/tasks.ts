@@ -1,0 +1,32 @@
+import { LessonEvaluator, walkLesson } from '../../engine/index.ts';
+import { SHARED_TASKS } from '../../engine/internal.ts';
+import type { TaskTable } from '../../engine/internal.ts';
+import { searchForBug } from './bug-search.ts';
+import { measureExperiment } from './experiment.ts';
+import { tryAllSettings, tryOtherSeeds } from './lessons.ts';
+import type { LessonReadingsInput } from './lessons.ts';
+import { createIncidentReporter } from './live-incident.ts';
+import type { LiveIncidentInput } from './live-incident.ts';
+import { measureSample } from './sample.ts';
+import type { Sample } from './sample.ts';
+
+/** The page's tasks, for one worker. `lessonReadings` and `liveIncident` resume that worker's last simulation. */
+export function createTasks() {
+  const evaluator = new LessonEvaluator();
+  const reportIncident = createIncidentReporter();
+  return {
+    ...SHARED_TASKS,
+    bugSearch: searchForBug,
+    experiment: measureExperiment,
+    lessonReadings: ({ names, moment, before }: LessonReadingsInput) => [
+      evaluator.read(names, moment, before),
+    ],
+    lessonSeeds: tryOtherSeeds,
+    lessonSettings: tryAllSettings,
+    lessonSteps: walkLesson,
+    liveIncident: (input: LiveIncidentInput) => [reportIncident(input)],
+    sample: (sample: Sample) => [measureSample(sample)],
+  } satisfies TaskTable;
+}
+
+export type PageTasks = ReturnType<typeof createTasks>;

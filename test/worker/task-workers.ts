@@ -1,0 +1,41 @@
+import { taskReplies } from '../../src/engine/task-runner.ts';
+import type { OpenTaskWorker, TaskReply, TaskRequest } from '../../src/engine/task-runner.ts';
+import { createTasks } from '../../src/worker/tasks/tasks.ts';
+
+/** Runs the page's tasks on this thread, and only when the test asks. Tasks named in `ignored` get no reply. */
+export function fakeTaskWorkers(ignored: readonly string[] = []) {
+  const requests: TaskRequest[] = [];
+  const replies: TaskReply[] = [];
+  const pending = new Map<(reply: TaskReply) => void, Iterator<TaskReply>>();
+  let closed = 0;
+  const open: OpenTaskWorker = (onReply) => {
+    const tasks = createTasks();
+    return {
+      send: (request) => {
+        requests.push(request);
+        if (!ignored.includes(request.name))
+          pending.set(onReply, taskReplies(tasks, structuredClone(request)));
+      },
+      close: () => {
+        closed++;
+        pending.delete(onReply);
+      },
+    };
+  };
+  /** Delivers the oldest request's next message. */
+  const step = (): void => {
+    const [onReply, messages] = [...pending][0]!;
+    const reply: TaskReply = structuredClone(messages.next().value);
+    if (reply.kind !== 'result') pending.delete(onReply);
+    replies.push(reply);
+    onReply(reply);
+  };
+  const work = (): void => {
+    while (pending.size > 0) step();
+  };
+  return { open, step, work, requests, replies, closed: () => closed, pending: () => pending.size };
+}
+
+/** Rechecking an answer with other seeds costs twenty runs, so it is left out unless `withSeeds` is set. */
+export const fakeLessonWorkers = (withSeeds = false) =>
+  fakeTaskWorkers(withSeeds ? [] : ['lessonSeeds']);
