@@ -37,8 +37,7 @@ export function shownIn(unit: DisplayUnit, value: number): string {
   return String(value / IN_FILE[unit]);
 }
 
-export function parseInUnit(unit: DisplayUnit, text: string): number {
-  const number = Number(text);
+export function fromUnit(unit: DisplayUnit, number: number): number {
   if (unit === 'none') return number;
   if (unit === 'percent') return Math.round((number / 100) * SHARES) / SHARES;
   return Math.round(number * IN_FILE[unit]);

@@ -33,6 +33,7 @@ const UI = [
   'react-dom',
   'zustand',
   'd3',
+  '@floating-ui/dom',
   'uqr',
 ];
 const SHARED_UI = ['text', 'protocols', 'map', 'proof', 'panels', 'page'];

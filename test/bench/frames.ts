@@ -21,7 +21,7 @@ const WHOLE = playground('mumbai', 'heavy', 'cp');
 const RUN = partitioned(WHOLE, FROM + 5_000_000, FROM + 10_000_000);
 const LIGHT = { ...playground('mumbai', 'light', 'cp'), interventions: RUN.interventions };
 
-const DASHED = `document.querySelector('.dashboard .live-line[data-style=other]') !== null`;
+const DASHED = `document.querySelector('.dashboard .chart-line[data-style=other]') !== null`;
 const THREE = `document.querySelectorAll('.lane').length === 3 && !document.querySelector('.replay')`;
 
 interface Frames {

@@ -53,7 +53,7 @@ const TRACK_WORKERS = `window.heardMs = Infinity;
 
 /** Page expression for the run's trace hash, which is empty until the run is ready. */
 export const HASH = `(document.querySelector('footer .run-hash')?.value ?? '')`;
-export const CHARTS = `document.querySelector('.dashboard .live-line') !== null`;
+export const CHARTS = `document.querySelector('.dashboard .chart-line') !== null`;
 const IS_IDLE = `${HASH} !== '' && ${CHARTS} && awaited.size === 0 && performance.now() - window.heardMs > ${QUIET_MS}`;
 
 export async function waitFor(page: Page, expression: string, what: string): Promise<void> {

@@ -56,7 +56,7 @@ const curves = (visit: Visit): Promise<string[]> =>
   Promise.all(
     rowsOn(visit).map((name) =>
       row(visit, name)
-        .locator('.live-line:not([data-style=other])')
+        .locator('.chart-line:not([data-style=other])')
         .evaluateAll((all) => all.map((path) => path.getAttribute('d')).join(' ')),
     ),
   );

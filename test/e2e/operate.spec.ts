@@ -28,9 +28,9 @@ test('the monitoring panel shows the alerts raised by a partition, and prints an
   const panel = on.panel({ page });
   const errors = panel.getByRole('row', { name: says.alerts.errors });
   await expect(errors).toContainText('raised at 3.');
-  await errors.getByRole('textbox').fill('90,5 %');
+  await errors.getByRole('spinbutton').fill('90,5 %');
   await expect(errors).toContainText(says.monitor.quiet);
-  await errors.getByRole('textbox').fill('many');
+  await errors.getByRole('spinbutton').fill('many');
   await expect(errors).toContainText(says.numberUpTo({ most: 100 }));
   await expect(panel).not.toContainText('True: fault at 3.0');
   await panel.getByLabel(says.monitor.truth).check();

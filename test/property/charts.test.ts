@@ -5,7 +5,7 @@ import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { bandsOf } from '../../src/views/charts/bands.ts';
 import { closedByColumn, columnAt, columnsOf } from '../../src/views/charts/buckets.ts';
-import { heightsOf, faultStripRows, plotOf, spread } from '../../src/views/charts/plot.ts';
+import { faultStripRows, plotOf } from '../../src/views/charts/plot.ts';
 import {
   divergenceSeries,
   latencySeries,
@@ -14,6 +14,7 @@ import {
 } from '../../src/views/charts/series.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { forAll } from '../for-all.ts';
+import { spread } from '../../src/kit/chart/layout.ts';
 
 function crowd(mode: Mode, interventions: Intervention[] = []): Run {
   const more = { settings: [], seed: 5, interventions, engineRevision: ENGINE_REVISION };
@@ -169,17 +170,27 @@ test('a chart’s ticks and bars stay within the plot, and labels do not overlap
     fc.nat(5000),
     (width, now, wanted, greatest) => {
       const columns = columnsOf(now);
-      const plot = plotOf(columns, { width, plot: 120, label: 10 }, 2);
+      const plot = plotOf(
+        columns,
+        {
+          width,
+          plotHeight: 120,
+          labels: ['ten digits'],
+          yMax: greatest,
+          hasWholeValues: true,
+          formatValue: String,
+        },
+        2,
+      );
       expect(plot.right).toBeLessThanOrEqual(width);
-      expect(plot.middle(0)).toBeGreaterThanOrEqual(plot.left);
-      expect(plot.middle(columns.drawn - 1)).toBeLessThanOrEqual(plot.right);
-      for (const { x } of plot.ticks) {
+      expect(plot.xOfColumn(0)).toBeGreaterThanOrEqual(plot.left);
+      expect(plot.xOfColumn(columns.drawn - 1)).toBeLessThanOrEqual(plot.right);
+      for (const x of plot.x.ticks.map(plot.x.scale)) {
         expect(x).toBeGreaterThanOrEqual(plot.left);
         expect(x).toBeLessThanOrEqual(plot.right + 0.001);
       }
-      const heights = heightsOf(plot, greatest, true);
-      expect(heights.y(greatest)).toBeGreaterThanOrEqual(plot.top);
-      expect(heights.ticks.every((tick) => Number.isInteger(tick))).toBe(true);
+      expect(plot.y.scale(greatest)).toBeGreaterThanOrEqual(plot.top);
+      expect(plot.y.ticks.every((tick) => Number.isInteger(tick))).toBe(true);
       const placed = spread(wanted, 140).toSorted((a, b) => a - b);
       placed.forEach((y, i) => {
         expect(y).toBeLessThanOrEqual(140);

@@ -72,7 +72,7 @@ const texts = (name: string, selector: string): string[] =>
 const otherFigures = (name: string): string[] => texts(name, '.live-other');
 const openOptions = (): void => click(/^(During|Whole run|So far)/);
 const lines = (name: string, style: string): string[] =>
-  [...row(name).querySelectorAll(`.live-line${style}`)]
+  [...row(name).querySelectorAll(`.chart-line${style}`)]
     .map((line) => line.getAttribute('d')!)
     .toSorted();
 const DASHED = '[data-style="other"]';

@@ -1,20 +1,19 @@
 /** Shows how each consistency level performs under load. The measurements stop when it unmounts. */
 import { useEffect } from 'react';
-import { line, scaleLog } from 'd3';
+import { scaleLog } from 'd3';
 import { useStore } from 'zustand';
-import { DECISION_LIMITS, ceilingOf, serviceMicrosOf } from '../../engine/internal.ts';
-import type { DecisionInput, LoadPoint } from '../../engine/internal.ts';
+import { DECISION_LIMITS, ceilingOf, serviceMicrosOf, type DecisionInput, type LoadPoint } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count } from '../../i18n/format.ts';
 import type { GridMessages } from '../../views/grid/text/en.ts';
 import { exactTime } from '../../i18n/problems.ts';
-import { loadLines } from '../../formats/report/decision/parts.ts';
-import type { LoadPoints } from '../../formats/report/decision/parts.ts';
+import { loadLines, type LoadPoints } from '../../formats/report/decision/parts.ts';
 import { decisionLevelName } from '../../formats/report/decision/text.ts';
 import { table } from '../../formats/report/report.ts';
 import { loadKeyOf } from './state/decision-runs.ts';
 import { rendered } from '../../kit/report.tsx';
 import { QuietButton } from '../../kit/buttons.tsx';
+import { Chart } from '../../../kit/chart/chart.tsx';
 import { draft, loadRuns } from './jobs.ts';
 import { DecisionField } from './number-field.tsx';
 import { Scrolling } from './results.tsx';
@@ -22,7 +21,17 @@ import { Scrolling } from './results.tsx';
 const BOX = { width: 360, height: 200, left: 42, right: 14, top: 8, bottom: 36 };
 /** Dash patterns that, combined with the colours, distinguish up to eleven chart lines. */
 const DASHES = ['', '7 3', '2 3', '9 3 2 3', '13 4'];
-const styleOf = (i: number) => ({ 'data-line': i % 4, strokeDasharray: DASHES[i % DASHES.length] });
+const COLOURS = ['var(--act)', 'var(--group-1)', 'var(--group-2)', 'var(--group-3)'];
+const styleOf = (i: number) => ({
+  colour: COLOURS[i % COLOURS.length],
+  dashes: DASHES[i % DASHES.length],
+});
+
+function logAxis(values: readonly number[], range: readonly [number, number]) {
+  const scale = scaleLog([Math.min(30, ...values) / 1.2, Math.max(100, ...values) * 1.2], range);
+  const ticks = scale.ticks(20).filter((tick) => /^[13]0*$/.test(String(tick)));
+  return { scale, ticks, format: count };
+}
 
 export function LoadSection(props: {
   readonly text: DecideMessages;
@@ -70,20 +79,25 @@ export function LoadSection(props: {
         {decision.levels.map((level, i) => (
           <span key={level}>
             <svg viewBox="0 0 28 6" aria-hidden="true">
-              <path d="M0 3H28" {...styleOf(i)} />
+              <path
+                d="M0 3H28"
+                className="chart-line"
+                style={{ color: styleOf(i).colour }}
+                strokeDasharray={styleOf(i).dashes}
+              />
             </svg>
             {decisionLevelName(text, level)}
           </span>
         ))}
       </p>
       <div className="decide-columns">
-        <Chart
+        <LoadChart
           text={text}
           title={text.load.answered}
           points={points}
           value={({ answered }) => answered}
         />
-        <Chart
+        <LoadChart
           text={text}
           title={text.load.p99Answered}
           points={points}
@@ -96,7 +110,7 @@ export function LoadSection(props: {
 }
 
 /** A log-log load chart. A dot marks the highest request rate that each consistency level sustained. */
-function Chart(props: {
+function LoadChart(props: {
   readonly text: DecideMessages;
   readonly title: string;
   readonly points: LoadPoints;
@@ -105,45 +119,26 @@ function Chart(props: {
   const { text, title, value } = props;
   const ceilings = props.points.map((all) => ceilingOf(all.filter((point) => value(point) > 0)));
   const all = ceilings.flatMap(({ points }) => points);
-  const scale = (values: number[], range: [number, number]) =>
-    scaleLog([Math.min(30, ...values) / 1.2, Math.max(100, ...values) * 1.2], range);
-  const x = scale(
+  const x = logAxis(
     all.map(({ offered }) => offered),
     [BOX.left, BOX.width - BOX.right],
   );
-  const y = scale(all.map(value), [BOX.height - BOX.bottom, BOX.top]);
-  const ticks = (axis: typeof x) => axis.ticks(20).filter((tick) => /^[13]0*$/.test(String(tick)));
-  const path = line<LoadPoint>(
-    ({ offered }) => x(offered),
-    (point) => y(value(point)),
-  );
+  const pointOf = (point: LoadPoint) => ({ at: point.offered, value: value(point) });
   return (
     <figure className="decide-chart">
       <figcaption>{title}</figcaption>
-      <svg viewBox={`0 0 ${BOX.width} ${BOX.height}`} aria-hidden="true">
-        {ticks(y).map((tick) => (
-          <g key={tick} transform={`translate(0 ${y(tick)})`}>
-            <line x1={BOX.left} x2={BOX.width - BOX.right} />
-            <text x={BOX.left - 5} dy={4} textAnchor="end">
-              {count(tick)}
-            </text>
-          </g>
-        ))}
-        {ticks(x).map((tick) => (
-          <text key={tick} x={x(tick)} y={BOX.height - BOX.bottom + 15} textAnchor="middle">
-            {count(tick)}
-          </text>
-        ))}
-        <text x={BOX.width - BOX.right} y={BOX.height - 4} textAnchor="end">
-          {text.load.offered}
-        </text>
-        {ceilings.map(({ points, top }, i) => (
-          <g key={i} {...styleOf(i)}>
-            <path d={path(points) ?? ''} />
-            {top && <circle cx={x(top.offered)} cy={y(value(top))} r={4} />}
-          </g>
-        ))}
-      </svg>
+      <Chart
+        width={BOX.width}
+        height={BOX.height}
+        x={{ ...x, title: text.load.offered }}
+        y={logAxis(all.map(value), [BOX.height - BOX.bottom, BOX.top])}
+        series={ceilings.map(({ points, top }, i) => ({
+          ...styleOf(i),
+          points: points.map(pointOf),
+          marker: 'dot',
+          markedPoints: top ? [pointOf(top)] : [],
+        }))}
+      />
     </figure>
   );
 }

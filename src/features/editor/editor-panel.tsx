@@ -18,7 +18,7 @@ import { NamedCuts } from './cuts-part.tsx';
 import { EditorContext, useEditor, useEditing } from './context.ts';
 import type { EditorContextValue } from './context.ts';
 import { Documents } from './documents.tsx';
-import { NumberField, EditorTextField, fieldId } from './fields.tsx';
+import { EditorNumberField, EditorTextField, fieldId } from './fields.tsx';
 import { Section } from './folds.tsx';
 import { ClientsSection } from './phones-part.tsx';
 import { scenarioWarningText, draftProblemText } from '../../wording/problem-text.ts';
@@ -114,9 +114,9 @@ function GeneralSection() {
   return (
     <Section name="whole" paths={['name', 'duration', 'detectionDelay']}>
       <EditorTextField path="name" label={fields.name} />
-      <NumberField path="duration" label={fields.duration} unit="s" />
+      <EditorNumberField path="duration" label={fields.duration} unit="s" />
       <p className="second">{strings.durationMeans}</p>
-      <NumberField path="detectionDelay" label={fields.detectionDelay} unit="ms" />
+      <EditorNumberField path="detectionDelay" label={fields.detectionDelay} unit="ms" />
     </Section>
   );
 }

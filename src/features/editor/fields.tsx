@@ -7,10 +7,10 @@ import { placeName } from '../../i18n/names.ts';
 import { useMessages, useShell } from '../../kit/context.ts';
 import { useEditor, useEditing } from './context.ts';
 import { scenarioWarningText, draftProblemText } from '../../wording/problem-text.ts';
-import { parseInUnit, shownIn } from '../../wording/units.ts';
-import type { DisplayUnit } from '../../wording/units.ts';
-import { Checkbox, Select } from '../../kit/inputs.tsx';
-import type { Option } from '../../kit/inputs.tsx';
+import { shownIn, type DisplayUnit } from '../../wording/units.ts';
+import { Checkbox, Select, type Option } from '../../kit/inputs.tsx';
+import { fromUnit } from '../../text/units.ts';
+import { NumberField } from '../../../kit/number-field.tsx';
 
 export const fieldId = (path: string): string => `edit-${path}`;
 
@@ -102,7 +102,9 @@ export function InputField({ path, label, ...input }: FieldProps & ComponentProp
   );
 }
 
-export function NumberField({
+const UNIT_SYMBOLS = { ms: ['ms'], s: ['s'], kB: ['kB'], percent: ['%'], none: [] };
+
+export function EditorNumberField({
   path,
   label,
   unit,
@@ -111,30 +113,22 @@ export function NumberField({
   const { editor } = useEditor();
   const set = useSet();
   const value = useValue(path);
-  // The raw text while typing, so that "16." is not rewritten to "16".
-  const [typed, setTyped] = useState<string | null>(null);
-  const now = Number.isFinite(value) ? shownIn(unit, Number(value)) : '';
-  const goesOn = typed !== null && (typed === '' ? now === '' : parseInUnit(unit, typed) === value);
+  const { aria, note } = useFieldValidation(path);
   return (
-    <InputField
-      path={path}
-      label={label}
-      type="number"
-      step="any"
-      inputMode="decimal"
-      required={!optional}
-      value={goesOn ? typed : now}
-      onChange={({ target }) => {
-        setTyped(target.value);
-        // Store an emptied optional field as absent, and an emptied required one as NaN.
-        const none = optional ? undefined : Number.NaN;
-        set(path, target.value === '' ? none : parseInUnit(unit, target.value), true);
-      }}
-      onBlur={() => {
-        setTyped(null);
-        editor.leave();
-      }}
-    />
+    <FieldFrame path={path} label={label} note={note}>
+      <NumberField
+        id={fieldId(path)}
+        required={!optional}
+        units={UNIT_SYMBOLS[unit]}
+        value={Number.isFinite(value) ? Number(shownIn(unit, Number(value))) : null}
+        onChange={(number) => set(path, fromUnit(unit, number), true)}
+        // The draft's validation reports NaN, with its other problems.
+        onEmpty={() => set(path, optional ? undefined : Number.NaN, true)}
+        onInvalid={() => set(path, Number.NaN, true)}
+        onBlur={editor.leave}
+        {...aria}
+      />
+    </FieldFrame>
   );
 }
 

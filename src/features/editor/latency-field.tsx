@@ -4,7 +4,7 @@ import { LATENCY_KINDS, latencyAs } from './state/latency.ts';
 import { typicalOf } from '../../engine/index.ts';
 import { count } from '../../i18n/format.ts';
 import { useEditor } from './context.ts';
-import { ChoiceField, NumberField, useSet, useValue } from './fields.tsx';
+import { ChoiceField, EditorNumberField, useSet, useValue } from './fields.tsx';
 import { AddButton } from './folds.tsx';
 import { shortTimes } from '../../wording/units.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
@@ -40,7 +40,7 @@ export function LatencyField({ path, label }: { readonly path: string; readonly 
         onChoose={(kind) => set(path, latencyAs(kind as LatencySpec['kind'], latency))}
       />
       {NUMBERS[latency.kind].map((name) => (
-        <NumberField
+        <EditorNumberField
           key={name}
           path={`${path}.${name}`}
           label={latency.kind === 'exponential' && name === 'mean' ? text.onTop : text.fields[name]}
@@ -68,7 +68,7 @@ function Parts({ path, parts }: { readonly path: string; readonly parts: Mixed }
         return (
           <fieldset key={i} className="edit-part" aria-label={title}>
             <b>{title}</b>
-            <NumberField
+            <EditorNumberField
               path={`${path}.parts.${i}.weight`}
               label={text.fields.weight}
               unit="none"

@@ -8,7 +8,7 @@ import { useEditor, useMessagesAt } from './context.ts';
 import {
   ChoiceField,
   NameField,
-  NumberField,
+  EditorNumberField,
   PicksField,
   plainOptions,
   useOptions,
@@ -96,8 +96,13 @@ function Client({ index, client }: { readonly index: number; readonly client: Cl
         />
       )}
       <LatencyField path={`${path}.access`} label={text.fields.access} />
-      <NumberField path={`${path}.deadline`} label={text.fields.deadline} unit="ms" />
-      <NumberField path={`${path}.retries`} label={text.fields.retries} unit="none" optional />
+      <EditorNumberField path={`${path}.deadline`} label={text.fields.deadline} unit="ms" />
+      <EditorNumberField
+        path={`${path}.retries`}
+        label={text.fields.retries}
+        unit="none"
+        optional
+      />
     </>
   );
 }
@@ -153,17 +158,26 @@ function WorkloadFields(props: {
             onChoose={choose}
           />
           {(['gapMin', 'gapMax'] as const).map((name) => (
-            <NumberField key={name} path={`${path}.${name}`} label={text.fields[name]} unit="ms" />
+            <EditorNumberField
+              key={name}
+              path={`${path}.${name}`}
+              label={text.fields[name]}
+              unit="ms"
+            />
           ))}
           {(['payMin', 'payMax'] as const).map((name) => (
-            <NumberField
+            <EditorNumberField
               key={name}
               path={`${path}.${name}`}
               label={text.fields[name]}
               unit="none"
             />
           ))}
-          <NumberField path={`${path}.readShare`} label={text.fields.readShare} unit="percent" />
+          <EditorNumberField
+            path={`${path}.readShare`}
+            label={text.fields.readShare}
+            unit="percent"
+          />
         </>
       )}
     </>

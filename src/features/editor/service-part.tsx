@@ -12,7 +12,7 @@ import {
   CheckField,
   ChoiceField,
   NameField,
-  NumberField,
+  EditorNumberField,
   PicksField,
   useOptions,
 } from './fields.tsx';
@@ -105,7 +105,7 @@ function QuorumFields({
   const copies = settings.dynamo?.perRegion === undefined ? 'n' : 'perRegion';
   return (
     <>
-      <NumberField
+      <EditorNumberField
         path={`${path}.dynamo.${copies}`}
         label={text.fields[copies]}
         unit="none"
@@ -163,7 +163,7 @@ function Wallet({ id, name }: { readonly id: string; readonly name: string }) {
   return (
     <div className="edit-row">
       <NameField thing={{ what: 'wallet', id: name, service: id }} label={text.fields.key} />
-      <NumberField path={path} label={text.fields.initial} unit="none" />
+      <EditorNumberField path={path} label={text.fields.initial} unit="none" />
       <LinkButton onClick={() => editor.edit(null, (now) => withoutWallet(now, id, name))}>
         {text.remove({ what: text.things.wallet({ name }) })}
       </LinkButton>

@@ -15,7 +15,7 @@ import { useEditor, useMessagesAt } from './context.ts';
 import {
   ChoiceField,
   EditorTextField,
-  NumberField,
+  EditorNumberField,
   plainOptions,
   useOptions,
   useSet,
@@ -65,7 +65,7 @@ export function ClientInterventionFields({
         <RequestFields path={`${path}.act`} act={act} service={service} />
       )}
       {act.kind === 'answer' && (
-        <NumberField optional path={`${path}.tells`} label={text.fields.tells} unit="none" />
+        <EditorNumberField optional path={`${path}.tells`} label={text.fields.tells} unit="none" />
       )}
     </>
   );
@@ -118,7 +118,7 @@ function RequestFields(props: {
         onChoose={(next) => set(path, retargetRequest(service, act.act, next))}
       />
       {amounts && (
-        <NumberField path={`${path}.change.amount`} label={text.fields.amount} unit="none" />
+        <EditorNumberField path={`${path}.change.amount`} label={text.fields.amount} unit="none" />
       )}
       {forms
         .filter(({ name }) => name === own)
@@ -130,7 +130,7 @@ function RequestFields(props: {
           return is === 'text' ? (
             <EditorTextField key={name} {...field} />
           ) : (
-            <NumberField key={name} {...field} unit="none" />
+            <EditorNumberField key={name} {...field} unit="none" />
           );
         })}
     </>

@@ -14,7 +14,7 @@ import { useEditor } from './context.ts';
 import { CablesField } from './cuts-part.tsx';
 import {
   ChoiceField,
-  NumberField,
+  EditorNumberField,
   PicksField,
   plainOptions,
   useOptions,
@@ -102,7 +102,7 @@ function InterventionFields({
   };
   return (
     <>
-      <NumberField path={`${path}.at`} label={text.fields.at} unit="s" />
+      <EditorNumberField path={`${path}.at`} label={text.fields.at} unit="s" />
       <ChoiceField
         path={`${path}.kind`}
         label={text.fields.act}
@@ -124,7 +124,7 @@ function KindFields({ path, act }: { readonly path: string; readonly act: Interv
       return (
         <>
           <CablesField path={path} of={act} />
-          <NumberField path={`${path}.duration`} label={text.fields.stormFor} unit="s" />
+          <EditorNumberField path={`${path}.duration`} label={text.fields.stormFor} unit="s" />
         </>
       );
     case 'crash':
@@ -136,7 +136,7 @@ function KindFields({ path, act }: { readonly path: string; readonly act: Interv
       return (
         <>
           <Machine path={path} />
-          <NumberField path={`${path}.offset`} label={text.fields.offset} unit="ms" />
+          <EditorNumberField path={`${path}.offset`} label={text.fields.offset} unit="ms" />
         </>
       );
     case 'block':
@@ -283,7 +283,7 @@ function Setting({ path, act }: { readonly path: string; readonly act: Of<'set'>
         ]}
         onChoose={choose}
       />
-      <NumberField
+      <EditorNumberField
         path={`${path}.value`}
         label={text.fields.value}
         unit={target?.what === 'loss' ? 'percent' : target?.what === 'rate' ? 'none' : 'ms'}
@@ -339,7 +339,12 @@ function NewLeader({
         onChoose={(hosts) => set(path, hosts.length > 0 ? { ...rest, hosts: [...hosts] } : rest)}
       />
       {act.kind === 'takeover' && (
-        <NumberField optional path={`${path}.delay`} label={text.fields.opensAfter} unit="s" />
+        <EditorNumberField
+          optional
+          path={`${path}.delay`}
+          label={text.fields.opensAfter}
+          unit="s"
+        />
       )}
     </>
   );

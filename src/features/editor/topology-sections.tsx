@@ -9,7 +9,13 @@ import { fibreName, placeName } from '../../i18n/names.ts';
 import { useMessages } from '../../kit/context.ts';
 import { Select } from '../../kit/inputs.tsx';
 import { useEditor } from './context.ts';
-import { ChoiceField, EditorTextField, NameField, NumberField, useOptions } from './fields.tsx';
+import {
+  ChoiceField,
+  EditorTextField,
+  NameField,
+  EditorNumberField,
+  useOptions,
+} from './fields.tsx';
 import { AddButton, Item, Section } from './folds.tsx';
 import { LatencyField, OptionalLatency } from './latency-field.tsx';
 import { SiteMap } from './site-map.tsx';
@@ -60,8 +66,8 @@ export function Sites() {
           without={(now) => removeEntity(now, 'site', id)}
         >
           <NameField thing={{ what: 'site', id }} />
-          <NumberField path={`sites.${i}.lon`} label={text.fields.lon} unit="none" />
-          <NumberField path={`sites.${i}.lat`} label={text.fields.lat} unit="none" />
+          <EditorNumberField path={`sites.${i}.lon`} label={text.fields.lon} unit="none" />
+          <EditorNumberField path={`sites.${i}.lat`} label={text.fields.lat} unit="none" />
           <EditorTextField path={`sites.${i}.region`} label={text.fields.region} optional />
         </Item>
       ))}
@@ -140,8 +146,13 @@ export function Fibres() {
               <ChoiceField path={`${path}.b`} label={text.fields.b} options={places} />
             </div>
             <LatencyField path={`${path}.latency`} label={text.fields.latency} />
-            <NumberField path={`${path}.loss`} label={text.fields.loss} unit="percent" optional />
-            <NumberField
+            <EditorNumberField
+              path={`${path}.loss`}
+              label={text.fields.loss}
+              unit="percent"
+              optional
+            />
+            <EditorNumberField
               path={`${path}.capacity`}
               label={text.fields.capacity}
               unit="kB"
@@ -198,14 +209,19 @@ export function Hosts() {
         >
           <NameField thing={{ what: 'host', id: host.id }} />
           <ChoiceField path={`hosts.${i}.site`} label={text.fields.site} options={places} />
-          <NumberField
+          <EditorNumberField
             path={`hosts.${i}.serviceMicros`}
             label={text.fields.serviceMicros}
             unit="ms"
             optional
           />
-          <NumberField path={`hosts.${i}.queue`} label={text.fields.queue} unit="none" optional />
-          <NumberField
+          <EditorNumberField
+            path={`hosts.${i}.queue`}
+            label={text.fields.queue}
+            unit="none"
+            optional
+          />
+          <EditorNumberField
             path={`hosts.${i}.clockOffset`}
             label={text.fields.clockOffset}
             unit="ms"

@@ -1,6 +1,7 @@
 import { useId, useState } from 'react';
 import { ToggleButton } from '../../kit/buttons.tsx';
 import type { Option } from '../../kit/inputs.tsx';
+import { NumberField } from '../../../kit/number-field.tsx';
 
 export function Presets(props: {
   readonly legend: string;
@@ -17,9 +18,8 @@ export function Presets(props: {
 }) {
   const { presets, now, scale, onSet } = props;
   const means = useId();
-  const [typed, setTyped] = useState('');
-  const value = Number(typed);
-  const fits = typed !== '' && Number.isFinite(value) && value >= props.min && value <= props.max;
+  const [value, setValue] = useState<number | null>(null);
+  const clear = (): void => setValue(null);
   return (
     <fieldset className="break-deeds" aria-describedby={means}>
       <legend>{props.legend}</legend>
@@ -36,22 +36,21 @@ export function Presets(props: {
           className="break-entry"
           onSubmit={(event) => {
             event.preventDefault();
-            if (fits) onSet(value * scale);
+            if (value !== null) onSet(value * scale);
           }}
         >
           <label>
             <span>{props.by}</span>
-            <input
-              type="number"
-              inputMode="decimal"
+            <NumberField
               min={props.min}
               max={props.max}
-              step="any"
-              value={typed}
-              onChange={({ target }) => setTyped(target.value)}
+              value={value}
+              onChange={setValue}
+              onEmpty={clear}
+              onInvalid={clear}
             />
           </label>
-          <button type="submit" className="toggle" disabled={!fits}>
+          <button type="submit" className="toggle" disabled={value === null}>
             {props.set}
           </button>
         </form>

@@ -1,8 +1,9 @@
-import { useId, useState } from 'react';
 import type { Micros, Run } from '../../engine/index.ts';
 import type { Wording } from '../../formats/report/operate/wording.ts';
 import type { Operate, OperateState } from './state.ts';
 import { useActions } from '../../kit/context.ts';
+import { NumberField } from '../../../kit/number-field.tsx';
+import { parseNumber } from '../../../kit/parse-number.ts';
 
 export interface ViewProps {
   readonly w: Wording;
@@ -68,7 +69,6 @@ const UNITS = {
   count: { sign: '', scale: 1, most: 1_000_000 },
 } as const;
 
-/** A number input that accepts a decimal comma and a unit symbol. Invalid or out-of-range text is flagged and ignored. */
 export function LimitField(props: {
   readonly w: Wording;
   readonly label: string;
@@ -77,31 +77,21 @@ export function LimitField(props: {
   readonly onChange: (value: number) => void;
 }) {
   const { sign, scale, most } = UNITS[props.unit];
-  const [typed, setTyped] = useState<string | null>(null);
-  const hint = useId();
-  const numberIn = (text: string): number | null => {
-    const digits = text.trim().replace(',', '.').replace(sign, '').trim();
-    return /^(\d+\.?\d*|\.\d+)$/.test(digits) && Number(digits) <= most ? Number(digits) : null;
-  };
-  const isInvalid = typed !== null && numberIn(typed) === null;
+  // Shares and seconds are small, so "99,999" has a decimal comma.
+  const parse = (typed: string) => parseNumber(sign ? typed.replace(',', '.') : typed, [sign]);
   const rounded = (value: number): number => Number(value.toPrecision(12));
   return (
     <span className="operate-number">
-      <input
-        inputMode="decimal"
+      <NumberField
         aria-label={sign ? `${props.label} (${sign})` : props.label}
-        aria-invalid={isInvalid}
-        aria-describedby={isInvalid ? hint : undefined}
-        value={typed ?? rounded(props.value / scale)}
-        onBlur={() => !isInvalid && setTyped(null)}
-        onChange={({ target }) => {
-          setTyped(target.value);
-          const value = numberIn(target.value);
-          if (value !== null) props.onChange(rounded(value * scale));
-        }}
+        min={0}
+        max={most}
+        parse={parse}
+        value={rounded(props.value / scale)}
+        suffix={<span aria-hidden="true">{sign}</span>}
+        error={props.w.says.numberUpTo({ most })}
+        onChange={(value) => props.onChange(rounded(value * scale))}
       />
-      <span aria-hidden="true">{sign}</span>
-      {isInvalid && <small id={hint}>{props.w.says.numberUpTo({ most })}</small>}
     </span>
   );
 }

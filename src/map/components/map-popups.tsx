@@ -61,12 +61,12 @@ function City({ layout, model, picked, focused, actions, onDone }: MapPopupsProp
     return (
       <CityCard
         key={open.sign.host}
-        {...{ layout, onDone, ...open }}
+        {...{ onDone, ...open }}
         actionOf={(host) => actions.signAction?.(host) ?? null}
         onCopy={(host) => actions.onSign?.(host)}
       />
     );
   }
   const seen = cityOf(focused);
-  return seen && <CityPreview {...{ layout, ...seen }} />;
+  return seen && <CityPreview {...seen} />;
 }

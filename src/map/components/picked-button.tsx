@@ -1,12 +1,10 @@
-import { useEffect, useEffectEvent, useRef } from 'react';
-import type { KeyboardEvent, RefObject } from 'react';
-import { beside } from '../render/beside.ts';
+import { useRef, type KeyboardEvent } from 'react';
 import { pointOnCable } from '../render/cable-curve.ts';
-import { squareAround } from '../render/geometry.ts';
-import type { Point, Rect } from '../render/geometry.ts';
+import { squareAround, type Rect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { shownPlace } from '../render/zoomed.ts';
-import { useMeasured } from '../../kit/use-measured.ts';
+import { usePopup } from '../../kit/popup/use-popup.ts';
+import { usePlacement, type Anchor } from '../../kit/popup/use-placement.ts';
 
 /** An action offered for a selected map element. `more` lists further actions, shown after it in a menu. */
 export interface MapAction {
@@ -19,8 +17,6 @@ export interface MapAction {
 export type Picked = { readonly kind: 'cable' | 'sign' | 'person'; readonly id: string } | null;
 
 type ActionOf = ((id: string) => MapAction | null) | undefined;
-
-const MARGIN = 6;
 
 /**
  * Returns the bounds of the selected map element. For a cable, returns a visible point on it where the action button
@@ -57,88 +53,42 @@ export function PickedButton({
     <ActionMenu
       key={`${picked.kind} ${picked.id}`}
       kind={picked.kind}
-      {...{ layout, at, action, onDone }}
+      {...{ at, action, onDone }}
     />
   );
 }
 
-const outerSize = (menu: HTMLElement) => ({ width: menu.offsetWidth, height: menu.offsetHeight });
-
-function useMenuPosition(layout: MapLayout, at: Point | Rect) {
-  const menu = useRef<HTMLFieldSetElement>(null);
-  // Measure the menu, because it grows when its lazy-loaded actions arrive.
-  const size = useMeasured(menu, outerSize, { width: 0, height: 0 });
-  const within = (middle: number, long: number, room: number): number => {
-    const half = long / 2 + MARGIN;
-    return half * 2 > room ? room / 2 : Math.min(room - half, Math.max(half, middle));
-  };
-  if ('width' in at && at.width > 0) {
-    const { x, y } = beside(at, size, layout);
-    return { menu, left: x, top: y };
-  }
-  return {
-    menu,
-    left: within(at.x, size.width, layout.width),
-    top: within(at.y, size.height, layout.height),
-  };
-}
-
-function useDismiss(menu: RefObject<HTMLElement | null>, onDone: () => void): void {
-  // The listeners must outlive a render: one that is added again during a press never hears that press.
-  const dismiss = useEffectEvent(onDone);
-  useEffect(() => {
-    const outside = (event: PointerEvent): void => {
-      if (event.target instanceof Node && !menu.current?.contains(event.target)) dismiss();
-    };
-    // Listen on the whole document, because after a tap the focus may be on the tapped element, outside the menu.
-    const escape = (event: globalThis.KeyboardEvent): void => {
-      if (event.key !== 'Escape' || menu.current?.contains(document.activeElement)) return;
-      event.stopPropagation();
-      dismiss();
-    };
-    document.addEventListener('pointerdown', outside, true);
-    document.addEventListener('keydown', escape, true);
-    return () => {
-      document.removeEventListener('pointerdown', outside, true);
-      document.removeEventListener('keydown', escape, true);
-    };
-  }, [menu]);
-}
-
 /** Action menu for a map element. It ignores the emulated mouse events that follow the tap that opened it. */
 export function ActionMenu({
-  layout,
   at,
   action,
   kind,
   onDone,
 }: {
-  layout: MapLayout;
-  /** The menu's centre, or a rectangle that the menu must not cover. */
-  at: Point | Rect;
+  /** The menu stands beside a rectangle, and is centred on a point or an element. */
+  at: Anchor;
   action: MapAction;
   kind?: NonNullable<Picked>['kind'] | 'message';
   onDone: () => void;
 }) {
   const { more = [] } = action;
   const items = [action, ...more];
-  const { menu, left, top } = useMenuPosition(layout, at);
+  const menu = useRef<HTMLFieldSetElement>(null);
   const pressed = useRef(false);
-  const opener = useRef<Element | null>(null);
-  useEffect(() => {
-    opener.current ??= document.activeElement;
-    menu.current?.querySelector('button')?.focus({ preventScroll: true });
-  }, [menu]);
-  useDismiss(menu, onDone);
-  const close = (): void => {
-    const { current } = opener;
-    if (current instanceof HTMLElement || current instanceof SVGElement) {
-      current.focus({ preventScroll: true });
-    }
-    onDone();
-  };
+  usePlacement(
+    menu,
+    at,
+    'width' in at && at.width > 0
+      ? { sides: ['bottom', 'top', 'right', 'left'], gap: 4 }
+      : { sides: 'centre', margin: 6 },
+  );
+  const close = usePopup(menu, {
+    initialFocus: 'first-button',
+    // The tap that opens the menu also fires an emulated mousedown, which focuses the tapped element.
+    allowsFocusOn: '[data-host], [data-fibre], [data-client]',
+    onClose: onDone,
+  });
   const onKeyDown = (event: KeyboardEvent<HTMLButtonElement>): void => {
-    if (event.key === 'Escape') close();
     const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[event.key];
     if (step === undefined || items.length < 2) return;
     event.preventDefault();
@@ -149,7 +99,6 @@ export function ActionMenu({
     <fieldset
       ref={menu}
       className="map-menu"
-      style={{ left, top }}
       aria-label={action.menu}
       data-many={more.length > 0 ? '' : undefined}
       data-kind={kind}
@@ -173,13 +122,6 @@ export function ActionMenu({
             if (detail > 0 && !pressed.current) return;
             close();
             each.act();
-          }}
-          onBlur={({ relatedTarget }) => {
-            // The tap that opens the menu also fires an emulated mousedown, which moves focus to the tapped map
-            // element. Do not close the menu when focus moves there.
-            const there =
-              relatedTarget?.closest('.map-menu, [data-host], [data-fibre], [data-client]') ?? null;
-            if (relatedTarget !== null && there === null) onDone();
           }}
           onKeyDown={onKeyDown}
         >

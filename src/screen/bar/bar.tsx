@@ -9,13 +9,11 @@ import { panelOf } from '../../app/state/panels.ts';
 import type { State } from '../../app/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { factor } from '../../i18n/format.ts';
-import { ModeIcon, ToolIcon } from '../../kit/icons/icons.tsx';
-import type { ToolKind } from '../../kit/icons/icons.tsx';
+import { ModeIcon, ToolIcon, type ToolKind } from '../../kit/icons/icons.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { Dropdown } from '../../kit/dropdown.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
-import { useLazy } from '../../kit/lazy.ts';
-import type { Load } from '../../kit/lazy.ts';
+import { useLazy, type Load } from '../../kit/lazy.ts';
 import { toggleSideBySide } from '../../kit/side-by-side.ts';
 import { useEverySystem } from '../../kit/systems.ts';
 import { PageTools } from '../navigation/page-tools.tsx';
@@ -206,6 +204,7 @@ function FreeBar() {
       {isFolded ? (
         <Dropdown
           className="bar-menu"
+          placement={{ sides: ['top-end'], gap: isCompact ? 0 : 8 }}
           label={
             <>
               <ToolIcon kind="more" />

@@ -16,7 +16,7 @@ import {
 import type { Grade } from '../../wording/figures.ts';
 import { outcomeGrade } from '../../wording/outcomes.ts';
 import { sideName } from '../../wording/sides.ts';
-import { Chart, OtherFigure } from './chart.tsx';
+import { RowChart, OtherFigure } from './chart.tsx';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';
 import type { Counted, ViewProps } from './view.ts';
@@ -104,7 +104,7 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
           </span>
         </Figure>
       )}
-      <Chart
+      <RowChart
         view={view}
         label={says.availability.chart}
         colour={colour}

@@ -2,10 +2,11 @@
  * A dashboard chart on the shared time axis. Its coordinates are percentages, so it stretches to any size without being
  * measured. Labels stand beside it, so that they are not stretched too.
  */
-import { area, curveLinear, curveStepAfter, line, scaleLinear } from 'd3';
+import { scaleLinear } from 'd3';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import { useShell } from '../../kit/context.ts';
 import type { ChartPoint } from '../../wording/chart-series.ts';
+import { Chart, type Series } from '../../../kit/chart/chart.tsx';
 import type { Counted, DashboardView, ViewProps } from './view.ts';
 
 /** A longer name of the other mode does not fit beside a chart. A dash stands for it. */
@@ -48,7 +49,7 @@ export function OtherFigure({ view, figureOf }: ViewProps & { readonly figureOf:
   );
 }
 
-export function Chart({ view, colour, pointsOf, figureOf, now, ...props }: ChartProps) {
+export function RowChart({ view, colour, pointsOf, figureOf, now, ...props }: ChartProps) {
   const { x, metrics, other } = view;
   const { store, actions } = useShell().app;
   const [own, dashed] = [pointsOf(view), other ? pointsOf(other) : []];
@@ -57,10 +58,10 @@ export function Chart({ view, colour, pointsOf, figureOf, now, ...props }: Chart
     props.leastMax,
   );
   const y = scaleLinear([0, max], [100, 0]);
-  const across = ({ at }: ChartPoint): number => x(at);
-  const down = ({ value }: ChartPoint): number => y(value);
-  const curve = props.steps ? curveStepAfter : curveLinear;
-  const stroke = line(across, down).curve(curve).digits(1);
+  const series: Series[] = [
+    ...(other ? [{ points: dashed, lineStyle: 'other' }] : []),
+    { points: own, isFilled: true, marker: 'dot', markedPoints: own.slice(-1) },
+  ];
   const seek = ({ clientX, currentTarget }: MouseEvent): void => {
     const { left, width } = currentTarget.getBoundingClientRect();
     actions.look(Math.min(store.getState().frontier, x.invert(((clientX - left) / width) * 100)));
@@ -82,7 +83,15 @@ export function Chart({ view, colour, pointsOf, figureOf, now, ...props }: Chart
       {/* Click-to-seek needs no key handler: keyboard users seek with the bottom bar's slider. */}
       {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/prefer-tag-over-role */}
       <div className="live-chart" role="img" aria-label={props.label} onClick={seek}>
-        <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true" focusable="false">
+        <Chart
+          width={100}
+          height={100}
+          x={{ scale: x }}
+          y={{ scale: y }}
+          series={series}
+          isStepped={props.steps}
+          isStretched
+        >
           {kind !== 'run' && (
             <g className="live-band">
               <rect
@@ -94,14 +103,7 @@ export function Chart({ view, colour, pointsOf, figureOf, now, ...props }: Chart
             </g>
           )}
           <path className="live-now" d={`M${x(metrics.time)},100H0`} />
-          <path
-            className="live-area"
-            d={area(across, 100, down).curve(curve).digits(1)(own) ?? ''}
-          />
-          {other && <path className="live-line" data-style="other" d={stroke(dashed) ?? ''} />}
-          <path className="live-line" d={stroke(own) ?? ''} />
-          <path className="live-dot" d={stroke(own.slice(-1)) ?? ''} />
-        </svg>
+        </Chart>
       </div>
       <p className="live-ends">
         {ends.map(({ className, text, at }, index) => (

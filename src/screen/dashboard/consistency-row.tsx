@@ -9,8 +9,8 @@ import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { anomalyPoints, divergenceSteps } from '../../wording/chart-series.ts';
 import { behindLabel, isOverdrawn } from '../../wording/figures.ts';
 import { anomalyParts, anomalyText, gradedVerdict } from '../../wording/outcomes.ts';
-import { Chart } from './chart.tsx';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
+import { RowChart } from './chart.tsx';
 import { Figure, RowHeading } from './parts.tsx';
 import { useSeeWhy } from './use-see-why.ts';
 import type { Counted, DashboardView, ViewProps } from './view.ts';
@@ -98,7 +98,7 @@ export function ConsistencyRow({ view }: ViewProps) {
         </div>
       </div>
       {(isCounted || merges) && (
-        <Chart
+        <RowChart
           view={view}
           label={
             isCounted ? says.chart : `${says.mergingChart} (${behindLabel(view.says, scenario)})`

@@ -2,7 +2,7 @@ import type { Micros } from '../../engine/index.ts';
 import { shortTime } from '../../i18n/format.ts';
 import { latencyPoints, recentSeconds } from '../../wording/chart-series.ts';
 import { hasStretchedDelays } from '../../wording/map-choice.ts';
-import { Chart, OtherFigure } from './chart.tsx';
+import { OtherFigure, RowChart } from './chart.tsx';
 import { Figure, RowHeading } from './parts.tsx';
 import type { Counted, ViewProps } from './view.ts';
 
@@ -44,7 +44,7 @@ export function LatencyRow({ view }: ViewProps) {
           <p className="live-stretched">{says.stretched}</p>
         )}
       </div>
-      <Chart
+      <RowChart
         view={view}
         label={says.chart}
         colour="var(--ink2)"

@@ -1,8 +1,9 @@
-import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
+import { useId, useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import type { LegendMessages } from './legend-text/en.ts';
 import { useMessages } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { usePopup } from '../../../kit/popup/use-popup.ts';
 import { grouped, marksOn } from './legend-entries.ts';
 import { LegendMark } from './legend-marks.tsx';
 import './legend.css';
@@ -39,28 +40,7 @@ export function Legend({ says: text, opener, onClose }: LegendProps) {
   const shown = useMarks(opener);
   const id = useId();
   const card = useRef<HTMLDialogElement>(null);
-  const close = (): void => {
-    opener.current?.focus();
-    onClose();
-  };
-  useEffect(() => card.current?.focus(), []);
-  useEffect(() => {
-    const outside = ({ target }: Event): void => {
-      const within = (part: HTMLElement | null) => target instanceof Node && part?.contains(target);
-      if (!within(card.current) && !within(opener.current)) onClose();
-    };
-    const escape = (event: KeyboardEvent): void => {
-      if (event.key !== 'Escape') return;
-      event.stopPropagation();
-      close();
-    };
-    const listening = new AbortController();
-    const options = { capture: true, signal: listening.signal };
-    addEventListener('pointerdown', outside, options);
-    addEventListener('focusin', outside, options);
-    addEventListener('keydown', escape, options);
-    return () => listening.abort();
-  });
+  const close = usePopup(card, { trigger: () => opener.current, initialFocus: 'popup', onClose });
   return (
     <dialog open ref={card} className="legend" aria-labelledby={id} tabIndex={-1}>
       <header role="none">

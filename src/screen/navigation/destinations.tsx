@@ -1,5 +1,4 @@
-import { PAGES, PLAYGROUNDS, TOOL_PAGES } from '../../app/state/destinations.ts';
-import type { PagePanel } from '../../app/state/destinations.ts';
+import { PAGES, PLAYGROUNDS, TOOL_PAGES, type PagePanel } from '../../app/state/destinations.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { Dropdown } from '../../kit/dropdown.tsx';
@@ -51,6 +50,7 @@ export function DestinationMenu({ className = '' }: { readonly className?: strin
   return (
     <Dropdown
       className={`link-menu destination-menu ${className}`}
+      placement={{ sides: ['bottom-end'], margin: 12 }}
       label={
         <>
           <span className="sr-only">{navigation.menu}:</span> {navigation[destination]}

@@ -1,10 +1,11 @@
-import { useId, useRef } from 'react';
-import type { SubmitEvent, ToggleEvent } from 'react';
+import { useId, useRef, type SubmitEvent, useState } from 'react';
 import type { DisplayValue } from '../../engine/index.ts';
 import { isWaiting } from '../../app/run/focus.ts';
 import { OWN_ACTS } from '../../i18n/datatypes/own-acts.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
 import { ticketText } from '../../wording/phone-text.ts';
+import { usePopup } from '../../../kit/popup/use-popup.ts';
+import { usePlacement } from '../../../kit/popup/use-placement.ts';
 import './edit-popover.css';
 
 export function PhoneEditPopover({
@@ -20,12 +21,19 @@ export function PhoneEditPopover({
   const opener = useRef<HTMLButtonElement>(null);
   const field = useRef<HTMLInputElement>(null);
   const messages = OWN_ACTS[language];
-  const place = ({ currentTarget: { style }, newState }: ToggleEvent<HTMLElement>) => {
-    const at = opener.current?.getBoundingClientRect();
-    if (newState !== 'open' || !at) return;
-    style.setProperty('--above', `${innerHeight - at.top}px`);
-    style.setProperty('--right', `${innerWidth - at.right}px`);
-  };
+  const popup = useRef<HTMLElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  usePopup(popup, {
+    isOpen,
+    trigger: () => opener.current,
+    onClose: () => popup.current?.hidePopover(),
+  });
+  usePlacement(popup, isOpen ? opener : null, {
+    sides: ['top-end'],
+    gap: 6,
+    margin: 8,
+    shrinks: true,
+  });
   return (
     <>
       <button
@@ -39,11 +47,12 @@ export function PhoneEditPopover({
       </button>
       <section
         id={id}
-        popover="auto"
+        ref={popup}
+        popover="manual"
         tabIndex={-1}
         className="own-acts"
         aria-label={messages.shown(name)}
-        onBeforeToggle={place}
+        onBeforeToggle={({ newState }) => setOpen(newState === 'open')}
         onToggle={({ newState }) => newState === 'open' && field.current?.focus()}
       >
         <b>{messages.shown(name)}</b>

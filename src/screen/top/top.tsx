@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import { DrawnText } from '../../kit/icons/drawn.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { EarlyPress, LanguageChips } from '../../kit/language-chips.tsx';
-import { useCloseOutside } from '../../kit/use-close-outside.ts';
+import { usePopup } from '../../../kit/popup/use-popup.ts';
 import './top.css';
 
 export function SkipButton() {
@@ -47,12 +47,16 @@ export function LanguageCorner() {
   );
 }
 
+/** A `details` element placed by its stylesheet, because it must work before the script has loaded. */
 export function LanguageMenu() {
   const words = useMessages();
   const [open, setOpen] = useState(false);
   const menu = useRef<HTMLDetailsElement>(null);
-  const close = () => setOpen(false);
-  useCloseOutside(menu, open, close);
+  const close = usePopup(menu, {
+    isOpen: open,
+    trigger: () => menu.current?.querySelector('summary'),
+    onClose: () => setOpen(false),
+  });
   return (
     <details ref={menu} className="language-menu" open={open}>
       <summary

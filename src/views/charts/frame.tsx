@@ -1,17 +1,19 @@
-import { useId, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useRef, useState } from 'react';
 import type { OperationRecord } from '../../engine/index.ts';
 import type { MeterMessages } from '../../i18n/meters/en.ts';
 import { RowTable } from '../../kit/facts.tsx';
-import { useViewportSize } from '../../map/components/use-viewport-size.ts';
 import { LinkButton, NumberButton } from '../../kit/buttons.tsx';
 import { OperationsLink } from '../meters/operations-link.tsx';
 import { idsOf } from '../meters/ids.ts';
+import { count } from '../../../i18n/format.ts';
+import { Chart } from '../../../kit/chart/chart.tsx';
+import { ChartFigure, useChartWidth } from '../../../kit/chart/figure.tsx';
+import { widthOf } from '../../../kit/chart/layout.ts';
+import type { Values } from './series.ts';
 import type { Band } from './bands.ts';
 import type { Columns } from './buckets.ts';
-import { stripRowY, faultStripRows, plotOf, widthOf } from './plot.ts';
+import { stripRowY, faultStripRows, middleOf, plotOf } from './plot.ts';
 import type { Plot } from './plot.ts';
-import { Seconds } from './seconds.tsx';
 import './charts.css';
 
 export interface SharedChartState {
@@ -25,20 +27,38 @@ export interface SharedChartState {
   readonly operations: readonly (readonly OperationRecord[])[];
 }
 
-export interface ChartFrameProps {
+interface ChartFrameProps {
   readonly shared: SharedChartState;
   readonly title: string;
-  /** `plot` is the plot's height in pixels. `label` is the width of its right-hand label, in characters. */
-  readonly plot: number;
-  readonly label: number;
   readonly foot: string;
-  readonly heads: readonly string[];
-  /** A column's values as text, for both the table and the chart's accessible value. */
-  readonly cells: (column: number) => readonly string[];
-  readonly renderPlot: (plot: Plot) => ReactNode;
+  readonly series: readonly {
+    readonly name: string;
+    readonly short: string;
+    readonly values: Values;
+  }[];
+  readonly hasWholeValues: boolean;
 }
 
-const NARROW = { width: 340, height: 200 };
+const PLOT_HEIGHT = 120;
+/** Lines differ in dashes and markers too, so that colour is never the only cue. */
+const LINE_STYLES = [
+  { colour: 'var(--ink)', marker: 'ring' },
+  { colour: 'var(--act)', marker: 'square', dashes: '6 4' },
+  { colour: 'var(--bad)', marker: 'cross', lineStyle: 'dotted' },
+] as const;
+
+/** A column's values as text, for both the table and the chart's accessible value. */
+function cellsOf(
+  { shared: { meters, columns }, series }: ChartFrameProps,
+  column: number,
+): string[] {
+  const missing =
+    columns.now < (column + 1) * columns.step ? meters.charts.notYet : meters.charts.none;
+  return series.map(({ values }) => {
+    const value = values[column] ?? null;
+    return value === null ? missing : count(value);
+  });
+}
 
 function spanText({ meters, columns }: SharedChartState, column: number): string {
   const from = (column * columns.step) / 1_000_000;
@@ -56,50 +76,63 @@ export function ChartFrame(props: ChartFrameProps) {
   const { shared, title } = props;
   const { charts } = shared.meters;
   const [asTable, setAsTable] = useState(false);
-  const name = useId();
   return (
-    <figure className="chart" aria-labelledby={name}>
-      <figcaption>
-        <b id={name}>{title}</b>
+    <ChartFigure
+      title={title}
+      action={
         <LinkButton
-          // Each of the four charts has this button, so its accessible name appends the chart's title.
+          // Each chart has this button, so its accessible name appends the chart's title.
           aria-label={`${asTable ? charts.chart : charts.table}: ${title}`}
           onClick={() => setAsTable(!asTable)}
         >
           {asTable ? charts.chart : charts.table}
         </LinkButton>
-      </figcaption>
+      }
+    >
       {asTable ? <TableView {...props} /> : <PlotView {...props} />}
-    </figure>
+    </ChartFigure>
   );
 }
 
-function TableView({ shared, title, heads, cells }: ChartFrameProps) {
+function TableView(props: ChartFrameProps) {
+  const { shared, title, series } = props;
   const { charts } = shared.meters;
   return (
     <RowTable
       caption={title}
-      heads={[charts.when, ...heads, charts.faults]}
+      heads={[charts.when, ...series.map(({ name }) => name), charts.faults]}
       rows={Array.from({ length: shared.columns.begun }, (_, column) => ({
         id: column,
-        cells: [spanText(shared, column), ...cells(column), faultsIn(shared, column)],
+        cells: [spanText(shared, column), ...cellsOf(props, column), faultsIn(shared, column)],
       }))}
     />
   );
 }
 
 function PlotView(props: ChartFrameProps) {
-  const { shared, title, heads, cells } = props;
+  const { shared, title, series, hasWholeValues } = props;
   const { meters, columns } = shared;
   const place = useRef<HTMLDivElement>(null);
-  const { width } = useViewportSize(place, NARROW);
+  const width = useChartWidth(place);
   const kinds = new Set(shared.bands.map(({ kind }) => kind)).size;
-  const size = { width, plot: props.plot, label: props.label };
-  const violations = violationLayoutOf(shared, plotOf(columns, size, 0));
-  const plot = plotOf(columns, size, kinds + violations.lanes);
+  const options = {
+    width,
+    plotHeight: PLOT_HEIGHT,
+    labels: series.map(({ short }) => short),
+    yMax: Math.max(0, ...series.flatMap(({ values }) => values.map((value) => value ?? 0))),
+    hasWholeValues,
+    formatValue: count,
+  };
+  const lines = series.map(({ short, values }, i) => ({
+    ...LINE_STYLES[i],
+    label: short,
+    points: values.map((value, column) => ({ at: middleOf(columns, column), value })),
+  }));
+  const violations = violationLayoutOf(shared, plotOf(columns, options, 0));
+  const plot = plotOf(columns, options, kinds + violations.lanes);
   const column = Math.min(shared.read ?? columns.begun - 1, columns.begun - 1);
-  const values = cells(column).map((value, i) =>
-    meters.charts.named({ name: heads[i] ?? '', value }),
+  const values = cellsOf(props, column).map((value, i) =>
+    meters.charts.named({ name: series[i]!.name, value }),
   );
   const faults = faultsIn(shared, column);
   const readout = [
@@ -112,20 +145,18 @@ function PlotView(props: ChartFrameProps) {
   return (
     <>
       <div className="chart-place" ref={place} style={{ height: plot.height }}>
-        <svg width={plot.width} height={plot.height} aria-hidden="true">
+        <Chart {...plot} series={lines}>
           <Bands shared={shared} plot={plot} />
           <ViolationMarks shared={shared} clashes={violations} lane={kinds} />
           <rect
             className="chart-read"
             data-held={shared.read !== null}
-            x={plot.middle(column) - plot.column / 2}
+            x={plot.xOfColumn(column) - plot.columnWidth / 2}
             y={plot.top}
-            width={plot.column}
+            width={plot.columnWidth}
             height={plot.bottom - plot.top}
           />
-          {props.renderPlot(plot)}
-          <Seconds plot={plot} />
-        </svg>
+        </Chart>
         <input
           type="range"
           min={0}
@@ -136,8 +167,8 @@ function PlotView(props: ChartFrameProps) {
           aria-label={title}
           aria-valuetext={readout.join(', ')}
           style={{
-            left: plot.middle(0) - 1,
-            width: Math.max(2, plot.middle(last) - plot.middle(0) + 2),
+            left: plot.xOfColumn(0) - 1,
+            width: Math.max(2, plot.xOfColumn(last) - plot.xOfColumn(0) + 2),
             top: plot.top,
             height: plot.bottom - plot.top,
           }}
@@ -200,7 +231,7 @@ function violationLayoutOf(
   { clashes: violations, meters }: SharedChartState,
   plot: Plot,
 ): ViolationLayout {
-  const at = [...new Set(violations.map((time) => Math.round(plot.x(time) / 6) * 6))];
+  const at = [...new Set(violations.map((time) => Math.round(plot.xOfTime(time) / 6) * 6))];
   const [first, last] = [at[0] ?? 0, at.at(-1) ?? 0];
   const room = widthOf(meters.charts.contradiction) + 12;
   if (last + room < plot.width) {

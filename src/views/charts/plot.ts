@@ -1,84 +1,31 @@
-import { scaleLinear } from 'd3';
+import { SECOND } from '../../../engine/internal.ts';
+import { linearLayout, widthOf } from '../../../kit/chart/layout.ts';
+import type { LinearLayoutOptions } from '../../../kit/chart/layout.ts';
 import type { Band } from './bands.ts';
 import type { Columns } from './buckets.ts';
 
-/** `LEFT` and `FOOT` are the chart's left and bottom margins. Sizes are in pixels and assume 12 to 13 px text. */
-const LEFT = 38;
-const FOOT = 22;
 const ROW_HEIGHT = 18;
-const LETTER = 6.6;
-/** Estimates a text's width in pixels, erring on the wide side. */
-export const widthOf = (text: string): number => text.length * LETTER;
-const LABEL_GAP = 15;
 
-export interface Plot {
-  readonly width: number;
-  readonly height: number;
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
-  readonly column: number;
-  readonly x: (at: number) => number;
-  readonly middle: (column: number) => number;
-  readonly ticks: readonly { readonly x: number; readonly seconds: number }[];
-}
+export type Plot = ReturnType<typeof plotOf>;
 
-/** Computes a chart's geometry. `size.label` is the length in characters of the label to the right of the plot. */
+/** In seconds, the unit of the x axis. */
+export const middleOf = ({ step }: Columns, column: number): number =>
+  ((column + 0.5) * step) / SECOND;
+
+/** The layout of a chart over a run's columns, below `rows` rows of faults and violations. */
 export function plotOf(
   columns: Columns,
-  size: { readonly width: number; readonly plot: number; readonly label: number },
+  options: Omit<LinearLayoutOptions, 'xMax' | 'headroom'>,
   rows: number,
-): Plot {
-  const top = 8 + rows * ROW_HEIGHT;
-  const right = Math.max(LEFT + 40, size.width - Math.max(14, size.label * LETTER + 10));
-  const seconds = (columns.drawn * columns.step) / 1_000_000;
-  const scale = scaleLinear([0, seconds], [LEFT, right]);
-  const x = (at: number): number => scale(at / 1_000_000);
+) {
+  const xMax = (columns.drawn * columns.step) / SECOND;
+  const layout = linearLayout({ ...options, xMax, headroom: rows * ROW_HEIGHT });
   return {
-    width: size.width,
-    height: top + size.plot + FOOT,
-    left: LEFT,
-    right,
-    top,
-    bottom: top + size.plot,
-    column: (right - LEFT) / columns.drawn,
-    x,
-    middle: (column) => x((column + 0.5) * columns.step),
-    ticks: scale
-      .ticks(Math.max(2, Math.round((right - LEFT) / 70)))
-      .filter((tick) => Number.isInteger(tick))
-      .map((tick) => ({ x: scale(tick), seconds: tick })),
+    ...layout,
+    columnWidth: (layout.right - layout.left) / columns.drawn,
+    xOfTime: (time: number): number => layout.x.scale(time / SECOND),
+    xOfColumn: (column: number): number => layout.x.scale(middleOf(columns, column)),
   };
-}
-
-export interface Heights {
-  readonly y: (value: number) => number;
-  readonly ticks: readonly number[];
-}
-
-/** The y scale, from zero to above the greatest value. If `whole`, ticks are integers only. */
-export function heightsOf(plot: Plot, greatest: number, whole: boolean): Heights {
-  const top = Math.max(greatest, whole ? 2 : 1);
-  const scale = scaleLinear([0, top], [plot.bottom, plot.top + 4]).nice(3);
-  const ticks = scale.ticks(3).filter((tick) => !whole || Number.isInteger(tick));
-  return { y: (value) => scale(value), ticks };
-}
-
-/** Moves label y positions apart so that no two overlap and none is below `bottom`. */
-export function spread(wanted: readonly number[], bottom: number): readonly number[] {
-  const order = wanted.map((y, index) => ({ y, index })).toSorted((a, b) => a.y - b.y);
-  const placed: number[] = [];
-  order.forEach(({ y }, rank) => {
-    placed.push(Math.max(y, rank === 0 ? -Infinity : placed[rank - 1]! + LABEL_GAP));
-  });
-  // Move back up any labels pushed past `bottom`, keeping the gap between neighbours.
-  for (let rank = placed.length - 1, limit = bottom; rank >= 0; rank--, limit -= LABEL_GAP) {
-    placed[rank] = Math.min(placed[rank]!, limit);
-  }
-  const found = wanted.slice();
-  order.forEach(({ index }, rank) => (found[index] = placed[rank]!));
-  return found;
 }
 
 export interface FaultStripRow {
@@ -100,8 +47,8 @@ export function faultStripRows(
     const bars = bands
       .filter((band) => band.kind === kind)
       .map(({ from, to, open }) => {
-        const x = plot.x(from);
-        return { x, width: Math.max(3, plot.x(to) - x), open };
+        const x = plot.xOfTime(from);
+        return { x, width: Math.max(3, plot.xOfTime(to) - x), open };
       });
     const name = nameOf(kind);
     const first = bars[0]!;

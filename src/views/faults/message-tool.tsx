@@ -124,7 +124,6 @@ function Spots(props: ToolProps) {
       {chosen[0] && (
         <ActionMenu
           key={chosen.map(({ flight }) => flight.id).join()}
-          layout={layout}
           kind="message"
           at={squareAround(chosen[0].at, Math.max(REACH.mouse, layout.unit))}
           action={offered(props, frame, chosen, pick)}

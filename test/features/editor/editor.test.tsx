@@ -247,9 +247,9 @@ it('clicking a validation error in the scenario editor expands its section and f
   const duration = field(en.fields.duration);
   expect(duration).toHaveFocus();
   fireEvent.keyDown(duration, { key: 'z', ctrlKey: true });
-  expect(duration).toHaveValue(60);
+  expect(duration).toHaveValue('60');
   fireEvent.keyDown(duration, { key: 'Z', ctrlKey: true, shiftKey: true });
-  expect(duration).toHaveValue(-1);
+  expect(duration).toHaveValue('-1');
 });
 
 it('removing a site in the scenario editor reports the dependent items that were removed with it', async () => {
@@ -347,9 +347,9 @@ it('the editor does not mention wallets or rupees when a counter holds likes or 
   act(() => editor.edit(null, () => ({ ...MERGING, timeline: [] })));
   for (const path of ['services.likes', 'services.seats', `clients.${fan}`])
     act(() => editor.goTo(path));
-  expect(field('Likes at the start')).toHaveValue(0);
-  expect(field('Seats at the start')).toHaveValue(90);
-  expect(field('Likes at once, at most')).toHaveValue(1);
+  expect(field('Likes at the start')).toHaveValue('0');
+  expect(field('Seats at the start')).toHaveValue('90');
+  expect(field('Likes at once, at most')).toHaveValue('1');
   expect(panel).toHaveTextContent('Remove counter likes');
   expect(panel).not.toHaveTextContent(/in rupees|wallets|Wallet(?!, card, NEFT)/);
 });

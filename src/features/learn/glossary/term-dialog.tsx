@@ -1,11 +1,12 @@
 /** The dialog for a clicked glossary term. It opens over the page and any panel, and pauses simulated time. */
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useEffectEvent } from 'react';
 import { loadGlossary } from '../../../i18n/glossary/load.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { enterOverlay, leaveOverlay } from '../../../kit/back.ts';
 import { useShell } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { LinkButton, ToolButton } from '../../../kit/buttons.tsx';
+import { usePopup } from '../../../kit/popup/use-popup.ts';
 import { GlossaryEntry, Name } from './entry.tsx';
 import type { EntryProps } from './entry.tsx';
 
@@ -18,28 +19,22 @@ function TermDialog({ says: text, term }: EntryProps) {
   const { app, screen, words } = useShell();
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = `term-${term}`;
-  const close = (): void => screen.setState({ term: null });
+  const onClose = (): void => screen.setState({ term: null });
+  const close = usePopup(dialog, { onClose });
+  const onBack = useEffectEvent(close);
   useEffect(() => {
-    const opener = document.activeElement;
-    const dismiss = (): void => screen.setState({ term: null });
     // Stop all keys from reaching the page's shortcuts, a lesson or the panel underneath.
-    const onKeyDown = (event: KeyboardEvent): void => {
-      event.stopPropagation();
-      if (event.key !== 'Escape') return;
-      event.preventDefault();
-      dismiss();
-    };
+    const onKeyDown = (event: KeyboardEvent): void => event.stopPropagation();
     if (!dialog.current?.open) dialog.current?.showModal();
     app.actions.holdFor(true);
-    enterOverlay('term', { close: dismiss });
+    enterOverlay('term', { close: () => onBack() });
     addEventListener('keydown', onKeyDown, true);
     return () => {
       removeEventListener('keydown', onKeyDown, true);
       leaveOverlay('term');
       app.actions.holdFor(false);
-      if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
     };
-  }, [app, screen]);
+  }, [app]);
   // Clicking a linked term opens another entry and removes the focused link, so focus the new heading.
   useEffect(() => document.getElementById(heading)?.focus(), [heading]);
   return (
@@ -49,7 +44,7 @@ function TermDialog({ says: text, term }: EntryProps) {
       ref={dialog}
       className="term-dialog"
       aria-labelledby={heading}
-      onClose={close}
+      onClose={onClose}
       onClick={({ target }) => target === dialog.current && close()}
     >
       <div key={term}>

@@ -1,11 +1,10 @@
 import type { DraftGoal, LessonDraft, ReadingValue } from '../../../engine/index.ts';
 import { LESSON_LIMITS } from '../../../engine/index.ts';
-import { LESSON_GOALS_MAX, choicesOf, subjectsOf } from '../state/maker.ts';
-import type { MadeLesson, LessonSourceRun } from '../state/maker.ts';
+import { LESSON_GOALS_MAX, choicesOf, subjectsOf, type MadeLesson, type LessonSourceRun } from '../state/maker.ts';
 import { readingName, readingValueText } from '../../../views/lessons/lesson-text.ts';
-import { Checkbox, Select } from '../../../kit/inputs.tsx';
-import type { Option } from '../../../kit/inputs.tsx';
+import { Checkbox, Select, type Option } from '../../../kit/inputs.tsx';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
+import { NumberField } from '../../../kit/number-field.tsx';
 
 export interface LessonMakerProps extends LessonTextProps {
   readonly material: LessonSourceRun;
@@ -132,12 +131,12 @@ function Wanted({
           />
           <label className="field">
             {messages.value}
-            <input
-              type="number"
-              value={typeof to === 'number' ? to : ''}
-              onChange={({ target }) =>
-                put({ ...goal, to: target.value === '' ? null : Number(target.value) })
-              }
+            <NumberField
+              value={typeof to === 'number' ? to : null}
+              inputMode="text"
+              revertsOnBlur
+              onChange={(value) => put({ ...goal, to: value })}
+              onEmpty={() => put({ ...goal, to: null })}
             />
           </label>
         </div>

@@ -1,10 +1,12 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
+import { usePlacement } from '../../../../kit/popup/use-placement.ts';
 import { selectionKey, markAt } from './marks.ts';
 import type { DiagramMark, DiagramLayout } from './marks.ts';
 
 /** Maximum distance in pixels from the mouse to a diagram item for its tooltip to show. */
 const REACH = 9;
+const POINTER_GAP = 12;
 
 interface Under {
   readonly key: string;
@@ -45,13 +47,27 @@ export function Hover({
       element.removeEventListener('pointerleave', leave);
     };
   }, [place, picture, marks]);
-  if (!under) return null;
-  const { x, y, text } = under;
-  const side = x > picture.width / 2 ? { right: picture.width - x + 12 } : { left: x + 12 };
-  const up =
-    y > picture.rows.height / 2 ? { bottom: picture.rows.height - y + 12 } : { top: y + 12 };
+  return under && <Tooltip under={under} picture={picture} />;
+}
+
+/** Opens towards the middle of the diagram. */
+function Tooltip({
+  under: { x, y, text },
+  picture,
+}: {
+  readonly under: Under;
+  readonly picture: DiagramLayout;
+}) {
+  const tooltip = useRef<HTMLParagraphElement>(null);
+  const isLeft = x > picture.width / 2;
+  const side = y > picture.rows.height / 2 ? 'top' : 'bottom';
+  usePlacement(
+    tooltip,
+    { x: isLeft ? x - POINTER_GAP : x + POINTER_GAP, y, width: 0, height: 0 },
+    { sides: [`${side}-${isLeft ? 'end' : 'start'}`], gap: POINTER_GAP },
+  );
   return (
-    <p className="st-hover" style={{ ...side, ...up }} aria-hidden="true">
+    <p ref={tooltip} className="st-hover" aria-hidden="true">
       {text}
     </p>
   );

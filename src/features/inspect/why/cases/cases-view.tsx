@@ -12,6 +12,7 @@ import { useScoreboard } from '../../../../kit/scoreboard.ts';
 import { formatReading, useCases, useReadings, useSystemText } from '../../../../kit/system.ts';
 import { CaseTable } from './case-table.tsx';
 import { linkTerms } from '../../../../kit/terms.tsx';
+import { NumberField } from '../../../../kit/number-field.tsx';
 import './cases.css';
 
 /** True for the metric that totals all reconciliation discrepancies. The view shows it by default. */
@@ -93,9 +94,6 @@ export function CasesView() {
   );
 }
 
-const isPrice = (typed: string): boolean =>
-  typed !== '' && Number(typed) >= 0 && Number(typed) <= Number.MAX_SAFE_INTEGER;
-
 function Price(props: {
   readonly says: ControlMessages['cases'];
   readonly price: number;
@@ -104,22 +102,21 @@ function Price(props: {
 }) {
   const { says, price, n, onChange } = props;
   const id = useId();
-  const [typed, setTyped] = useState(String(price));
-  const isValid = isPrice(typed);
+  const [isValid, setValid] = useState(true);
   return (
     <p className="cases-price">
       <label htmlFor={id}>{says.rate}</label>
-      <input
+      <NumberField
         id={id}
-        type="number"
         min={0}
-        step="any"
-        value={typed}
-        aria-invalid={!isValid}
-        onChange={({ target }) => {
-          setTyped(target.value);
-          if (isPrice(target.value)) onChange(Number(target.value));
+        max={Number.MAX_SAFE_INTEGER}
+        units={['₹']}
+        value={price}
+        onChange={(value) => {
+          setValid(true);
+          onChange(value);
         }}
+        onInvalid={() => setValid(false)}
       />
       <output htmlFor={id} aria-live="off">
         {isValid ? `${count(n)} × ₹${price} = ${rupees(Math.round(n * price))}` : says.badRate}

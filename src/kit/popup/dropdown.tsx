@@ -1,6 +1,8 @@
 import { useRef, useState } from 'react';
 import type { ReactNode } from 'react';
-import { useCloseOutside } from './use-close-outside.ts';
+import type { PlacementOptions } from './placement.ts';
+import { usePlacement } from './use-placement.ts';
+import { usePopup } from './use-popup.ts';
 import './dropdown.css';
 
 const isInAction = (target: EventTarget): boolean =>
@@ -10,25 +12,26 @@ const isInAction = (target: EventTarget): boolean =>
 export function Dropdown(props: {
   readonly className: string;
   readonly label: ReactNode;
+  readonly placement?: Partial<PlacementOptions>;
   readonly children: ReactNode;
 }) {
   const [open, setOpen] = useState(false);
-  const root = useRef<HTMLDivElement>(null);
+  const list = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
-  useCloseOutside(root, open, () => setOpen(false));
+  usePopup(list, { isOpen: open, trigger: () => button.current, onClose: () => setOpen(false) });
+  usePlacement(list, open ? button : null, {
+    sides: ['bottom-start', 'top-start'],
+    shrinks: true,
+    ...props.placement,
+  });
   return (
-    <div
-      ref={root}
-      className={`dropdown ${props.className}`}
-      onBlur={({ currentTarget, relatedTarget }) => {
-        if (relatedTarget && !currentTarget.contains(relatedTarget)) setOpen(false);
-      }}
-    >
+    <div className={`dropdown ${props.className}`}>
       <button ref={button} type="button" aria-expanded={open} onClick={() => setOpen(!open)}>
         {props.label}
       </button>
       {open && (
         <div
+          ref={list}
           className="dropdown-list"
           role="presentation"
           // The focus moves first, so that a dialog which the press opens returns it to a button that still exists.

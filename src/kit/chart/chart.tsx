@@ -1,0 +1,159 @@
+import { area, curveLinear, curveStepAfter, line } from 'd3';
+import type { ReactNode } from 'react';
+import { spread } from './layout.ts';
+import type { Axis, ChartLayout } from './layout.ts';
+import './chart.css';
+
+interface Point {
+  readonly at: number;
+  /** Null leaves a gap in the line. */
+  readonly value: number | null;
+}
+
+/** Paths from a marker's centre. A dot is a round line cap, so it stays round in a stretched chart. */
+const MARKERS = {
+  dot: 'Z',
+  ring: 'm-3.5,0a3.5,3.5 0 1 0 7,0a3.5,3.5 0 1 0 -7,0',
+  square: 'm-3,-3h6v6h-6z',
+  cross: 'm-3.5,-3.5l7,7m0,-7l-7,7',
+};
+const MARK_ALL_BELOW = 20;
+
+export interface Series {
+  readonly points: readonly Point[];
+  readonly colour?: string | undefined;
+  readonly dashes?: string | undefined;
+  /** The line's `data-style`, for a stylesheet. */
+  readonly lineStyle?: string;
+  readonly isFilled?: boolean;
+  readonly marker?: keyof typeof MARKERS;
+  /** By default all points of a short series; of a long one, the last and those that no line reaches. */
+  readonly markedPoints?: readonly Point[];
+  /** Stands at the end of the line. */
+  readonly label?: string;
+}
+
+interface ChartProps extends ChartLayout {
+  readonly series: readonly Series[];
+  /** Each value holds until the next point. */
+  readonly isStepped?: boolean | undefined;
+  /** Fills its container in both directions without being measured. Text would be stretched too. */
+  readonly isStretched?: boolean;
+  /** Drawn behind the lines. */
+  readonly children?: ReactNode;
+}
+
+const hasValue = (point: Point | undefined): boolean => point !== undefined && point.value !== null;
+
+function defaultMarks(points: readonly Point[]): readonly Point[] {
+  const last = points.findLast(hasValue);
+  const isAlone = (i: number): boolean => !hasValue(points[i - 1]) && !hasValue(points[i + 1]);
+  return points.filter(
+    (point, i) =>
+      hasValue(point) && (points.length < MARK_ALL_BELOW || point === last || isAlone(i)),
+  );
+}
+
+/** A line chart. It is hidden from screen readers: give them the same numbers as text or in a table. */
+export function Chart({
+  width,
+  height,
+  x,
+  y,
+  series,
+  isStepped,
+  isStretched,
+  children,
+}: ChartProps) {
+  const xOf = ({ at }: Point): number => x.scale(at);
+  const yOf = ({ value }: Point): number => y.scale(value ?? 0);
+  const bottom = y.scale.range()[0]!;
+  const curve = isStepped ? curveStepAfter : curveLinear;
+  const linePath = line(xOf, yOf).defined(hasValue).curve(curve).digits(1);
+  const areaPath = area(xOf, bottom, yOf).defined(hasValue).curve(curve).digits(1);
+  const labels = series.flatMap(({ label, points }) => {
+    const end = label === undefined ? undefined : points.findLast(hasValue);
+    return end ? { label, end } : [];
+  });
+  const labelYs = spread(
+    labels.map(({ end }) => yOf(end)),
+    bottom,
+  );
+  return (
+    <svg
+      className="chart-svg"
+      viewBox={`0 0 ${width} ${height}`}
+      preserveAspectRatio={isStretched ? 'none' : undefined}
+      aria-hidden="true"
+    >
+      {children}
+      <Axes x={x} y={y} />
+      {series.map(
+        ({ points, isFilled, colour }, i) =>
+          isFilled && (
+            <path
+              key={i}
+              className="chart-area"
+              style={{ color: colour }}
+              d={areaPath(points) ?? ''}
+            />
+          ),
+      )}
+      {series.map(({ points, colour, dashes, lineStyle, marker, markedPoints }, i) => (
+        <g key={i} style={{ color: colour }}>
+          <path
+            className="chart-line"
+            data-style={lineStyle}
+            strokeDasharray={dashes}
+            d={linePath(points) ?? ''}
+          />
+          {marker && (
+            <path
+              className="chart-mark"
+              data-marker={marker}
+              d={(markedPoints ?? defaultMarks(points))
+                .map(
+                  (point) => `M${xOf(point).toFixed(1)},${yOf(point).toFixed(1)}${MARKERS[marker]}`,
+                )
+                .join('')}
+            />
+          )}
+        </g>
+      ))}
+      {labels.map(({ label, end }, i) => (
+        <text key={i} x={xOf(end) + 9} y={labelYs[i]! + 4}>
+          {label}
+        </text>
+      ))}
+    </svg>
+  );
+}
+
+const tickText = ({ format = String }: Axis, tick: number): string => format(tick);
+
+function Axes({ x, y }: Pick<ChartLayout, 'x' | 'y'>) {
+  const [left = 0, right = 0] = x.scale.range();
+  const [bottom = 0] = y.scale.range();
+  return (
+    <g className="chart-axis" textAnchor="end">
+      {y.ticks?.map((tick) => (
+        <g key={tick}>
+          <path d={`M${left},${y.scale(tick)}H${right}`} />
+          <text x={left - 6} y={y.scale(tick) + 4}>
+            {tickText(y, tick)}
+          </text>
+        </g>
+      ))}
+      {x.ticks?.map((tick) => (
+        <text key={tick} x={x.scale(tick)} y={bottom + 16} textAnchor="middle">
+          {tickText(x, tick)}
+        </text>
+      ))}
+      {x.title && (
+        <text x={right} y={bottom + 32}>
+          {x.title}
+        </text>
+      )}
+    </g>
+  );
+}

@@ -1,0 +1,29 @@
+import { useId } from 'react';
+import type { ReactNode, RefObject } from 'react';
+import { useMeasured } from '../../ui/base/use-measured.ts';
+import './figure.css';
+
+export function ChartFigure(props: {
+  readonly title: string;
+  /** A button beside the title. */
+  readonly action?: ReactNode;
+  readonly children: ReactNode;
+}) {
+  const id = useId();
+  return (
+    <figure className="chart" aria-labelledby={id}>
+      <figcaption>
+        <b id={id}>{props.title}</b>
+        {props.action}
+      </figcaption>
+      {props.children}
+    </figure>
+  );
+}
+
+const PHONE_WIDTH = 340;
+const measureWidth = ({ clientWidth }: HTMLElement): number | null => clientWidth || null;
+
+/** The width of a `.chart-place`, in which a chart is drawn to scale so that its text keeps its size. */
+export const useChartWidth = (place: RefObject<HTMLElement | null>): number =>
+  useMeasured(place, measureWidth, PHONE_WIDTH);
