@@ -17,6 +17,9 @@ export function Radio(props: ChoiceProps & { readonly name: string }) {
   return <Checkbox type="radio" {...props} />;
 }
 
+/** More entries than this cannot be taken in at a glance. */
+export const MAX_MENU_ENTRIES = 8;
+
 export type Option<T = string> = readonly [value: T, label: string];
 
 type SelectProps<T> = Omit<ComponentProps<'select'>, 'value' | 'onChange'> & {
@@ -27,13 +30,14 @@ type SelectProps<T> = Omit<ComponentProps<'select'>, 'value' | 'onChange'> & {
 
 /** A select that reports the chosen value with its own type, not as a string. */
 export function Select<T extends string | number>(props: SelectProps<T>) {
-  const { options, onChange, ...select } = props;
+  const { options, onChange, children, ...select } = props;
   const choose = (text: string): void => {
     const chosen = options.find(([value]) => String(value) === text);
     if (chosen) onChange(chosen[0]);
   };
   return (
     <select onChange={({ target }) => choose(target.value)} {...select}>
+      {children}
       {options.map(([value, label]) => (
         <option key={value} value={value}>
           {label}

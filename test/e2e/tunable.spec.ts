@@ -21,7 +21,7 @@ const visiting = (page: Page): Visit => ({ page, words, language: 'en' });
 const panel = (page: Page): Locator =>
   page.getByRole('dialog', { name: words.rule.settings, exact: true });
 const number = (page: Page, field: 'write' | 'read'): Locator =>
-  page.getByRole('combobox', { name: text[field] });
+  page.getByRole('spinbutton', { name: text.asNumber({ letter: field === 'read' ? 'R' : 'W' }) });
 const shares = (write: number, read: number, shared: number): string =>
   text.shares({ write: `${write} replicas`, read: String(read), shared, extent: 'atLeast' });
 
@@ -51,7 +51,7 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
     await number(page, 'write').press('4');
     await expect(panel(page)).toContainText(shares(4, 3, 2));
     await expect(panel(page)).toContainText('North (3 of 5) can read, but not write.');
-    for (let press = 0; press < 2; press++) await page.keyboard.press('ArrowUp');
+    for (let press = 0; press < 2; press++) await page.keyboard.press('ArrowDown');
     await expect(panel(page)).toContainText(text.misses({ write: '2 replicas', read: '3' }));
     await number(page, 'read').press('2');
     await expect(number(page, 'read')).toHaveValue('2');
@@ -73,7 +73,7 @@ test('a share link carries the quorum settings to another visitor @touch @prove'
   await openRun(page, runOf('tunable'), 4_000_000);
   const { link: before } = await readShareLink(page);
   await openQuorums(page);
-  await number(page, 'write').selectOption('1');
+  await number(page, 'write').fill('1');
   await page.keyboard.press('Escape');
   const { fragment, link } = await readShareLink(page);
   expect(link.run.settings).toEqual([{ path: 'services.main.write', value: 1 }]);
@@ -101,7 +101,7 @@ test('the quorum panel works by touch on a small phone without horizontal scroll
   await on.modeRadioLabel(visit, 'tunable').tap();
   await expect(on.modeRadio(visit, 'tunable')).toBeChecked();
   await overlap(visit).tap();
-  for (const field of ['write', 'read'] as const) await number(page, field).selectOption('1');
+  for (const field of ['write', 'read'] as const) await number(page, field).fill('1');
   await expect(panel(page)).toContainText(text.misses({ write: '1 replica', read: '1' }));
   await page.locator('.tunable-rest summary').tap();
   await page.getByText(text.repairs.blocking).tap();

@@ -5,8 +5,8 @@ import { expect, test, vi } from 'vitest';
 import { en } from '../../src/i18n/decide/en.ts';
 import { NumberField } from '../../src/kit/number-field.tsx';
 import type { NumberFieldProps } from '../../src/kit/number-field.tsx';
-import { DecisionField } from '../../src/ui/panels/decide/number-field.tsx';
-import { change, click, press } from './user.ts';
+import { DecisionField } from '../../src/features/decide/number-field.tsx';
+import { change, click, press } from '../shell/user.ts';
 
 const field = () => screen.getByRole('spinbutton');
 

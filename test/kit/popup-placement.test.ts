@@ -2,7 +2,7 @@ import { computePosition, platform } from '@floating-ui/dom';
 import type { Dimensions, Rect } from '@floating-ui/dom';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { overlaps } from '../../src/render/geometry.ts';
+import { overlaps } from '../../src/map/render/geometry.ts';
 import { positionConfig } from '../../src/kit/popup/placement.ts';
 import type { PlacementOptions } from '../../src/kit/popup/placement.ts';
 

@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { expect, test, vi } from 'vitest';
 import { Dropdown } from '../../src/kit/popup/dropdown.tsx';
 import { usePopup } from '../../src/kit/popup/use-popup.ts';
-import { get } from './user.ts';
+import { get } from '../shell/user.ts';
 
 function Menu({ name, children }: { readonly name: string; readonly children: ReactNode }) {
   const [isOpen, setOpen] = useState(false);

@@ -2,7 +2,13 @@
 import { useEffect } from 'react';
 import { scaleLog } from 'd3';
 import { useStore } from 'zustand';
-import { DECISION_LIMITS, ceilingOf, serviceMicrosOf, type DecisionInput, type LoadPoint } from '../../engine/internal.ts';
+import {
+  DECISION_LIMITS,
+  ceilingOf,
+  serviceMicrosOf,
+  type DecisionInput,
+  type LoadPoint,
+} from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count } from '../../i18n/format.ts';
 import type { GridMessages } from '../../views/grid/text/en.ts';
@@ -13,7 +19,7 @@ import { table } from '../../formats/report/report.ts';
 import { loadKeyOf } from './state/decision-runs.ts';
 import { rendered } from '../../kit/report.tsx';
 import { QuietButton } from '../../kit/buttons.tsx';
-import { Chart } from '../../../kit/chart/chart.tsx';
+import { Chart } from '../../kit/chart/chart.tsx';
 import { draft, loadRuns } from './jobs.ts';
 import { DecisionField } from './number-field.tsx';
 import { Scrolling } from './results.tsx';

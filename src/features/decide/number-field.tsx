@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count } from '../../i18n/format.ts';
-import { NumberField, type NumberFieldProps } from '../../../kit/number-field.tsx';
+import { NumberField, type NumberFieldProps } from '../../kit/number-field.tsx';
 
 interface Props extends NumberFieldProps {
   readonly text: DecideMessages;

@@ -9,8 +9,8 @@ import { useEditor, useEditing } from './context.ts';
 import { scenarioWarningText, draftProblemText } from '../../wording/problem-text.ts';
 import { shownIn, type DisplayUnit } from '../../wording/units.ts';
 import { Checkbox, Select, type Option } from '../../kit/inputs.tsx';
-import { fromUnit } from '../../text/units.ts';
-import { NumberField } from '../../../kit/number-field.tsx';
+import { fromUnit } from '../../wording/units.ts';
+import { NumberField } from '../../kit/number-field.tsx';
 
 export const fieldId = (path: string): string => `edit-${path}`;
 

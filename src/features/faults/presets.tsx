@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import { ToggleButton } from '../../kit/buttons.tsx';
 import type { Option } from '../../kit/inputs.tsx';
-import { NumberField } from '../../../kit/number-field.tsx';
+import { NumberField } from '../../kit/number-field.tsx';
 
 export function Presets(props: {
   readonly legend: string;

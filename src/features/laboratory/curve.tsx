@@ -1,10 +1,10 @@
 /** Chart of the share of reads that see a write, by time since the write. The table below has the same data. */
 import { useRef } from 'react';
-import type { Measured, ExperimentRow } from '../../../engine/index.ts';
-import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
-import { Chart } from '../../../kit/chart/chart.tsx';
-import { ChartFigure, useChartWidth } from '../../../kit/chart/figure.tsx';
-import { linearLayout } from '../../../kit/chart/layout.ts';
+import type { Measured, ExperimentRow } from '../../engine/index.ts';
+import type { LaboratoryMessages } from './text/en.ts';
+import { Chart } from '../../kit/chart/chart.tsx';
+import { ChartFigure, useChartWidth } from '../../kit/chart/figure.tsx';
+import { linearLayout } from '../../kit/chart/layout.ts';
 
 export function FreshnessCurve(props: {
   readonly says: LaboratoryMessages;

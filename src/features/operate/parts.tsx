@@ -2,8 +2,8 @@ import type { Micros, Run } from '../../engine/index.ts';
 import type { Wording } from '../../formats/report/operate/wording.ts';
 import type { Operate, OperateState } from './state.ts';
 import { useActions } from '../../kit/context.ts';
-import { NumberField } from '../../../kit/number-field.tsx';
-import { parseNumber } from '../../../kit/parse-number.ts';
+import { NumberField } from '../../kit/number-field.tsx';
+import { parseNumber } from '../../kit/parse-number.ts';
 
 export interface ViewProps {
   readonly w: Wording;

@@ -19,7 +19,7 @@ const HEARTBEATS: readonly Micros[] = [25_000, 50_000, 100_000, 250_000, 500_000
 const DEADLINES: readonly Micros[] = [
   100_000, 250_000, 500_000, 1_000_000, 2_000_000, 5_000_000, 10_000_000,
 ];
-const RETRIES = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
+const RETRIES = [0, 1, 2, 3, 4, 5, 10];
 
 const including = (offered: readonly number[], now: number): number[] =>
   [...new Set([...offered, now])].sort((a, b) => a - b);

@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import type { ReactNode, RefObject } from 'react';
-import { useMeasured } from '../../ui/base/use-measured.ts';
+import { useMeasured } from '../use-measured.ts';
 import './figure.css';
 
 export function ChartFigure(props: {

@@ -11,7 +11,7 @@ import type { Messages } from '../../i18n/en.ts';
 import { factor } from '../../i18n/format.ts';
 import { ModeIcon, ToolIcon, type ToolKind } from '../../kit/icons/icons.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
-import { Dropdown } from '../../kit/dropdown.tsx';
+import { Dropdown } from '../../kit/popup/dropdown.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { useLazy, type Load } from '../../kit/lazy.ts';
 import { toggleSideBySide } from '../../kit/side-by-side.ts';

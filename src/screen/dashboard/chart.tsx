@@ -6,7 +6,7 @@ import { scaleLinear } from 'd3';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import { useShell } from '../../kit/context.ts';
 import type { ChartPoint } from '../../wording/chart-series.ts';
-import { Chart, type Series } from '../../../kit/chart/chart.tsx';
+import { Chart, type Series } from '../../kit/chart/chart.tsx';
 import type { Counted, DashboardView, ViewProps } from './view.ts';
 
 /** A longer name of the other mode does not fit beside a chart. A dash stands for it. */

@@ -1,5 +1,5 @@
 import { useApp, useShell } from '../../kit/context.ts';
-import { Dropdown } from '../../kit/dropdown.tsx';
+import { Dropdown } from '../../kit/popup/dropdown.tsx';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { OtherModeSwitch } from '../../kit/other-mode-switch.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';

@@ -3,7 +3,7 @@ import type { RefObject } from 'react';
 import type { LegendMessages } from './legend-text/en.ts';
 import { useMessages } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
-import { usePopup } from '../../../kit/popup/use-popup.ts';
+import { usePopup } from '../../kit/popup/use-popup.ts';
 import { grouped, marksOn } from './legend-entries.ts';
 import { LegendMark } from './legend-marks.tsx';
 import './legend.css';

@@ -1,7 +1,7 @@
 import { PAGES, PLAYGROUNDS, TOOL_PAGES, type PagePanel } from '../../app/state/destinations.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
-import { Dropdown } from '../../kit/dropdown.tsx';
+import { Dropdown } from '../../kit/popup/dropdown.tsx';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { NavigationLink } from './link.tsx';
 import { useDestination } from './use-destination.ts';

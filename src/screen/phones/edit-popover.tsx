@@ -4,8 +4,8 @@ import { isWaiting } from '../../app/run/focus.ts';
 import { OWN_ACTS } from '../../i18n/datatypes/own-acts.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
 import { ticketText } from '../../wording/phone-text.ts';
-import { usePopup } from '../../../kit/popup/use-popup.ts';
-import { usePlacement } from '../../../kit/popup/use-placement.ts';
+import { usePopup } from '../../kit/popup/use-popup.ts';
+import { usePlacement } from '../../kit/popup/use-placement.ts';
 import './edit-popover.css';
 
 export function PhoneEditPopover({

@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import { DrawnText } from '../../kit/icons/drawn.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { EarlyPress, LanguageChips } from '../../kit/language-chips.tsx';
-import { usePopup } from '../../../kit/popup/use-popup.ts';
+import { usePopup } from '../../kit/popup/use-popup.ts';
 import './top.css';
 
 export function SkipButton() {

@@ -1,6 +1,6 @@
-import { SECOND } from '../../../engine/internal.ts';
-import { linearLayout, widthOf } from '../../../kit/chart/layout.ts';
-import type { LinearLayoutOptions } from '../../../kit/chart/layout.ts';
+import { SECOND } from '../../engine/internal.ts';
+import { linearLayout, widthOf } from '../../kit/chart/layout.ts';
+import type { LinearLayoutOptions } from '../../kit/chart/layout.ts';
 import type { Band } from './bands.ts';
 import type { Columns } from './buckets.ts';
 

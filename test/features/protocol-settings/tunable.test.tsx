@@ -10,6 +10,8 @@ import { openSettings } from './protocol-settings.ts';
 
 const SHARES = /A write waits for 3 replicas, a read asks 3: the quorums overlap in at least one\./;
 const numberOf = (name: string) => screen.getByRole('combobox', { name });
+const countOf = (letter: 'R' | 'W') =>
+  screen.getByRole('spinbutton', { name: `${letter} as a number of replicas` });
 
 async function openTunable(house: RenderedApp): Promise<HTMLElement> {
   house.settle();
@@ -46,7 +48,7 @@ describe('the quorum settings panel', () => {
     const house = await renderFreePlay();
     const dialog = await openSettings('Quorums');
     expect(dialog).toHaveTextContent('The mode now is CP.');
-    change(numberOf('Write quorum (W)'), '4');
+    change(countOf('W'), '4');
     house.settle();
     expect(house.state()).toMatchObject({ mode: 'tunable' });
     expect(dialog).not.toHaveTextContent('The mode now is');
@@ -57,7 +59,7 @@ describe('the quorum settings panel', () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(numberOf('Write quorum (W)')).toHaveValue('QUORUM');
-    change(numberOf('Write quorum (W)'), '1');
+    change(countOf('W'), '1');
     change(numberOf('Read quorum (R)'), 'ONE');
     expect(numberOf('Write quorum (W)')).toHaveValue('1');
     expect(numberOf('Read quorum (R)')).toHaveValue('ONE');
@@ -71,7 +73,8 @@ describe('the quorum settings panel', () => {
     );
     expect(dialog).toHaveTextContent('the replicas can diverge');
     expect(dialog).toHaveTextContent('Set by you. The mode’s default: QUORUM.');
-    change(numberOf('Write quorum (W)'), '9');
+    change(countOf('W'), '9');
+    expect(countOf('W')).toHaveAccessibleDescription('Type a whole number from 1 to 5.');
     expect(settingsOf(house)['services.main.write']).toBe(1);
     // Changing a setting reruns the simulation, and the store's `scenario` changes only when that has finished.
     house.until(({ scenario }) => scenario.services['main']?.read === 'ONE');
@@ -109,7 +112,7 @@ describe('the quorum settings panel', () => {
     const dialog = await openTunable(house);
     const copies = (): HTMLElement[] =>
       within(within(dialog).getByRole('list', { name: 'The replicas' })).getAllByRole('listitem');
-    change(numberOf('Write quorum (W)'), '4');
+    change(countOf('W'), '4');
     const n = screen.getByRole('combobox', { name: 'Replicas (N)' });
     change(n, '3');
     expect(settingsOf(house)).toEqual({
@@ -158,6 +161,41 @@ describe('the quorum settings panel', () => {
     ).toHaveLength(6);
   });
 
+  it('has no menu of over eight entries on a map with regions, and still takes every count', async () => {
+    const house = await renderApp({ free: true });
+    act(() => house.actions.openStage('india'));
+    house.until(({ scenario }) => scenario.name === 'india');
+    await openTunable(house);
+    change(countOf('W'), '9');
+    expect(settingsOf(house)).toEqual({ 'services.main.write': 9 });
+    for (const tab of ['Quorums', 'Timeouts']) {
+      for (const menu of within(await openSettings(tab)).getAllByRole('combobox'))
+        expect(within(menu).getAllByRole('option').length).toBeLessThanOrEqual(8);
+    }
+  });
+
+  it('takes N as a typed number among many replicas, without lowering W on the way', async () => {
+    const house = await renderFreePlay();
+    const hosts = Array.from({ length: 7 }, (_, i) => ({ ...mumbai.hosts[0]!, id: `extra-${i}` }));
+    const service = mumbai.services['main']!;
+    const main = { ...service, hosts: [...service.hosts, ...hosts.map(({ id }) => id)] };
+    act(() => {
+      house.actions.openFile(
+        JSON.stringify({ ...mumbai, hosts: [...mumbai.hosts, ...hosts], services: { main } }),
+      );
+    });
+    house.settle();
+    await openSettings('Quorums');
+    change(countOf('W'), '3');
+    const n = screen.getByRole('spinbutton', { name: 'Replicas (N)' });
+    for (const typed of ['1', '10']) change(n, typed);
+    fireEvent.blur(n);
+    expect(settingsOf(house)).toMatchObject({
+      'services.main.dynamo.n': 10,
+      'services.main.write': 3,
+    });
+  });
+
   it('can change each advanced setting and reset them all', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
@@ -203,8 +241,8 @@ describe('custom read and write quorums', () => {
     house.actions.pay('asha', 400);
     house.until(({ slice }) => slice.operations.some(({ outcome }) => outcome === 'failed'));
     const { interventions } = house.state().run;
-    change(numberOf('Write quorum (W)'), '2');
-    change(numberOf('Read quorum (R)'), '2');
+    change(countOf('W'), '2');
+    change(countOf('R'), '2');
     house.until(({ slice, rewinding }) => !rewinding && slice.operations[0]?.outcome === 'ok');
     expect(house.state().run.interventions).toEqual(interventions);
     house.theatre.app.save();
@@ -215,7 +253,7 @@ describe('custom read and write quorums', () => {
   it('are dropped on a switch to AP and restored on a switch back to Tunable mode', async () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
-    change(numberOf('Write quorum (W)'), '4');
+    change(countOf('W'), '4');
     house.settleAfter(({ rewinding }) => !rewinding);
     act(() => house.actions.setMode('ap'));
     house.settleAfter(({ mode, rewinding }) => mode === 'ap' && !rewinding);

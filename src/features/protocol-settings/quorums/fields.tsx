@@ -1,6 +1,9 @@
 import { Select } from '../../../kit/inputs.tsx';
 import type { Tuner } from '../../../screen/mode/use-tunable.ts';
+import { useState } from 'react';
+import { MAX_MENU_ENTRIES } from '../../../kit/inputs.tsx';
 import { useTunableWords } from '../words.ts';
+import { NumberField } from '../../../kit/number-field.tsx';
 import { OriginNote } from './origin-note.tsx';
 
 const upTo = (most: number): number[] => Array.from({ length: most }, (_, index) => index + 1);
@@ -8,37 +11,96 @@ const upTo = (most: number): number[] => Array.from({ length: most }, (_, index)
 /** N, R and W. A quorum is either a number of replicas or a consistency level. */
 export function QuorumFields({ tuner }: { readonly tuner: Tuner }) {
   const text = useTunableWords();
-  const { agreement, values, levels, key } = tuner.tunable;
+  const { agreement, key } = tuner.tunable;
   const { count, most, where } = agreement.kept;
   return (
     <>
       <div className="quorum-fields">
         <label className="field">
           {text.kept[where]}
-          <Select
-            value={count}
-            options={upTo(most).map((n) => [n, String(n)])}
-            onChange={tuner.keep}
-          />
+          <ReplicaCount count={count} max={most} onChange={tuner.keep} />
         </label>
-        {(['read', 'write'] as const).map((field) => {
-          const offered = new Set([...upTo(agreement.copies.length), ...levels, values[field]]);
-          return (
-            <div key={field}>
-              <label className="field">
-                {text[field]}
-                <Select
-                  value={values[field]}
-                  options={[...offered].map((level) => [level, String(level)])}
-                  onChange={(level) => tuner.setLevel(field, level)}
-                />
-              </label>
-              <OriginNote tunable={tuner.tunable} field={field} />
-            </div>
-          );
-        })}
+        <Quorum tuner={tuner} field="read" />
+        <Quorum tuner={tuner} field="write" />
       </div>
       {count < most && <p className="second">{text.keptWhere({ key })}</p>}
     </>
+  );
+}
+
+function ReplicaCount({
+  count,
+  max,
+  onChange,
+}: {
+  readonly count: number;
+  readonly max: number;
+  readonly onChange: (count: number) => void;
+}) {
+  const text = useTunableWords();
+  // Applied at Enter or on leaving: on the way to 12, an N of 1 would lower R and W.
+  const [typed, setTyped] = useState<number | null>(null);
+  const apply = (): void => {
+    if (typed !== null) onChange(typed);
+    setTyped(null);
+  };
+  if (max <= MAX_MENU_ENTRIES)
+    return (
+      <Select value={count} options={upTo(max).map((n) => [n, String(n)])} onChange={onChange} />
+    );
+  return (
+    <NumberField
+      value={typed ?? count}
+      min={1}
+      max={max}
+      isWhole
+      revertsOnBlur
+      error={text.countRange({ max })}
+      onChange={setTyped}
+      onInvalid={() => setTyped(null)}
+      onBlur={apply}
+      onKeyUp={({ key }) => ['Enter', 'ArrowUp', 'ArrowDown'].includes(key) && apply()}
+    />
+  );
+}
+
+function Quorum({ tuner, field }: { readonly tuner: Tuner; readonly field: 'read' | 'write' }) {
+  const text = useTunableWords();
+  const { agreement, values, levels } = tuner.tunable;
+  const value = values[field];
+  const max = agreement.copies.length;
+  // TWO and THREE give way to the regional levels, because the numbers 2 and 3 mean the same.
+  const offered =
+    levels.length > MAX_MENU_ENTRIES
+      ? levels.filter((level) => level !== 'TWO' && level !== 'THREE')
+      : levels;
+  const set = (level: typeof value): void => tuner.setLevel(field, level);
+  return (
+    <div>
+      <label className="field">
+        {text[field]}
+        <Select value={value} options={offered.map((level) => [level, level])} onChange={set}>
+          {!offered.some((level) => level === value) && (
+            <option value={value} hidden>
+              {value}
+            </option>
+          )}
+        </Select>
+      </label>
+      <div className="field">
+        <NumberField
+          aria-label={text.asNumber({ letter: field === 'read' ? 'R' : 'W' })}
+          placeholder={text.orNumber({ max })}
+          value={typeof value === 'number' ? value : null}
+          min={1}
+          max={max}
+          isWhole
+          revertsOnBlur
+          error={text.countRange({ max })}
+          onChange={set}
+        />
+      </div>
+      <OriginNote tunable={tuner.tunable} field={field} />
+    </div>
   );
 }

@@ -130,6 +130,9 @@ export const en = {
 
   write: 'Write quorum (W)',
   read: 'Read quorum (R)',
+  asNumber: (p: { letter: string }) => `${p.letter} as a number of replicas`,
+  orNumber: (p: { max: number }) => `or 1–${p.max}`,
+  countRange: (p: { max: number }) => `Type a whole number from 1 to ${p.max}.`,
   stands: 'who counts when a replica is unreachable',
   quorumTerm: 'Quorum type',
   strict: 'only the key’s own replicas',

@@ -135,6 +135,9 @@ export const hiLatn: TunableMessages = {
 
   write: 'Write quorum (W)',
   read: 'Read quorum (R)',
+  asNumber: (p) => `${p.letter}, replicas ki ginti mein`,
+  orNumber: (p) => `ya 1–${p.max}`,
+  countRange: (p) => `1 se ${p.max} tak ka number likhiye, bina decimal ke.`,
   stands: 'replica offline ho, toh kaun gina jaye',
   quorumTerm: 'Quorum ka type',
   strict: 'sirf key ke apne replicas',

@@ -131,6 +131,9 @@ export const hi: TunableMessages = {
 
   write: 'Write quorum (W)',
   read: 'Read quorum (R)',
+  asNumber: (p) => `${p.letter}, replica की गिनती में`,
+  orNumber: (p) => `या 1–${p.max}`,
+  countRange: (p) => `1 से ${p.max} तक की संख्या लिखिए, बिना दशमलव के।`,
   stands: 'replica ऑफ़लाइन हो, तो कौन गिना जाए',
   quorumTerm: 'Quorum का प्रकार',
   strict: 'सिर्फ़ key के अपने replica',
