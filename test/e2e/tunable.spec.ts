@@ -21,7 +21,7 @@ const visiting = (page: Page): Visit => ({ page, words, language: 'en' });
 const panel = (page: Page): Locator =>
   page.getByRole('dialog', { name: words.rule.settings, exact: true });
 const number = (page: Page, field: 'write' | 'read'): Locator =>
-  page.getByRole('combobox', { name: text[field] });
+  page.getByRole('spinbutton', { name: text.asNumber({ letter: field === 'read' ? 'R' : 'W' }) });
 const shares = (write: number, read: number, shared: number): string =>
   text.shares({ write: `${write} replicas`, read: String(read), shared, extent: 'atLeast' });
 
@@ -51,7 +51,7 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
     await number(page, 'write').press('4');
     await expect(panel(page)).toContainText(shares(4, 3, 2));
     await expect(panel(page)).toContainText('North (3 of 5) can read, but not write.');
-    for (let press = 0; press < 2; press++) await page.keyboard.press('ArrowUp');
+    for (let press = 0; press < 2; press++) await page.keyboard.press('ArrowDown');
     await expect(panel(page)).toContainText(text.misses({ write: '2 replicas', read: '3' }));
     await number(page, 'read').press('2');
     await expect(number(page, 'read')).toHaveValue('2');
@@ -72,8 +72,8 @@ test('a share link carries the quorum settings to another visitor @touch @prove'
 }) => {
   await openRun(page, runOf('tunable'), 4_000_000);
   const { link: before } = await readShareLink(page);
-  await openPanel(page);
-  await number(page, 'write').selectOption('1');
+  await openQuorums(page);
+  await number(page, 'write').fill('1');
   await page.keyboard.press('Escape');
   const { fragment, link } = await readShareLink(page);
   expect(link.run.settings).toEqual([{ path: 'services.main.write', value: 1 }]);
@@ -82,13 +82,13 @@ test('a share link carries the quorum settings to another visitor @touch @prove'
   expect(link.prefixHash).toBe(replayed(link.run, link.playhead).prefixHash());
   await page.goto('about:blank');
   await openFreePlay(page, `./#${fragment}`);
-  await openPanel(page);
+  await openQuorums(page);
   await expect(number(page, 'write')).toHaveValue('1');
   await on.button({ page }, text.reset).click();
   await expect(panel(page)).toContainText(shares(3, 3, 1));
 });
 
-async function openPanel(page: Page): Promise<void> {
+async function openQuorums(page: Page): Promise<void> {
   await overlap(visiting(page)).click();
   await expect(panel(page)).toBeVisible();
 }
@@ -101,7 +101,7 @@ test('the quorum panel works by touch on a small phone without horizontal scroll
   await on.modeRadioLabel(visit, 'tunable').tap();
   await expect(on.modeRadio(visit, 'tunable')).toBeChecked();
   await overlap(visit).tap();
-  for (const field of ['write', 'read'] as const) await number(page, field).selectOption('1');
+  for (const field of ['write', 'read'] as const) await number(page, field).fill('1');
   await expect(panel(page)).toContainText(text.misses({ write: '1 replica', read: '1' }));
   await page.locator('.tunable-rest summary').tap();
   await page.getByText(text.repairs.blocking).tap();
@@ -119,7 +119,7 @@ test('the quorum panel’s example run shows a consistency violation even though
   page,
 }) => {
   await openRun(page, runOf('tunable'), 4_000_000);
-  await openPanel(page);
+  await openQuorums(page);
   await page.getByRole('link', { name: text.seeRun }).click();
   const visit = visiting(page);
   await expect(page.locator('.toast')).toContainText(text.watch);
@@ -130,7 +130,7 @@ test('the quorum panel’s example run shows a consistency violation even though
   const pinned = decodeLink(HALF_DONE_WRITE);
   expect((await readShareLink(page)).link.run).toEqual(pinned.ok && pinned.value.run);
   await test.step('the counterexample uses overlapping quorums', async () => {
-    await openPanel(page);
+    await openQuorums(page);
     await expect(panel(page)).toContainText(shares(2, 2, 1));
     await page.getByRole('link', { name: text.seeRun }).click();
     await expect(panel(page)).toHaveCount(0);

@@ -1,5 +1,5 @@
 import { useApp, useShell } from '../../kit/context.ts';
-import { Dropdown } from '../../kit/dropdown.tsx';
+import { Dropdown } from '../../kit/popup/dropdown.tsx';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { OtherModeSwitch } from '../../kit/other-mode-switch.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
@@ -20,6 +20,7 @@ export function WindowMenu({ view }: ViewProps) {
   return (
     <Dropdown
       className="live-menu"
+      placement={isCompact ? { sides: ['top-start', 'bottom-start'] } : {}}
       label={
         <>
           {windowName(words, outcomes.window, metrics.time, isWholeRun)}
