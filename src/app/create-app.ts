@@ -30,6 +30,7 @@ import type { ShareLinkOptions, ShareLinkResult, Actions, State, Switched } from
 import { lazyTimeline } from './lazy-timeline.ts';
 import { chooseTraffic } from './traffic-choice.ts';
 import type { LazyFeatures } from './lazy-features.ts';
+import { Player } from './player/player.ts';
 
 const SAVE_EVERY_MS = 3000;
 const IN_ADDRESS = ['run', 'comparedRuns', 'playing', 'lesson'] as const;
@@ -37,6 +38,7 @@ const IN_ADDRESS = ['run', 'comparedRuns', 'playing', 'lesson'] as const;
 class Application implements App {
   readonly store: StoreApi<State>;
   readonly actions: Actions;
+  readonly player: Player;
   readonly storage: App['storage'];
   readonly work: App['work'];
   private readonly ports: AppPorts;
@@ -80,6 +82,7 @@ class Application implements App {
       },
       onRetreat: (): void => {
         this.linkRestore.forget();
+        this.player.stop();
         this.director.leave();
       },
     };
@@ -90,6 +93,7 @@ class Application implements App {
       this.session.say({ key: 'notFetched', parameters: {} }),
     );
     this.linkRestore = new LinkRestore(this.store, this.session, this.features.now);
+    this.player = new Player(this, this.session, () => this.replays.mustQueue);
     this.director = new Director(this.store, this.session);
     this.replays = new Replays({
       store: this.store,
@@ -179,11 +183,15 @@ class Application implements App {
   private readonly tick = (elapsedMs: number): void => {
     // Skip this tick if the browser needs time to paint a newly selected run, or if the tab was hidden or stalled.
     if (this.replays.prefetch?.paints() || elapsedMs > GAP_MS) return;
-    const limits = { ...this.director.limits(), ...this.comparisons?.limits() };
+    const limits = {
+      ...(this.director.playing ? this.director : this.player).limits(),
+      ...this.comparisons?.limits(),
+    };
     const hold = limits.hold || this.drawing || this.state.page !== null;
     this.session.tick(elapsedMs, { ...limits, hold });
     this.comparisons?.tick(elapsedMs);
     if (!this.drawing) this.director.tick(elapsedMs);
+    if (!this.drawing) this.player.tick(elapsedMs);
     this.linkRestore.check();
     this.replays.tick(elapsedMs);
     if (this.state.page === null) this.idle.tick(elapsedMs);
@@ -245,6 +253,7 @@ class Application implements App {
 
   private openLinkValue(link: LinkContent): void {
     const keep = !this.director.playing;
+    this.player.stop();
     this.director.leave();
     this.restoreMotion();
     this.replays.forget();
@@ -264,6 +273,7 @@ class Application implements App {
   private freePlay(scenario = OPENING_SCENARIO, carried: Partial<Run> = {}): void {
     const keep = !this.director.playing;
     this.openingSeen = true;
+    this.player.stop();
     this.director.leave();
     this.restoreMotion();
     this.replays.forget();
@@ -286,6 +296,7 @@ class Application implements App {
   }
 
   private startOpening(reducedMotion: boolean): void {
+    this.player.stop();
     this.patch({ reducedMotion });
     this.replays.forget();
     this.director.start(OPENING_SEED);

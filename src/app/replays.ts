@@ -7,7 +7,7 @@ import type { ModePrefetcher } from './compare/prefetch.ts';
 import type { ComparisonRuns } from './compare/comparison-runs.ts';
 import { OPENING_SECOND_MODE, currentMode } from './run/main-service.ts';
 import { CURTAIN } from './run/first-run.ts';
-import { REWIND_MS } from '../features/opening/state/opening.ts';
+import { REWIND_MS } from './run/pacing.ts';
 import type { LoadOptions } from './run/session-ports.ts';
 import type { RunSession } from './run/session.ts';
 import type { State, SettingChange as Setting, Switched } from './state/state.ts';

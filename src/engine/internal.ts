@@ -1,5 +1,7 @@
 /** Engine exports for the UI and the CLI that, unlike index.ts, may change in any release. */
 export { COMMON_READINGS, FAILOVER_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
+export { otherRun } from './reading/other-run.ts';
+export type { ReadingValues } from './reading/conditions.ts';
 export { ISOLATION_MODELS } from './checker/isolation-models.ts';
 export type { IsolationModel } from './checker/isolation-models.ts';
 export { judgePromised, needsRealTime } from './checker/promised-models.ts';
@@ -39,13 +41,7 @@ export { endingOf, readingsForEndings } from './systems/story.ts';
 export type { Action, Ending, Try } from './systems/story.ts';
 export { TOPICS, startingScenario } from './systems/system.ts';
 export type { Claim, SystemRecord, Topic } from './systems/system.ts';
-export {
-  evaluate,
-  isObserved,
-  isOfOtherRun,
-  measurementsIn,
-  otherRun,
-} from './reading/evaluate.ts';
+export { evaluate, isObserved, isOfOtherRun, measurementsIn } from './reading/evaluate.ts';
 export type { OtherRuns } from './reading/evaluate.ts';
 export type { NamedReading, Reading, Result } from './reading/types.ts';
 export { PLACEHOLDER, loadText, readingsInTemplate, textIn } from './systems/text.ts';

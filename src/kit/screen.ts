@@ -35,12 +35,6 @@ export interface Screen {
   readonly aim: FaultSelection;
   /** The host whose value label on the map is highlighted during a scripted demo. */
   readonly look: string | null;
-  /** The scripted demo being played. `say` is its current caption key; `over` is true once it has ended. */
-  readonly showing: {
-    readonly id: string;
-    readonly say: string | null;
-    readonly over: boolean;
-  } | null;
   /** A button shown beside the caption; `name` is its accessible name. */
   readonly captionButton: {
     readonly label: string;
@@ -85,7 +79,6 @@ export function createScreen(): StoreApi<Screen> {
     drawing: false,
     aim: { part: 'copy', host: null, fibre: null },
     look: null,
-    showing: null,
     captionButton: null,
     betSettled: false,
     storm: null,

@@ -31,6 +31,7 @@ function stillShell(): ShellContext {
     store: createStore<State>(() => state),
     // Prerendering needs no actions. Clicks made before the script loads are applied later by early-presses.ts.
     actions: {} as Actions,
+    player: {} as App['player'],
     storage: NO_STORAGE,
     work: createWorkLibrary(NO_STORAGE),
     frame: () => null,

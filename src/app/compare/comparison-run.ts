@@ -64,6 +64,7 @@ export interface ComparisonRunPorts {
 export class ComparisonRun implements App {
   readonly store: StoreApi<State>;
   readonly actions: Actions;
+  readonly player: App['player'];
   readonly storage: App['storage'];
   readonly work: App['work'];
   readonly start = (): void => undefined;
@@ -82,6 +83,7 @@ export class ComparisonRun implements App {
   constructor(ports: ComparisonRunPorts, { run, parked }: Switched) {
     const { page } = ports;
     this.ports = ports;
+    this.player = page.player;
     this.storage = page.storage;
     this.work = page.work;
     this.save = page.save;

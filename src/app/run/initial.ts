@@ -145,6 +145,7 @@ export function initialState(
     run: blankRun(OPENING_SCENARIO, OPENING_SEED),
     scenario,
     mode: mainService(scenario).mode,
+    guided: null,
     openingStep: null,
     asked: null,
     facts: null,

@@ -16,6 +16,9 @@ import type { Speed } from '../state/state.ts';
 export const RUN_END: Micros = LIMITS.played;
 /** Animation frames further apart than this (a hidden tab, a stall) do not advance playback. */
 export const GAP_MS = 500;
+
+/** The length of the rewind animation before a replay. */
+export const REWIND_MS = 600;
 /** Minimum simulated time that one press advances step-by-step playback: about one network hop within Mumbai. */
 const STEP: Micros = 18_000;
 

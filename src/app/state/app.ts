@@ -4,12 +4,14 @@ import type { Frame } from '../../worker/shared/frame.ts';
 import type { Storage } from './storage.ts';
 import type { Actions, State } from './state.ts';
 import type { WorkLibrary } from './work.ts';
+import type { Player } from '../../app/player/player.ts';
 
 export type { FlightFrame, Frame, ReplicaFrame } from '../../worker/shared/frame.ts';
 
 export interface App {
   readonly store: StoreApi<State>;
   readonly actions: Actions;
+  readonly player: Player;
   /** Storage that survives a reload. It may be blocked or full. */
   readonly storage: Storage;
   readonly work: WorkLibrary;

@@ -5,6 +5,7 @@ import type { OpeningActions, OpeningState } from './opening.ts';
 import type { PageActions, PageState } from './page.ts';
 import type { RunActions, RunState } from './run.ts';
 import type { TimeActions, TimeState } from './time.ts';
+import type { PlayerState } from '../../app/player/script.ts';
 
 export type * from './preferences.ts';
 export type * from './documents.ts';
@@ -26,7 +27,7 @@ export type {
 export type { Metrics, ShownPeriod, ShownSide } from '../../worker/shared/metrics.ts';
 
 export interface State
-  extends Preferences, RunState, TimeState, OpeningState, PageState, DocumentState {}
+  extends Preferences, RunState, TimeState, OpeningState, PlayerState, PageState, DocumentState {}
 
 /** All user actions. They are properties rather than methods, so they can be passed unbound. */
 export interface Actions

@@ -2,10 +2,10 @@
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { STRATEGY } from '../scenario/strategies.ts';
 import type { Run } from '../scenario/types.ts';
 import { MEASURES, OBSERVED, sum } from './measures.ts';
 import type { Measurement, Operand, OtherRun, Reading, Readings, Result } from './types.ts';
+import { otherRun } from './other-run.ts';
 
 /** Named metrics available in every scenario. */
 export const COMMON_READINGS: Readings = {
@@ -40,24 +40,6 @@ export const isObserved = (readings: readonly Reading[]): boolean =>
 export function simulationFor(run: Run, readings: readonly Reading[], end?: Micros): Simulation {
   const measured = isObserved(readings);
   return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });
-}
-
-/** Returns a copy of the run that uses the given consistency `mode` or named group of settings (`strategy`). */
-export function otherRun(
-  { strategy, mode }: OtherRun,
-  { run, scenario }: Pick<Simulation, 'run' | 'scenario'>,
-): Run {
-  const { mode: _, ...rest } = run;
-  if (strategy === undefined) return { ...rest, ...(mode && { mode }) };
-  const { strategies = {} } = scenario;
-  const own = Object.hasOwn(strategies, strategy) ? strategies[strategy]! : [];
-  const paths = new Set([STRATEGY, ...own.map(({ path }) => path)]);
-  const settings = run.settings.filter(({ path }) => !paths.has(path));
-  return {
-    ...rest,
-    settings: [...settings, { path: STRATEGY, value: strategy }],
-    ...(mode && { mode }),
-  };
 }
 
 /** Reruns `simulation` up to its current time, in the mode or settings preset that `measurement` names. */

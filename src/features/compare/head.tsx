@@ -9,6 +9,7 @@ import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useLazy } from '../../kit/lazy.ts';
 import { useEverySystem } from '../../kit/systems.ts';
 import { headlineOf, systemNames } from './headline.ts';
+import { demoIdOf } from '../../app/player/guided.ts';
 
 /** Maximum number of side-by-side runs, including the main one. */
 const MAX_SYSTEMS = 3;
@@ -29,7 +30,7 @@ export function ComparisonHeader(props: {
   const choices = useComparedChoices();
   const comparedRuns = useApp((state) => state.comparedRuns);
   const stepCaption = useScreen((state) => state.captionOverride);
-  const tryId = useScreen(({ showing }) => showing?.id);
+  const tryId = useApp(demoIdOf);
   const isTry = tryId !== undefined;
   const usesPhones = shell.system?.record.tries
     ?.find(({ id }) => id === tryId)

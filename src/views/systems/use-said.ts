@@ -1,10 +1,10 @@
-import { endingOf, readingsForEndings } from '../../engine/internal.ts';
-import type { SystemText, Try } from '../../engine/internal.ts';
+import { endingOf, readingsForEndings, type SystemText, type Try } from '../../engine/internal.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import { loadGallery } from '../../i18n/gallery/load.ts';
-import { useApp, useScreen, useShell } from '../../kit/context.ts';
+import { useApp, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { filled, useReadings, useSystemText } from '../../kit/system.ts';
+import { isScriptOver, demoIdOf } from '../../app/player/guided.ts';
 
 export const tryTitle = (text: SystemText | undefined, id: string): string =>
   text?.[`try.${id}`] ?? id;
@@ -31,12 +31,13 @@ export function useEnding(tried?: Try, wanted = true): string | null {
  */
 export function useSaid(): string | null {
   const { system } = useShell();
-  const showing = useScreen((screen) => screen.showing);
+  const demoId = useApp(demoIdOf);
+  const captionKey = useApp(({ guided }) => guided?.caption ?? null);
   const says = useLazy(loadGallery);
-  const tried = system?.record.tries?.find(({ id }) => id === showing?.id);
-  const isOver = showing?.over === true;
+  const tried = system?.record.tries?.find(({ id }) => id === demoId);
+  const isOver = useApp(isScriptOver) && demoId !== null;
   const ending = useEnding(tried, isOver);
-  const caption = useSystemText(tried && (showing?.say ?? `try.${tried.id}.see`));
+  const caption = useSystemText(tried && (captionKey ?? `try.${tried.id}.see`));
   const isOnItsWay = useApp(({ replaying }) => replaying !== null);
   // True if the user has switched to a service or key other than the one that the demo's captions describe.
   const isElsewhere = useApp(({ scenario }) => {
@@ -48,5 +49,5 @@ export function useSaid(): string | null {
   if (isOver) return ending === '' ? title : ending;
   if (isElsewhere) return null;
   if (isOnItsWay || caption === null) return title;
-  return showing?.say === null ? says.shown({ title, see: caption }) : caption;
+  return captionKey === null ? says.shown({ title, see: caption }) : caption;
 }

@@ -7,8 +7,8 @@ import type { Intervention, Micros } from '../../engine/index.ts';
 import { runDifference, divergenceTime } from '../../app/run/branch-tree.ts';
 import type { State } from '../../app/state/state.ts';
 import { useShell } from '../../kit/context.ts';
-import { interventionPhrases } from '../../wording/time-phrases.ts';
-import type { TimelineTextContext } from '../../wording/time-phrases.ts';
+import { interventionPhrases, type TimelineTextContext } from '../../wording/time-phrases.ts';
+import { isDemoPlaying } from '../../app/player/guided.ts';
 
 interface Fork {
   readonly at: Micros;
@@ -27,19 +27,19 @@ function forkIn(now: State, before: State): Fork | null {
 }
 
 export function useForks(context: TimelineTextContext): void {
-  const { app, screen } = useShell();
+  const { app } = useShell();
   useEffect(
     () =>
       app.store.subscribe((now, before) => {
         const fork = forkIn(now, before);
         // Skip the notice while a scripted demo is playing: the demo branched the run, not the user.
-        if (fork === null || screen.getState().showing?.over === false) return;
+        if (fork === null || isDemoPlaying(now)) return;
         const { at, missing } = fork;
         const story = context.says.forked({ at, missing: interventionPhrases(context, missing) });
         const notice = { key: 'told', parameters: { story }, action: 'undo' } as const;
         // Use a microtask, so that this notice replaces the one set by the intervention that created the branch.
         queueMicrotask(() => app.store.setState({ notice }));
       }),
-    [app, screen, context],
+    [app, context],
   );
 }

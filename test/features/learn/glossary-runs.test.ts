@@ -19,6 +19,7 @@ import { GLOSSARY_TERMS, type Term } from '../../../src/i18n/glossary/terms.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { simulated } from '../../shell/runs.ts';
 import { fakeLessonWorkers } from '../../worker/task-workers.ts';
+import { isScriptOver } from '../../../src/app/player/guided.ts';
 
 /** Opens a glossary term's example run. A scripted demo is played to the end, so that all its interventions apply. */
 function open(term: Term) {
@@ -32,7 +33,7 @@ function open(term: Term) {
   const example = ENTRIES[term][2]!;
   openExample({ app, screen, words: en, language: 'en' }, example, 'Watch.');
   theatre.until(({ replaying }) => replaying === null);
-  if ('try' in example) theatre.until(() => screen.getState().showing?.over === true, 300_000);
+  if ('try' in example) theatre.until((state) => isScriptOver(state), 300_000);
   return { state: theatre.state(), progress: player.store.getState() };
 }
 

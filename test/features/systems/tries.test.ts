@@ -10,10 +10,11 @@ import type { SystemRecord, Try } from '../../../src/engine/internal.ts';
 import { compareModes } from '../../../src/kit/compare-modes.ts';
 import { createScreen } from '../../../src/kit/screen.ts';
 import { filled } from '../../../src/kit/system.ts';
-import { hurry, show } from '../../../src/views/systems/show.ts';
+import { playDemo } from '../../../src/views/systems/demo-script.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { simulated } from '../../shell/runs.ts';
 import { byTier } from '../../tiers.ts';
+import { isScriptOver } from '../../../src/app/player/guided.ts';
 
 /** Expected closing text by demo id, in one file per case study. */
 const ENDINGS = import.meta.glob<Readonly<Record<string, RegExp>>>('./endings/*.ts', {
@@ -35,11 +36,11 @@ function play({ scenario }: SystemRecord, one: Try, isHurried = false) {
   theatre.until((now) => now.scenario.name === scenario.name && now.replaying === null);
   const screen = createScreen();
   const captions = new Set<string>();
-  screen.subscribe(({ showing }) => showing?.say && captions.add(showing.say));
-  show({ app, screen }, one);
+  app.store.subscribe(({ guided }) => guided?.caption && captions.add(guided.caption));
+  playDemo({ app, screen }, one);
   theatre.until(() => {
-    if (isHurried) for (let presses = 0; presses < 3; presses++) hurry(app);
-    return screen.getState().showing?.over === true;
+    if (isHurried) for (let presses = 0; presses < 3; presses++) app.player.next();
+    return isScriptOver(theatre.state());
   }, 300_000);
   return { captions: [...captions], ...theatre.state() };
 }
@@ -80,7 +81,7 @@ describe('while a case study’s scenario is still loading', () => {
   it('a scripted demo waits for the scenario to load, then switches the view to the demo’s service', () => {
     const theatre = whileLoading();
     const one = edge.tries!.find(({ id }) => id === 'page')!;
-    show({ app: theatre.app, screen: createScreen() }, one);
+    playDemo({ app: theatre.app, screen: createScreen() }, one);
     theatre.until(({ slice }) => slice.time >= one.from);
     expect(theatre.state().scenario).toMatchObject({ name: 'edge', shown: one.view });
   });

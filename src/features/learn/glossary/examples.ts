@@ -1,10 +1,9 @@
 import { builtInSystem } from '../../../engine/internal.ts';
 import { playerOf } from '../../../app/lesson/player.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
-import { openSmallRun } from '../../../app/run/small-runs.ts';
-import type { SmallRun } from '../../../app/run/small-runs.ts';
+import { openSmallRun, type SmallRun } from '../../../app/run/small-runs.ts';
 import type { ShellContext } from '../../../kit/context.ts';
-import { show } from '../../../views/systems/show.ts';
+import { playDemo } from '../../../views/systems/demo-script.ts';
 
 export type Example =
   | { readonly lesson: string; readonly step: number }
@@ -24,7 +23,7 @@ export function openExample(shell: ShellContext, example: Example, watch: string
       const isWanted = run.scenario === example.system;
       if (isWanted && (scenario.name !== example.system || replaying !== null)) return;
       stop();
-      if (isWanted) show(shell, one);
+      if (isWanted) playDemo(shell, one);
     });
   } else openSmallRun(app, example, watch);
 }

@@ -4,7 +4,6 @@ import { UNSHARED_RUN_STATE, blankRun } from '../../../app/run/initial.ts';
 import { leaveMoment } from '../../../app/run/moments.ts';
 import { CURTAIN, OPENING_SCENARIO } from '../../../app/run/first-run.ts';
 import {
-  REWIND_MS,
   openingPrompt,
   nudgeOf,
   reduceOpening,
@@ -15,6 +14,7 @@ import type { Opening, OpeningEffect, OpeningEvent } from './opening.ts';
 import type { RunSession } from '../../../app/run/session.ts';
 import type { Limits } from '../../../app/run/session-ports.ts';
 import type { State } from '../../../app/state/state.ts';
+import { REWIND_MS } from '../../../app/run/pacing.ts';
 
 export class Director {
   private readonly store: StoreApi<State>;

@@ -17,7 +17,6 @@ export {
   OPENING_SCENARIO,
   OPENING_SEED,
 } from '../../../app/run/first-run.ts';
-export const REWIND_MS = 600;
 
 /** If the result that an intro step describes has not happened yet, the step runs this much longer. */
 const GATE_EXTENSION: Micros = 100_000;

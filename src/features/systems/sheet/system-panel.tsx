@@ -13,8 +13,8 @@ import { linkTerms } from '../../../kit/terms.tsx';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 import { enterPresenterView } from '../../teach/presenter/presenter.ts';
-import { show } from '../../../views/systems/show.ts';
 import { tryTitle, useEnding } from '../../../views/systems/use-said.ts';
+import { playDemo } from '../../../views/systems/demo-script.ts';
 import './systems.css';
 
 interface Props {
@@ -122,7 +122,7 @@ function TryRow({ says, one }: Props & { readonly one: Try }) {
         type="button"
         className="button quiet"
         aria-label={says.showThis({ title })}
-        onClick={() => show(shell, one)}
+        onClick={() => playDemo(shell, one)}
       >
         {says.show}
       </button>

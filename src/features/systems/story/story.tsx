@@ -6,9 +6,10 @@ import { useActions, useApp, useScreen, useShell, useMessages } from '../../../k
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useLazy } from '../../../kit/lazy.ts';
 import { useSubject } from '../../../kit/use-subject.ts';
-import { hurry, show } from '../../../views/systems/show.ts';
 import { tryTitle, useSaid } from '../../../views/systems/use-said.ts';
+import { playDemo } from '../../../views/systems/demo-script.ts';
 import { StoryLinks } from './story-links.tsx';
+import { isScriptOver, demoIdOf, isDemoPlaying } from '../../../app/player/guided.ts';
 import './story.css';
 
 export function StoryCard() {
@@ -58,8 +59,8 @@ interface Props {
 
 function CurrentTry({ says, tries }: Props) {
   const shell = useShell();
-  const shown = useScreen(({ showing }) => tries.findIndex(({ id }) => id === showing?.id));
-  const isPlaying = useScreen(({ showing }) => showing?.over === false);
+  const shown = useApp((state) => tries.findIndex(({ id }) => id === demoIdOf(state)));
+  const isPlaying = useApp(isDemoPlaying);
   // When a demo starts playing, select it here, even if it was started elsewhere in the UI.
   const [{ chosen, followed }, choose] = useState({ chosen: 0, followed: -1 });
   if (followed !== shown) choose({ chosen: shown < 0 ? chosen : shown, followed: shown });
@@ -75,7 +76,7 @@ function CurrentTry({ says, tries }: Props) {
         type="button"
         className="button story-show"
         aria-label={canSkip ? says.skip : says.showThis({ title })}
-        onClick={() => (canSkip ? hurry(shell.app) : show(shell, one))}
+        onClick={() => (canSkip ? shell.app.player.next() : playDemo(shell, one))}
       >
         <span className="only-wide">{canSkip ? says.skip : says.show}</span>
         <span className="only-phone" aria-hidden="true">
@@ -101,7 +102,7 @@ export function TryCaption({ says, tries }: Props) {
   const { app, screen, system } = useShell();
   const { next: label } = useMessages().buttons;
   const said = useSaid();
-  const ended = useScreen(({ showing }) => (showing?.over ? showing.id : null));
+  const ended = useApp((state) => (isScriptOver(state) ? demoIdOf(state) : null));
   useEffect(() => {
     if (said === null) return undefined;
     screen.setState({ captionOverride: said });
@@ -114,7 +115,7 @@ export function TryCaption({ says, tries }: Props) {
     const press = (): void => {
       // This button is about to be removed, so move the focus elsewhere.
       document.querySelector<HTMLElement>('.story-name')?.focus();
-      if (next) show({ app, screen }, next);
+      if (next) playDemo({ app, screen }, next);
       else app.actions.openPanel('systems');
     };
     const name = `${label}: ${next ? tryTitle(system?.text, next.id) : says.all}`;

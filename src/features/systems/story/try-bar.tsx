@@ -2,14 +2,15 @@
 import { loadGallery } from '../../../i18n/gallery/load.ts';
 import { useScreen, useShell } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
-import { hurry } from '../../../views/systems/show.ts';
+import { useApp } from '../../../kit/context.ts';
 import { TryCaption } from './story.tsx';
+import { isDemoPlaying } from '../../../app/player/guided.ts';
 
 export function TryBar() {
   const { app, system } = useShell();
   const says = useLazy(loadGallery);
   const isRoom = useScreen(({ room }) => room);
-  const isPlaying = useScreen(({ showing }) => showing?.over === false);
+  const isPlaying = useApp(isDemoPlaying);
   const next = useScreen(({ captionButton }) => captionButton);
   // Hide this bar in presenter view, which has its own keyboard shortcut and caption for demos.
   if (!says || isRoom) return null;
@@ -21,7 +22,7 @@ export function TryBar() {
           type="button"
           className="button lanes-try"
           aria-label={isPlaying ? says.skip : next?.name}
-          onClick={() => (isPlaying ? hurry(app) : next?.press())}
+          onClick={() => (isPlaying ? app.player.next() : next?.press())}
         >
           {isPlaying ? says.skip : next?.label}
         </button>

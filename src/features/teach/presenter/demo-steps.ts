@@ -13,11 +13,10 @@ import type { PresenterMessages } from './text/en.ts';
 import { cutName, personName } from '../../../i18n/names.ts';
 import type { Texts } from '../../../kit/load-system.ts';
 import { offeredAmount, isReadOnlyClient } from '../../../kit/offered.ts';
-import { shownPhones } from '../../../kit/screen.ts';
+import { shownPhones, type Screen } from '../../../kit/screen.ts';
 import type { ShellContext } from '../../../kit/context.ts';
-import type { Screen } from '../../../kit/screen.ts';
-import { show as showTry } from '../../../views/systems/show.ts';
 import { tryTitle } from '../../../views/systems/use-said.ts';
+import { playDemo } from '../../../views/systems/demo-script.ts';
 
 export type DemoStep =
   | { readonly kind: 'pay'; readonly client: string; readonly amount: number }
@@ -141,7 +140,7 @@ export function performDemoStep(
       return;
     case 'try': {
       const wanted = shell.system?.record.tries?.find(({ id }) => id === step.id);
-      if (wanted) showTry(shell, wanted);
+      if (wanted) playDemo(shell, wanted);
       return;
     }
     case 'system':

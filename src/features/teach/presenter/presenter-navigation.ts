@@ -12,7 +12,7 @@ import type { ShellContext } from '../../../kit/context.ts';
 import type { Screen } from '../../../kit/screen.ts';
 import { performDemoStep, remainingDemoSteps } from './demo-steps.ts';
 import type { DemoStep } from './demo-steps.ts';
-import { hurry } from '../../../views/systems/show.ts';
+import { demoIdOf, isDemoPlaying } from '../../../app/player/guided.ts';
 
 type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 
@@ -97,7 +97,7 @@ export function goOn(shell: PresenterShell): void {
     actions.leaveMoment();
     return;
   }
-  if (hurry(shell.app)) return;
+  if (isDemoPlaying(state)) return shell.app.player.next();
   // Perform the next demo step only once its caption is on screen. The caption is lazy-loaded and may appear late.
   if (isAnnounced) {
     showNext(shell);
@@ -120,19 +120,18 @@ export function goBack({ app: { store, actions } }: PresenterShell): void {
   actions.requestTimeline({ kind: 'step', by: 'narrated', direction: -1 });
 }
 
-export function watchRun({ app: { store, actions }, screen }: PresenterShell): () => void {
+export function watchRun({ app: { store, actions } }: PresenterShell): () => void {
   presenterStore.setState(INITIAL_STATE);
   // A demo started from a panel also counts as shown, so that the presenter's Next key does not offer it again.
-  const noteDemo = ({ showing }: Screen): void => {
+  const noteDemo = (state: State): void => {
+    const id = demoIdOf(state);
     const { shown } = presenterStore.getState();
-    const name = showing && nameOf({ kind: 'try', id: showing.id }, store.getState());
+    const name = id !== null && nameOf({ kind: 'try', id }, state);
     if (name && !shown.includes(name)) presenterStore.setState({ shown: [...shown, name] });
   };
-  noteDemo(screen.getState());
-  const unwatchDemos = screen.subscribe(
-    (now, before) => now.showing !== before.showing && noteDemo(now),
-  );
-  const unwatchRun = store.subscribe((now, before) => {
+  noteDemo(store.getState());
+  return store.subscribe((now, before) => {
+    if (now.guided !== before.guided) noteDemo(now);
     const stepped = now.timelineResults?.stepped;
     if (stepped && stepped !== before.timelineResults?.stepped) {
       const isEnd = stepped.at === null && stepped.direction > 0;
@@ -142,12 +141,7 @@ export function watchRun({ app: { store, actions }, screen }: PresenterShell): (
     }
     if (now.playing && !before.playing) presenterStore.setState({ offered: false });
     // After an undo or restart, clear the list of demo steps already shown, unless a demo is still playing.
-    const isShown = screen.getState().showing?.over === false;
-    if (now.run.interventions.length < before.run.interventions.length && !isShown)
+    if (now.run.interventions.length < before.run.interventions.length && !isDemoPlaying(now))
       presenterStore.setState({ shown: [] });
   });
-  return () => {
-    unwatchDemos();
-    unwatchRun();
-  };
 }

@@ -1,0 +1,56 @@
+/** What the rest of the app may ask about guided play. */
+import { allMet } from '../../engine/index.ts';
+import type { LessonPlace } from '../../formats/link/link.ts';
+import type { Control, Guided, PlayerState, Prompt, Script } from './script.ts';
+
+export const inOpening = ({ guided }: PlayerState): boolean => guided?.script.kind === 'opening';
+export const inLesson = ({ guided }: PlayerState): boolean => guided?.script.kind === 'lesson';
+
+export const promptOf = ({ guided }: PlayerState): Prompt | null => guided?.prompt ?? null;
+export const isScriptOver = (state: PlayerState): boolean => promptOf(state) === 'exit';
+
+/** The demo that is playing or showing its ending. */
+export const demoIdOf = ({ guided }: PlayerState): string | null =>
+  guided?.script.kind === 'demo' ? guided.script.id : null;
+
+export const isDemoPlaying = (state: PlayerState): boolean =>
+  demoIdOf(state) !== null && !isScriptOver(state);
+
+export const currentLessonPlace = ({ guided }: PlayerState): LessonPlace | null =>
+  guided?.step.lessonPlace ?? null;
+
+export const isInputPrompted = ({ guided }: PlayerState): boolean =>
+  guided?.script.input === 'prompted';
+
+export const isInputLocked = ({ guided }: PlayerState): boolean =>
+  guided?.script.input === 'locked' && guided.stopAt !== null;
+
+const IN_FREE_PLAY: readonly Control[] = ['mode', 'verdict', 'refusals'];
+
+export function isRevealed({ guided }: PlayerState, control: Control): boolean {
+  // Replicas marked as refusing would give the answer away.
+  if (control === 'refusals' && guided?.prompt === 'answer') return false;
+  if (!guided?.step.reveals) return IN_FREE_PLAY.includes(control);
+  return guided.step.reveals.some((one) =>
+    typeof one === 'string'
+      ? one === control
+      : one.control === control && allMet(one.if, guided.readings),
+  );
+}
+
+/** A script at one of its steps, before anything has happened in it. */
+export function guidedAt(script: Script, index: number): Guided {
+  const step = script.steps[index]!;
+  return {
+    script,
+    index,
+    step,
+    visit: 0,
+    phase: 'waiting',
+    prompt: step.prompt ?? null,
+    caption: step.caption ?? null,
+    readings: {},
+    chosenOption: null,
+    stopAt: step.start?.at ?? null,
+  };
+}

@@ -1,0 +1,368 @@
+/** Takes each step of a script through its phases: waiting for the user, playing, and done. */
+import { shallow } from 'zustand/vanilla/shallow';
+import { allMet, isSameRun } from '../../engine/index.ts';
+import type { Micros, Run } from '../../engine/index.ts';
+import type { Action } from '../../engine/internal.ts';
+import { leaveMoment } from '../run/moments.ts';
+import { REWIND_MS } from '../run/pacing.ts';
+import type { Limits } from '../run/session-ports.ts';
+import type { RunSession } from '../run/session.ts';
+import { isHopByHop } from '../run/watched.ts';
+import type { App } from '../state/app.ts';
+import type { State } from '../state/state.ts';
+import { guidedAt, isInputPrompted } from './guided.ts';
+import { performAsUser } from './perform.ts';
+import type { Guided, Prompt, Script, Step, StepAction, StepStart } from './script.ts';
+
+const TEST_EVERY: Micros = 100_000;
+const TIMEOUT: Micros = 3_000_000;
+
+/** A point at which the user was waited for, and to which Back returns. */
+interface Checkpoint {
+  readonly guided: Guided;
+  readonly run: Run;
+  readonly at: Micros;
+}
+
+export class Player {
+  private readonly app: Pick<App, 'store' | 'actions'>;
+  private readonly session: RunSession;
+  /** True while the worker is busy, or changes to the run are queued for it. */
+  private readonly isBusy: () => boolean;
+  private checkpoints: Checkpoint[] = [];
+  private queuedCaptions: Step[] = [];
+  private cleanups: (() => void)[] = [];
+  private visits = 0;
+  /** Real time since the step's conditions first held. */
+  private resultShownMs = 0;
+  /** Simulated time added to the step because its conditions did not hold. */
+  private overtime: Micros = 0;
+  private hasPendingPress = false;
+  /** The script is not told of the changes that the player makes to reach a step's start. */
+  private isLoading = false;
+
+  constructor(app: Player['app'], session: RunSession, isBusy: () => boolean) {
+    this.app = app;
+    this.session = session;
+    this.isBusy = isBusy;
+    app.store.subscribe((now, before) => {
+      if (!this.isLoading && now.guided === before.guided)
+        now.guided?.script.onStateChange?.(now, before);
+    });
+  }
+
+  private get state(): State {
+    return this.app.store.getState();
+  }
+
+  /** With `keepRun`, the step is shown as done, over the run on screen. */
+  play(script: Script, index = 0, keepRun = false): void {
+    this.exit(script);
+    this.enter(guidedAt(script, index), keepRun);
+  }
+
+  /** Returns to free play, on the run that is on screen. */
+  stop(): void {
+    if (this.state.guided) this.exit(null);
+  }
+
+  /** Enters a step that has a `start`. */
+  goTo(index: number): void {
+    const { guided } = this.state;
+    if (!guided) return;
+    this.forgetProgress();
+    this.enter(guidedAt(guided.script, index), false);
+  }
+
+  /** The main button and the clicker: does what the prompt asks, hurries a step that plays, or goes on. */
+  next(): void {
+    const { guided } = this.state;
+    if (!guided) return;
+    if (guided.prompt === 'exit') return guided.script.onEnd?.(1);
+    if (isInputPrompted(this.state)) {
+      this.app.store.setState({ playing: true, notice: null });
+      // A press is kept for later, unless it would answer a prompt that the user may not have seen.
+      this.hasPendingPress = this.isBusy() && guided.phase !== 'waiting';
+      if (!this.takesInput()) return;
+    }
+    if (guided.phase === 'waiting') this.answerPrompt(guided, guided.step.actions);
+    else if (guided.phase === 'playing') this.hurry(guided);
+    else this.move(guided, 1);
+  }
+
+  /** Goes back a step. Returns false if the run is the user's, who goes back on the timeline. */
+  back(): boolean {
+    const { guided } = this.state;
+    if (!guided || guided.script.input === 'free') return false;
+    if (guided.script.input === 'locked') this.move(guided, -1);
+    else if (this.takesInput()) this.restore(this.checkpoints.pop());
+    return true;
+  }
+
+  /** Offers the user's action to the prompt. Returns false if input is not prompted, and the caller should apply it. */
+  intercept(action: Action): boolean {
+    const { guided, scenario } = this.state;
+    if (guided?.script.input !== 'prompted') return false;
+    if (!this.takesInput() || guided.phase !== 'waiting') return true;
+    const accepted = guided.step.accept?.(action, scenario);
+    if (accepted && 'key' in accepted) this.app.store.setState({ notice: accepted });
+    else if (accepted) this.answerPrompt(guided, accepted);
+    return true;
+  }
+
+  choose(chosenOption: number): void {
+    if (this.state.guided?.step.question !== undefined) this.update({ chosenOption });
+  }
+
+  /** Plays part of another run without leaving the step. */
+  playExcerpt(start: StepStart, stopAt: Micros): void {
+    this.update({ stopAt });
+    this.load(start);
+    this.app.store.setState({ playing: true });
+  }
+
+  /** Call when the language changes. A script that has played by itself so far starts over, so that none of it is missed. */
+  restartIfUntouched(): void {
+    const { guided } = this.state;
+    if (guided?.script.input !== 'prompted' || this.isBusy()) return;
+    if (guided.caption === guided.script.steps[0]!.caption) this.resultShownMs = 0;
+    else if (this.checkpoints.length === 0) this.goTo(0);
+  }
+
+  limits(): Limits {
+    const { guided, reducedMotion, panel } = this.state;
+    const hold = isInputPrompted(this.state) && (reducedMotion || panel !== null);
+    return { gate: guided?.stopAt ?? Infinity, hold };
+  }
+
+  /** Call once per animation frame. */
+  tick(elapsedMs: number): void {
+    const { guided, playing, panel } = this.state;
+    if (!guided || this.isBusy()) return;
+    if (isInputPrompted(this.state) && (!playing || panel !== null || !this.takesInput())) return;
+    const { settled, frame } = this.session;
+    const { read = () => guided.readings } = guided.script;
+    const readings = settled && frame ? read(this.state, frame, guided.readings) : null;
+    const isNew = readings && JSON.stringify(readings) !== JSON.stringify(guided.readings);
+    this.update({ caption: this.dueCaption(guided.caption), ...(isNew && { readings }) });
+
+    const { conditions, at = 0 } = guided.step.until ?? {};
+    const isMet = !conditions || (readings !== null && allMet(conditions, readings));
+    const hasResult = guided.phase === 'done' || (isMet && this.session.playhead >= at);
+    if (playing && (hasResult || this.resultShownMs > 0)) this.resultShownMs += elapsedMs;
+    if (guided.phase === 'done') this.moveOnIfRead();
+    else if (guided.phase === 'playing' && readings && this.isAtStop(guided))
+      this.finishOrExtend(guided, isMet);
+
+    if (!this.hasPendingPress) return;
+    this.hasPendingPress = false;
+    this.next();
+  }
+
+  private enter(entered: Guided, keptRun: boolean): void {
+    const { step } = entered;
+    const { start } = step;
+    this.leaveStep();
+    const visit = this.visits;
+    if (step.caption !== undefined) this.queuedCaptions.push(step);
+    if (step.prompt) this.hasPendingPress = false;
+    const caption = this.dueCaption(start ? null : entered.caption);
+    const stopAt = keptRun ? this.session.playhead : (start?.at ?? entered.stopAt);
+    const phase = step.prompt && !keptRun ? 'waiting' : 'playing';
+    this.publish({ ...entered, visit, phase, caption, stopAt });
+    if (start) this.load(keptRun ? null : start);
+    this.runHook(step.onEnter, keptRun);
+    if (visit !== this.visits) return;
+    if (keptRun) this.finish(true);
+    else if (!step.prompt) this.act(step.actions);
+  }
+
+  private load(start: StepStart | null): void {
+    const { store, actions } = this.app;
+    this.isLoading = true;
+    store.setState({ playing: isInputPrompted(this.state), moment: null, cameFrom: null });
+    if (start?.run) {
+      const isThere = isSameRun(this.state.run, start.run) && this.session.playhead === start.at;
+      if (!isThere) actions.showRun(start.run, start.at);
+    } else if (start) this.session.seek(start.at);
+    this.isLoading = false;
+  }
+
+  private answerPrompt(guided: Guided, actions: Step['actions']): void {
+    this.saveCheckpoint(guided);
+    this.app.store.setState({ notice: null });
+    this.act(actions);
+  }
+
+  private act(actions: Step['actions'] = []): void {
+    const { step, stopAt: previousStop, visit } = this.state.guided!;
+    const { until } = step;
+    const from = previousStop ?? this.session.playhead;
+    // An intervention takes effect one microsecond after the playhead.
+    const actedAt = from + actions.filter(({ kind }) => kind !== 'replay').length;
+    const stopAt = until?.at ?? actedAt + (until?.after ?? 0);
+    this.update({ phase: 'playing', stopAt });
+    for (const action of actions) this.perform(action);
+    if (visit !== this.visits) return;
+    if (!until) this.finish(false);
+    else if (step.start && (stopAt > from || step.pauseMs))
+      this.app.store.setState({ playing: true });
+  }
+
+  private perform(action: StepAction): void {
+    const { run, slice, reducedMotion } = this.state;
+    if (action.kind === 'replay') {
+      const { at } = this.checkpoints.findLast(({ guided }) => guided.step.id === action.fromStep)!;
+      const rewindMs = reducedMotion ? 0 : REWIND_MS;
+      this.session.load({ ...run, mode: action.mode }, at, { keep: true, rewindMs });
+    } else if (!isInputPrompted(this.state)) performAsUser(this.app, action);
+    // The user's way to the run leads back to the prompt, so go to the session.
+    else if (action.kind === 'repair')
+      this.session.intervene([{ kind: 'heal', fibres: Object.keys(slice.cuts) }]);
+    else if (action.kind === 'cut' || action.kind === 'invoke') this.session.intervene([action]);
+    else throw new Error(`a script with prompted input cannot perform "${action.kind}"`);
+  }
+
+  private hurry(guided: Guided): void {
+    const { stopAt, step, script } = guided;
+    const isPrompted = script.input === 'prompted';
+    // The step only loads its run. The second click of a double click must not skip what follows.
+    if (!isPrompted && stopAt === step.start?.at) return;
+    // Seeking now would make queued actions take effect at the later time.
+    if (this.isBusy() || this.isAtStop(guided)) this.hasPendingPress = true;
+    else if (isHopByHop(this.state)) this.session.hop(stopAt!);
+    else if (!isPrompted) {
+      this.app.store.setState({ playing: true, cameFrom: null });
+      this.session.seek(stopAt!);
+    }
+  }
+
+  private finishOrExtend({ step, stopAt }: Guided, isMet: boolean): void {
+    const { every = TEST_EVERY, timeout = TIMEOUT } = step.until ?? {};
+    if (isMet || this.overtime >= timeout) return this.finish(false);
+    this.overtime += every;
+    this.update({ stopAt: stopAt! + every });
+  }
+
+  private finish(keptRun: boolean): void {
+    const { step, script, visit } = this.state.guided!;
+    this.update({ phase: 'done', ...(step.isExercise && { stopAt: null }) });
+    if (step.pauseMs === Infinity && script.input !== 'prompted') {
+      // A press that was meant to skip the wait must not skip the result too.
+      this.hasPendingPress = false;
+      this.app.store.setState({ playing: false, cameFrom: null });
+    }
+    this.runHook(step.onDone, keptRun);
+    if (visit === this.visits) this.moveOnIfRead();
+  }
+
+  private moveOnIfRead(): void {
+    const guided = this.state.guided!;
+    if (!this.waitsForPress(guided) && this.resultShownMs >= (guided.step.pauseMs ?? 0))
+      this.move(guided, 1);
+  }
+
+  private waitsForPress({ script, index, step: { pauseMs = 0 } }: Guided): boolean {
+    if (pauseMs === Infinity || (pauseMs > 0 && this.state.led)) return true;
+    const following = script.steps[index + 1];
+    const actsUnasked = following?.actions !== undefined && !following.prompt;
+    return isHopByHop(this.state) && (pauseMs > 0 || actsUnasked);
+  }
+
+  private move(guided: Guided, direction: 1 | -1): void {
+    const { script } = guided;
+    const index = guided.index + direction;
+    const step = script.steps[index];
+    if (!step) return script.onEnd?.(direction);
+    if (this.state.led && guided.step.pauseMs) this.saveCheckpoint(guided);
+    if (step.lessonPlace) this.app.actions.beginEntry();
+    const keptRun = direction > 0 && step.keepsRun?.() === true;
+    this.enter({ ...guided, index, step, chosenOption: this.answerFor(step) }, keptRun);
+  }
+
+  private saveCheckpoint(guided: Guided): void {
+    if (guided.script.input === 'prompted')
+      this.checkpoints.push({ guided, run: this.state.run, at: this.session.playhead });
+  }
+
+  private restore(checkpoint: Checkpoint | undefined): void {
+    if (!checkpoint) return;
+    const { guided, run, at } = checkpoint;
+    this.leaveStep();
+    this.session.load(run, at, { keep: true });
+    const phase = guided.phase === 'done' ? 'playing' : guided.phase;
+    this.publish({
+      ...guided,
+      phase,
+      visit: this.visits,
+      chosenOption: this.answerFor(guided.step),
+    });
+  }
+
+  private answerFor({ question }: Step): number | null {
+    const { step, chosenOption } = this.state.guided!;
+    return step.question === question ? chosenOption : null;
+  }
+
+  /** While the map shows an earlier moment, the first input only returns from it. */
+  private takesInput(): boolean {
+    return !this.isBusy() && !leaveMoment(this.app.store, this.session);
+  }
+
+  private isAtStop({ stopAt }: Guided): boolean {
+    return stopAt !== null && this.session.playhead >= stopAt;
+  }
+
+  private dueCaption(current: string | null): string | null {
+    const [step] = this.queuedCaptions;
+    if (!step || step.captionWhen?.(this.state) === false) return current;
+    this.queuedCaptions.shift();
+    return step.captionWhen ? step.caption! : this.dueCaption(step.caption!);
+  }
+
+  private promptAt(guided: Guided): Prompt | null {
+    if (guided.phase === 'waiting') return guided.step.prompt ?? null;
+    const isHeld = guided.phase === 'done' && this.waitsForPress(guided);
+    return isHeld || isHopByHop({ ...this.state, guided }) ? 'next' : null;
+  }
+
+  private update(change: Partial<Guided>): void {
+    const { guided } = this.state;
+    if (guided) this.publish({ ...guided, ...change });
+  }
+
+  private publish(changed: Guided): void {
+    const guided = { ...changed, prompt: this.promptAt(changed) };
+    if (shallow(guided, this.state.guided)) return;
+    const undo = { canUndo: this.checkpoints.length > 0, canRedo: false };
+    this.app.store.setState({ guided, ...(isInputPrompted({ guided }) && undo) });
+  }
+
+  private runHook(hook: Step['onEnter'], keptRun: boolean): void {
+    const cleanup = hook?.({ keptRun });
+    if (cleanup) this.cleanups.push(cleanup);
+  }
+
+  private leaveStep(): void {
+    this.visits += 1;
+    this.resultShownMs = 0;
+    this.overtime = 0;
+    for (const cleanup of this.cleanups.splice(0)) cleanup();
+  }
+
+  private forgetProgress(): void {
+    this.checkpoints = [];
+    this.queuedCaptions = [];
+    this.hasPendingPress = false;
+  }
+
+  private exit(successor: Script | null): void {
+    const { guided } = this.state;
+    this.isLoading = true;
+    this.leaveStep();
+    this.forgetProgress();
+    if (!successor) this.app.store.setState({ guided: null });
+    guided?.script.onExit?.(successor);
+    this.isLoading = false;
+  }
+}

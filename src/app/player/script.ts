@@ -1,0 +1,114 @@
+/** What the player plays. The opening, lessons, talks and demos are each compiled to a script. */
+import type { Condition, Micros, Mode, Run, Scenario } from '../../engine/index.ts';
+import type { Action, ReadingValues } from '../../engine/internal.ts';
+import type { LessonPlace } from '../../formats/link/link.ts';
+import type { Notice, State } from '../state/state.ts';
+import type { Frame } from '../../worker/shared/frame.ts';
+
+export type StepAction =
+  | Action
+  /** Rewinds to an earlier step that had a prompt, and plays the same interventions in another mode. */
+  | { readonly kind: 'replay'; readonly mode: Mode; readonly fromStep: string };
+
+/** What the user is asked to do. `exit` stands on a script's closing step. */
+export type Prompt = 'next' | 'answer' | 'cut' | 'pay' | 'mode' | 'repair' | 'exit';
+
+/** The parts of the screen that a script can hold back or bring in. */
+export type Control =
+  | 'languages'
+  | 'mode'
+  | 'verdict'
+  | 'refusals'
+  | 'missedQuorum'
+  | 'convergence';
+
+export interface StepStart {
+  /** Defaults to the run on screen. */
+  readonly run?: Run;
+  readonly at: Micros;
+}
+
+export interface StepEnd {
+  readonly at?: Micros;
+  /** Counted from the step's actions. */
+  readonly after?: Micros;
+  /** The step plays on until these hold. They are tested at fixed times, so the frame rate cannot change the run. */
+  readonly conditions?: readonly Condition[];
+  readonly every?: Micros;
+  readonly timeout?: Micros;
+}
+
+/** What it returns is called when the player leaves the step. */
+type StepHook = (arrival: { readonly keptRun: boolean }) => (() => void) | void;
+
+export interface Step {
+  readonly id: string;
+  /** Without it, the step continues where the previous one stopped, and `goTo` cannot reach it. */
+  readonly start?: StepStart;
+  /** Asked on arriving from the previous step. If true, this step is shown as done, over the run on screen. */
+  readonly keepsRun?: () => boolean;
+  /** The step waits for this before it acts. */
+  readonly prompt?: Prompt;
+  /** Judges what the user did at the prompt: the actions to perform for it, or why it will not do. */
+  readonly accept?: (action: Action, scenario: Scenario) => readonly StepAction[] | Notice | null;
+  readonly actions?: readonly StepAction[];
+  /** Without it, the step is done as soon as it has acted. */
+  readonly until?: StepEnd;
+  /** Real time to read the result before the next step. Infinity waits for a press. */
+  readonly pauseMs?: number;
+  /** A key into the script's text. Without it, the previous caption stays. */
+  readonly caption?: string;
+  /** Holds the caption back until it is true. Later steps act on time meanwhile, but their captions queue behind it. */
+  readonly captionWhen?: (state: State) => boolean;
+  /** The id of a prediction. Adjacent steps with the same question share the user's answer. */
+  readonly question?: string;
+  /** Defaults to what free play shows. */
+  readonly reveals?: readonly (Control | { control: Control; if: readonly Condition[] })[];
+  /** Once the step is done, the run is the user's to change and to play on. */
+  readonly isExercise?: boolean;
+  /** How a link names this step. A step that has it gets an entry in the browser's history. */
+  readonly lessonPlace?: LessonPlace;
+  readonly onEnter?: StepHook;
+  readonly onDone?: StepHook;
+}
+
+export interface Script {
+  /** Says which feature draws the script. The player does not read it. */
+  readonly kind: 'opening' | 'lesson' | 'demo';
+  readonly id: string;
+  readonly steps: readonly Step[];
+  /**
+   * What becomes of the user's changes to the run. `free`: they apply. `locked`: they are refused, but for an exercise.
+   * `prompted`: they can only answer a prompt, Undo goes back a step, and nothing can be skipped.
+   */
+  readonly input: 'free' | 'locked' | 'prompted';
+  /** The readings that conditions name, at the playhead. Null while they are being measured. */
+  readonly read?: (state: State, frame: Frame, previous: ReadingValues) => ReadingValues | null;
+  readonly onStateChange?: (now: State, before: State) => void;
+  /** Called on going past the last step (1) or back from the first (-1). */
+  readonly onEnd?: (direction: 1 | -1) => void;
+  /** `successor` is the script that replaces this one, or null for free play. */
+  readonly onExit?: (successor: Script | null) => void;
+}
+
+export type Phase = 'waiting' | 'playing' | 'done';
+
+export interface Guided {
+  readonly script: Script;
+  readonly index: number;
+  readonly step: Step;
+  /** Changes whenever a step is entered, even the same one again. */
+  readonly visit: number;
+  readonly phase: Phase;
+  readonly prompt: Prompt | null;
+  readonly caption: string | null;
+  readonly readings: ReadingValues;
+  readonly chosenOption: number | null;
+  /** The time that playback may not pass. Null during an exercise. */
+  readonly stopAt: Micros | null;
+}
+
+export interface PlayerState {
+  /** Null in free play. */
+  readonly guided: Guided | null;
+}
