@@ -1,14 +1,11 @@
 /** Initial state of the app, and of a run of a built-in scenario. */
 import { preferredLanguage } from './persistence/browser-language.ts';
-import { CURTAIN, OPENING_SCENARIO } from './run/first-run.ts';
+import { CURTAIN, OPENING_SCENARIO, SCENARIO_OPENS_AT } from './run/first-run.ts';
 import { initialState } from './run/initial.ts';
 import type { State } from './state/state.ts';
 import type { Autosave } from './autosave.ts';
 import type { AppPorts } from './ports.ts';
 import { playgroundRun } from './traffic-choice.ts';
-
-/** Simulated time (µs) by which every built-in scenario has elected a leader. */
-const LED_BY = 2_000_000;
 
 /** Builds the app's initial state. A first visit uses the browser's language, unless the app is embedded in a site. */
 export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
@@ -23,5 +20,5 @@ export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
  */
 export function freshStart(scenario: string, tab: AppPorts['tab']) {
   const blank = scenario !== OPENING_SCENARIO;
-  return { run: playgroundRun(scenario, tab), at: blank ? LED_BY : CURTAIN, blank };
+  return { run: playgroundRun(scenario, tab), at: blank ? SCENARIO_OPENS_AT : CURTAIN, blank };
 }

@@ -1,4 +1,5 @@
 /** Default scoreboard metrics for the displayed data type, used if the case study defines none. */
+import { allColumns, defaultColumns } from '../engine/internal.ts';
 import type { Readings, ScoreboardRow } from '../engine/internal.ts';
 import { viewIn } from '../app/run/choices.ts';
 import { focusOf } from '../app/run/focus.ts';
@@ -18,7 +19,11 @@ const USUAL_ROWS: Readonly<Record<NonNullable<Focus['audit']>, ScoreboardRow>> =
   moneyCreated: { reading: 'moneyCreated', must: ['moneyCreated', 'is', 0] },
 };
 
-export function useScoreboard(says: ControlMessages['cases'] | undefined): {
+/** `including` adds that reading's column, which may be of another chapter. */
+export function useScoreboard(
+  says: ControlMessages['cases'] | undefined,
+  including?: string | null,
+): {
   readonly rows: readonly ScoreboardRow[];
   readonly readings: Readings;
   readonly labelOf: (reading: string) => string;
@@ -26,8 +31,12 @@ export function useScoreboard(says: ControlMessages['cases'] | undefined): {
   const shell = useShell();
   const record = shell.system?.record;
   const scenario = useApp((state) => state.scenario);
-  const rows = record && (viewIn(record, scenario)?.scoreboard ?? record.scoreboard);
-  if (rows) {
+  const usual = record ? defaultColumns(record, viewIn(record, scenario)) : [];
+  const isWanted = ({ reading, related = [] }: ScoreboardRow): boolean =>
+    [reading, ...related].includes(including ?? '');
+  const wanted = record && !usual.some(isWanted) && allColumns(record).find(isWanted);
+  const rows = wanted ? [...usual, wanted] : usual;
+  if (record && rows.length > 0) {
     const labelOf = (name: string): string => systemMessage(shell, `reading.${name}`) ?? name;
     return { rows, readings: record.readings, labelOf };
   }

@@ -35,12 +35,8 @@ export interface Screen {
   readonly aim: FaultSelection;
   /** The host whose value label on the map is highlighted during a scripted demo. */
   readonly look: string | null;
-  /** A button shown beside the caption; `name` is its accessible name. */
-  readonly captionButton: {
-    readonly label: string;
-    readonly name: string;
-    readonly press: () => void;
-  } | null;
+  /** While a system tells its story, the clients that act in it. The map then leaves out what the story does not use. */
+  readonly storyClients: readonly string[] | null;
   /** Set by an open lesson, so that the presentation remote steps through the lesson instead of the run. */
   readonly leader?: ((direction: 1 | -1) => void) | undefined;
   /**
@@ -79,7 +75,7 @@ export function createScreen(): StoreApi<Screen> {
     drawing: false,
     aim: { part: 'copy', host: null, fibre: null },
     look: null,
-    captionButton: null,
+    storyClients: null,
     betSettled: false,
     storm: null,
     subject: null,

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Run } from '../engine/index.ts';
 import { isSameRunPart } from '../engine/internal.ts';
+import { demoIdOf } from '../app/player/guided.ts';
 import { OPENING_SCENARIO } from '../app/run/first-run.ts';
 import type { Notice } from '../app/state/state.ts';
 import type { ShellContext } from './context.ts';
@@ -38,7 +39,9 @@ export function useWithSystem(shell: ShellContext): ShellContext {
     };
   }, [app, scenario, language]);
   const current = loaded && isSameRunPart(loaded.of, now) ? loaded : undefined;
-  const found = current?.system;
+  // A demo may play a variant of the scenario, and its page must stay while that loads.
+  const isInDemo = useStore(app.store, (state) => demoIdOf(state) !== null);
+  const found = (isInDemo ? loaded : current)?.system;
   // If parts of the case study are unusable, tell the user once per scenario, after any other notice has closed.
   const reported = useRef<Run['scenario']>(undefined);
   const isWaiting = useStore(app.store, ({ notice }) => !!current?.notice && notice !== null);

@@ -28,7 +28,7 @@ import { TrailPlace } from '../screen/trail/trail-place.tsx';
 import type { Load } from '../kit/lazy.ts';
 import { enabledBugs } from '../app/run/fault-status.ts';
 import { OPENING_SCENARIO } from '../app/run/first-run.ts';
-import { focusOf } from '../app/run/focus.ts';
+import { loadSystemStage } from '../features/systems/story/load-stage.ts';
 import { isAsShipped } from '../engine/index.ts';
 import { isModeless } from '../app/state/panels.ts';
 import type { OpeningStepId, State } from '../app/state/state.ts';
@@ -127,28 +127,13 @@ function EndPlace() {
   return EndCard && createElement(EndCard);
 }
 
-const loadPlate: Load<ComponentType> = async () =>
-  (await import('../features/systems/story/story.tsx')).StoryCard;
+const loadScenarioLinks: Load<ComponentType> = async () =>
+  (await import('../features/systems/scenario-links.tsx')).ScenarioLinks;
 
-function SystemPlace() {
-  const wanted = useApp(
-    ({ openingStep, run }) => openingStep === null && run.scenario !== OPENING_SCENARIO,
-  );
-  const Plate = useLazy(wanted ? loadPlate : null);
-  return <div className="system-place">{wanted && Plate && createElement(Plate)}</div>;
-}
-
-const loadScoreboard: Load<ComponentType> = async () =>
-  (await import('../screen/scoreboard/scoreboard.tsx')).Scoreboard;
-
-/** The scoreboard is hidden during a lesson, which shows its own metrics. */
-function ScoreboardPlace() {
-  const { system } = useShell();
-  const wanted = useApp(
-    ({ lesson, scenario }) => lesson === null && Boolean(system ?? focusOf(scenario).audit),
-  );
-  const Scoreboard = useLazy(wanted ? loadScoreboard : null);
-  return wanted && Scoreboard && createElement(Scoreboard);
+function ScenarioLinksPlace() {
+  const wanted = useApp(({ run }) => run.scenario !== OPENING_SCENARIO);
+  const Links = useLazy(wanted ? loadScenarioLinks : null);
+  return wanted && Links && createElement(Links);
 }
 
 const loadLesson = () => import('../features/learn/lesson/lesson.tsx');
@@ -200,15 +185,16 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
   const beside = useLazy(comparing ? loadComparisonView : null, useActions().cannotOpen);
   const { lesson, awaited } = useLesson();
   const isLive = beat === null;
+  const isSystem = isLive && system !== undefined && !lesson && !awaited && !(comparing && beside);
+  const loadedStory = useLazy(isSystem ? loadSystemStage : null);
+  const story = isSystem && loadedStory;
   const place = (
     <div className="map">
       {map}
       {lesson ? <lesson.LessonCorner /> : <LanguageCorner />}
       <MapSwitch />
-      <SystemPlace />
       <TrailPlace overMap />
       <TrackPlace part="close-up" />
-      <ScoreboardPlace />
       <Trouble />
       <EndPlace />
     </div>
@@ -231,24 +217,29 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
       ) : (
         <>
           {still !== true && place}
-          <section className="side" aria-label={words.app.column} inert={covered}>
-            <Top />
-            {lesson ? <lesson.Column /> : <Caption />}
-            <div className={revealed.rule ? 'part-rule' : 'part-rule later'}>
-              <ModeRow />
-            </div>
-            {isLive && <DashboardPlace />}
-            <Phones />
-            {!isLive && (
-              <div className={revealed.verdict ? 'part-verdict' : 'part-verdict later'}>
-                <VerdictPlace />
+          {story ? (
+            <story.SystemStage text={story.text} />
+          ) : (
+            <section className="side" aria-label={words.app.column} inert={covered}>
+              <Top />
+              {lesson ? <lesson.Column /> : <Caption />}
+              <div className={revealed.rule ? 'part-rule' : 'part-rule later'}>
+                <ModeRow />
+                {isLive && !lesson && !system && <ScenarioLinksPlace />}
               </div>
-            )}
-          </section>
+              {isLive && <DashboardPlace />}
+              <Phones />
+              {!isLive && (
+                <div className={revealed.verdict ? 'part-verdict' : 'part-verdict later'}>
+                  <VerdictPlace />
+                </div>
+              )}
+            </section>
+          )}
         </>
       )}
       {!hidden && <Toast />}
-      {lesson ? <lesson.LessonBar /> : <Bar />}
+      {lesson ? <lesson.LessonBar /> : !story && <Bar />}
       {/* The prerendered maps come last in the HTML, so that on a slow connection the text appears first. */}
       {still === true && place}
     </main>

@@ -95,7 +95,6 @@ const PANELS: Readonly<Record<PanelId, PanelSource>> = {
     fetch: async () =>
       (await import('../features/systems/decisions/decisions-panel.tsx')).DecisionsPanel,
   },
-  grid: { fetch: async () => (await import('../features/systems/grid/grid-panel.tsx')).GridPanel },
   maker: {
     fetch: async () => (await import('../features/learn/sheets/maker-panel.tsx')).MakerPanel,
   },

@@ -1,7 +1,7 @@
 /** Maps a case study's option buttons and sliders to run settings, and infers the active option from those settings. */
 import { MODES, STRATEGY, isSameRunPart } from '../../engine/index.ts';
 import type { Mode, Scenario, Setting } from '../../engine/index.ts';
-import { valueAt } from '../../engine/internal.ts';
+import { valueAt, viewOf } from '../../engine/internal.ts';
 import type { SystemRecord, View } from '../../engine/internal.ts';
 import type { SettingChange, State } from '../state/state.ts';
 import { focusOf } from './focus.ts';
@@ -42,11 +42,8 @@ function strategyOf({ run, scenario }: Pick<State, 'run' | 'scenario'>): readonl
   return (name !== undefined && strategyIn(scenario, String(name))) || [];
 }
 
-export function viewIn({ views = [] }: SystemRecord, scenario: Scenario): View | undefined {
-  const { service, key } = focusOf(scenario);
-  const own = views.filter((view) => view.service === service);
-  return own.find((view) => view.key === key) ?? own[0];
-}
+export const viewIn = (record: SystemRecord, scenario: Scenario): View | undefined =>
+  viewOf(record, focusOf(scenario));
 
 function choicesOf(
   record: ShownRecord | undefined,

@@ -15,3 +15,6 @@ export const OPENING_SCENARIO = 'mumbai';
 /** True for the guided intro's first two steps, the only ones that can be shown without lazy-loaded code. */
 export const isPrelude = (openingStep: OpeningStepId | null): boolean =>
   openingStep === 'hello' || openingStep === 'agree';
+
+/** By this time every built-in scenario has elected a leader. */
+export const SCENARIO_OPENS_AT = 2_000_000;

@@ -6,15 +6,11 @@ import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import { runUnder } from '../../kit/compare-modes.ts';
 import { useComparedChoices } from '../../kit/controls.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
-import { useLazy } from '../../kit/lazy.ts';
 import { useEverySystem } from '../../kit/systems.ts';
 import { headlineOf, systemNames } from './headline.ts';
-import { demoIdOf } from '../../app/player/guided.ts';
 
 /** Maximum number of side-by-side runs, including the main one. */
 const MAX_SYSTEMS = 3;
-
-const loadTryBar = () => import('../systems/story/try-bar.tsx');
 
 const statesOf = (apps: readonly App[]) => apps.map(({ store }) => store.getState());
 
@@ -30,12 +26,6 @@ export function ComparisonHeader(props: {
   const choices = useComparedChoices();
   const comparedRuns = useApp((state) => state.comparedRuns);
   const stepCaption = useScreen((state) => state.captionOverride);
-  const tryId = useApp(demoIdOf);
-  const isTry = tryId !== undefined;
-  const usesPhones = shell.system?.record.tries
-    ?.find(({ id }) => id === tryId)
-    ?.steps.some(({ action }) => action?.kind === 'invoke');
-  const tryBar = useLazy(isTry ? loadTryBar : null);
   // Captions describe the first compared run only, so they are prefixed with its name.
   const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
   // Name a winner only if the runs differ in configuration but have the same interventions (`hands`) and seed.
@@ -51,21 +41,15 @@ export function ComparisonHeader(props: {
     actions.compare([...beside, runUnder(here, choices, option)]);
   };
   const isHeadline = stepCaption === null && headline !== null;
-  const caption = isTry || stepCaption === null ? stepCaption : `${first}: ${stepCaption}`;
+  const caption = stepCaption === null ? stepCaption : `${first}: ${stepCaption}`;
   return (
     <header className="lanes-head">
       <h1 id="lanes-title">{text.title}</h1>
-      <p
-        className="lanes-lead"
-        data-headline={isHeadline ? '' : undefined}
-        data-try={isTry ? (usesPhones ? 'phones' : 'maps') : undefined}
-        aria-live={isTry ? 'polite' : undefined}
-      >
+      <p className="lanes-lead" data-headline={isHeadline ? '' : undefined}>
         {caption ?? headline ?? text.means(differ)}
       </p>
       {children}
-      {isTry && tryBar && <tryBar.TryBar />}
-      {!isTry && comparedRuns.length + 1 < MAX_SYSTEMS && (
+      {comparedRuns.length + 1 < MAX_SYSTEMS && (
         <button type="button" className="button quiet only-wide" onClick={add}>
           {text.add}
         </button>

@@ -1,7 +1,7 @@
 import type { CompareMessages } from './text/en.ts';
 import { useApp } from '../../kit/context.ts';
 import { useRunName } from '../../kit/controls.ts';
-import { Scoreboard } from '../../screen/scoreboard/scoreboard.tsx';
+import { RunReadings } from './readings.tsx';
 import { ComparisonRows } from './rows.tsx';
 import { ComparisonProgress } from './progress.tsx';
 
@@ -17,7 +17,7 @@ export function ComparisonResult({ says: text, named = false }: ComparisonResult
   if (isLoading) return <ComparisonProgress name={named ? name : undefined} />;
   return (
     <ComparisonRows says={text} name={named && <h2>{name}</h2>}>
-      <Scoreboard of={name} />
+      <RunReadings of={name} />
     </ComparisonRows>
   );
 }

@@ -228,7 +228,7 @@ function FreeBar() {
   );
 }
 
-function InspectTool() {
+export function InspectTool() {
   const words = useMessages();
   const { openPanel } = useActions();
   const isOpen = useApp(({ panel }) => panel !== null && panelOf(panel) === 'inspect');
@@ -243,7 +243,7 @@ function InspectTool() {
   );
 }
 
-function SpeedChip({ className = '' }: { readonly className?: string }) {
+export function SpeedChip({ className = '' }: { readonly className?: string }) {
   const words = useMessages();
   const actions = useActions();
   const speed = useApp((state) => state.speed);
@@ -264,7 +264,7 @@ function SpeedChip({ className = '' }: { readonly className?: string }) {
 }
 
 /** Hidden element that lets a benchmark detect when a replay has been rendered. */
-function RunHash() {
+export function RunHash() {
   const hash = useApp((state) => (state.replaying === null ? state.slice.traceHash : ''));
   return <data className="run-hash" value={hash} hidden />;
 }

@@ -19,7 +19,6 @@ export function Caption() {
   const { words } = useShell();
   const ofFlow = useFlowCaption();
   const override = useScreen((state) => state.captionOverride);
-  const button = useScreen((state) => state.captionButton);
   const text = useApp(
     useShallow((state) => {
       const customText = override ?? ofFlow;
@@ -47,16 +46,6 @@ export function Caption() {
       </span>
       {text.small !== null && <small>{linkTerms(text.small)}</small>}
       {text.small !== null && !opening && <Unfold label={words.bar.explain} />}
-      {button && (
-        <button
-          type="button"
-          className="button caption-button"
-          aria-label={button.name}
-          onClick={button.press}
-        >
-          {button.label}
-        </button>
-      )}
     </p>
   );
 }

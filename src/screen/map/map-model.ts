@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
 import type { ReplicaFrame } from '../../app/state/app.ts';
-import { focusOf } from '../../app/run/focus.ts';
+import { focusOf, shardsOf } from '../../app/run/focus.ts';
 import { groupsOf, mainService } from '../../worker/shared/groups.ts';
 import { OPENING_LEADER } from '../../features/opening/state/opening.ts';
 import type { OpeningStepId, State } from '../../app/state/state.ts';
@@ -35,6 +35,7 @@ export type MapState = Pick<
 > & {
   /** True while a lesson waits for the user's prediction. The map must then not reveal which replicas refuse requests. */
   readonly betting?: boolean;
+  readonly storyClients?: readonly string[] | null;
 };
 
 /** Maximum number of client pins; more would cover the map. */
@@ -61,27 +62,31 @@ export function mapModel(
         );
   const coloured = withSideColours(visibleSigns, state.slice);
   const gathered = withBriefStatus(gather?.(words, coloured) ?? coloured);
-  const shown = short ? fewEnough(gathered, state).map(withOneAge) : gathered;
+  const used = state.storyClients ? withoutIdleShards(gathered, state.scenario) : gathered;
+  const shown = short ? fewEnough(used, state).map(withOneAge) : used;
   const { groups, repair } = state.slice;
   return {
     signs: shown,
     places: shown.length > 0 ? unnamedPlaces(words, state.scenario, shown) : [],
     lags: lagsOf(gathered),
     cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),
-    people: state.slice.phones.slice(0, MAX_PINS).map((phone, index) => {
-      const name = personName(words, phone.client);
-      const { movedTo, place } = whereIs(words, state, phone.client);
-      const host = movedTo ?? state.scenario.clients.find(({ id }) => id === phone.client)?.host;
-      const side = groups.length > 1 && groups.find(({ hosts }) => hosts.includes(host ?? ''));
-      return {
-        client: phone.client,
-        ...(side && { side: side.pattern }),
-        initial: personInitial(words, phone.client),
-        shape: index % 2 === 0 ? ('disc' as const) : ('square' as const),
-        label: words.map.person({ name, place }),
-        ...(movedTo !== null && { at: movedTo }),
-      };
-    }),
+    people: state.slice.phones
+      .slice(0, MAX_PINS)
+      .map((phone, index) => {
+        const name = personName(words, phone.client);
+        const { movedTo, place } = whereIs(words, state, phone.client);
+        const host = movedTo ?? state.scenario.clients.find(({ id }) => id === phone.client)?.host;
+        const side = groups.length > 1 && groups.find(({ hosts }) => hosts.includes(host ?? ''));
+        return {
+          client: phone.client,
+          ...(side && { side: side.pattern }),
+          initial: personInitial(words, phone.client),
+          shape: index % 2 === 0 ? ('disc' as const) : ('square' as const),
+          label: words.map.person({ name, place }),
+          ...(movedTo !== null && { at: movedTo }),
+        };
+      })
+      .filter(({ client }) => state.storyClients?.includes(client) ?? true),
     chips: sideLabels(words, state, coloured, {
       isSilent: !showsRefusals(state),
       waits: waitsForQuorum(state),
@@ -89,6 +94,19 @@ export function mapModel(
     ...(repair && { repaired: repair.cut }),
     counter: counter(words, state),
   };
+}
+
+/** Leaves out the shards that no client uses under the current strategy. */
+function withoutIdleShards(all: readonly SignModel[], scenario: Scenario): readonly SignModel[] {
+  const shards = shardsOf(scenario);
+  if (shards.length === 0) return all;
+  const busy = Object.entries(scenario.services)
+    .filter(
+      ([id, service]) =>
+        !shards.includes(service) || scenario.clients.some((client) => client.service === id),
+    )
+    .flatMap(([, { hosts }]) => hosts);
+  return all.filter((sign) => (sign.copies ?? [sign]).some(({ host }) => busy.includes(host)));
 }
 
 /** Maximum number of value labels for one service on a phone or in presenter view. More would overlap. */
@@ -157,9 +175,9 @@ function signs(
   far: SignedAtlas['far'] = {},
 ): SignModel[] {
   const { scenario, openingStep, slice } = state;
-  // Omit the Raft term during the guided intro, which has not explained terms.
+  // Omit the Raft term in the opening and in a system's story, which have not explained terms.
   const leadsIn = (term: number) =>
-    openingStep === null ? words.map.leaderIn({ term }) : words.map.leader;
+    openingStep === null && !state.storyClients ? words.map.leaderIn({ term }) : words.map.leader;
   const { service, settings, key } = focusOf(scenario);
   const initial = settings.initial[key] ?? null;
   const slots = slotsOf(scenario, service);

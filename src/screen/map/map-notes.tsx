@@ -2,7 +2,7 @@ import { useCallback, useRef, useState } from 'react';
 import { focusOf } from '../../app/run/focus.ts';
 import { loadLegendWords } from './legend-text/load.ts';
 import type { Language } from '../../i18n/load.ts';
-import { useActions, useApp, useMessages, useShell } from '../../kit/context.ts';
+import { useActions, useApp, useMessages, useScreen, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import './map-notes.css';
@@ -34,6 +34,7 @@ function FaultsButton() {
 export function MapTools() {
   const words = useMessages();
   const { cannotOpen } = useActions();
+  const isStory = useScreen(({ storyClients }) => storyClients !== null);
   const button = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
   const onMissing = useCallback(() => {
@@ -44,7 +45,7 @@ export function MapTools() {
   return (
     <>
       <div className="map-tools" data-map-overlay="">
-        <FaultsButton />
+        {!isStory && <FaultsButton />}
         <button
           ref={button}
           type="button"

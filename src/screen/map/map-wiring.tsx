@@ -68,6 +68,7 @@ const WIDE_VIEWPORT = { width: 760, height: 616 };
 function useMapState() {
   const steady = useMemo(() => stableMapSummary(), []);
   const betSettled = useScreen((all) => all.betSettled);
+  const storyClients = useScreen((all) => all.storyClients);
   return useApp(
     useShallow((all) => ({
       scenario: all.scenario,
@@ -82,6 +83,7 @@ function useMapState() {
       reducedMotion: all.reducedMotion,
       theme: all.theme,
       panel: all.panel,
+      storyClients,
       betting: all.lesson !== null && !betSettled,
     })),
   );
@@ -165,7 +167,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
         }
         {...tapsOn({ app, screen, words, state, hands: faultLayers, want })}
       />
-      {hasPolicy && policy && <policy.RecentPolicy />}
+      {hasPolicy && !state.storyClients && policy && <policy.RecentPolicy />}
       <OpenWaitingRoom />
       {state.openingStep === null && <SignsNote />}
       {state.openingStep === null && <MapTools />}

@@ -14,7 +14,7 @@ import type { MapLayout, ViewportSize } from '../../map/render/layout.ts';
 import type { SignModel } from '../../map/render/map-model.ts';
 import { buttonCentre, tagSpot } from '../../map/render/tags.ts';
 import { placeName } from '../../i18n/names.ts';
-import { useApp, useShell } from '../../kit/context.ts';
+import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import {
   ClientMarks,
   QueueTag,
@@ -177,14 +177,18 @@ export function MapTraffic(props: TrafficProps) {
   const isSmall = layout.kind === 'phone';
   // Under light traffic the replicas' labels already say who is answered.
   const hasMarks = useApp(({ run }) => trafficOf(run) !== 'light') || layout.scale > 1;
+  // In a story the counts are in the mechanism view and the table.
+  const isStory = useScreen(({ storyClients }) => storyClients !== null);
   const queues = useQueues(signs);
   const blocks = useBlocks();
   // Draw no request queues on a small, crowded map. `dataTags` shows the long queues as text instead.
-  const queued = isSmall && isCrowded(scenario, signs) ? [] : [...queues.keys()];
+  const queued = isStory || (isSmall && isCrowded(scenario, signs)) ? [] : [...queues.keys()];
   const levels = policyTags(words, { scenario, slice, mode }, system?.text, signs, isSmall);
   const texts = [
     ...levels,
-    ...(speech ? dataTags(speech, slice, signs, isSmall) : []),
+    ...(speech ? dataTags(speech, slice, signs, isSmall) : []).filter(
+      ({ text }) => !isStory || !/\d/.test(text),
+    ),
     ...(blocks?.blockTags(blocks.says, slice, signs, isSmall) ?? []),
   ].map((tag) => ({
     ...tag,

@@ -10,7 +10,7 @@ export interface MapSurroundings {
   readonly reserved: readonly Rect[];
 }
 
-const OVERLAYS = '[data-map-overlay], .corner, .system-place';
+const OVERLAYS = '[data-map-overlay], .corner';
 
 const NOTHING: MapSurroundings = { phone: false, reserved: [] };
 

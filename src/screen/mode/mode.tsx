@@ -24,14 +24,14 @@ const loadFocusSelector: Load<ComponentType> = async () =>
   (await import('./focus-selector.tsx')).FocusSelector;
 export const loadQuorums: Load<ComponentType> = async () => (await import('./quorums.tsx')).Quorums;
 
-const loadChoiceRow = async () => (await import('./choice-row.tsx')).ChoiceRow;
+const loadDials = async () => (await import('./dials.tsx')).DialsWithChoices;
 
 /** Shows the open case study's own options (settings presets), or else the three modes: CP, AP and Tunable. */
 export function ModeRow() {
   const opening = useApp((state) => state.openingStep !== null);
   const record = useShell().system?.record;
-  const ChoiceRow = useLazy(record ? loadChoiceRow : null);
-  if (record && ChoiceRow) return createElement(ChoiceRow, { record });
+  const Dials = useLazy(record ? loadDials : null);
+  if (record && Dials) return createElement(Dials, { record });
   return (
     <div className="mode">
       {!opening && <ModeHeader />}

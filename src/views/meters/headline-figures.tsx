@@ -4,11 +4,12 @@ import { loadDashboard } from '../../i18n/dashboard/load.ts';
 import { shortTime } from '../../i18n/format.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
+import { useVerdict } from './use-verdict.ts';
 import { GradeMark } from './grade-mark.tsx';
 import { availabilityText } from '../../wording/figures.ts';
 import type { Grade } from '../../wording/figures.ts';
 import { hasStretchedDelays } from '../../wording/map-choice.ts';
-import { gradedVerdict, outcomeGrade } from '../../wording/outcomes.ts';
+import { outcomeGrade } from '../../wording/outcomes.ts';
 import { sideName } from '../../wording/sides.ts';
 import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import './headline-figures.css';
@@ -20,10 +21,10 @@ export function HeadlineFigures() {
   const scenario = useApp((state) => state.scenario);
   const metrics = useApp((state) => metricsOf(state.slice));
   const isWholeRun = useApp((state) => state.showWholeRun);
-  if (!labels) return null;
   const outcomes = outcomesIn(metrics, isWholeRun);
   const { availability, sides, anomalies, overdue, latency } = outcomes;
-  const verdict = gradedVerdict(words, scenario, metrics, outcomes);
+  const verdict = useVerdict(scenario, metrics, outcomes);
+  if (!labels) return null;
   return (
     <section className="headline-figures" aria-label={labels.headline}>
       <Figure

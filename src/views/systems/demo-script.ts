@@ -1,147 +1,96 @@
-/** Compiles a system's demo to a script, which acts on a fresh run as a user would. */
+/** Compiles a planned demo to a script: one step for the way to each of its moments, and one for its ending. */
 import type { Script, Step } from '../../app/player/script.ts';
-import { isSameRunPart } from '../../engine/internal.ts';
-import type { Action, Try } from '../../engine/internal.ts';
-import { anyBroken } from '../../app/run/fault-status.ts';
 import type { App } from '../../app/state/app.ts';
-import type { State } from '../../app/state/state.ts';
-import type { ShellContext } from '../../kit/context.ts';
-import { transfersOf } from '../../kit/offered.ts';
-import { whenLoaded } from '../../kit/when-loaded.ts';
-import { asOneStep } from './one-step.ts';
-import { isScriptOver } from '../../app/player/guided.ts';
+import { isSameRun } from '../../engine/index.ts';
+import type { Micros } from '../../engine/index.ts';
+import { SECOND } from '../../engine/internal.ts';
+import type { DemoMoment, DemoPlan, Try } from '../../engine/internal.ts';
 
-type DemoShell = Pick<ShellContext, 'app' | 'screen'>;
-
-/** Simulated time from a demo's last action to its ending. */
-const AFTERMATH = 5_000_000;
-
-const endOf = ({ from, steps }: Try): number => from + (steps.at(-1)?.after ?? 0) + AFTERMATH;
-
-export function playDemo(shell: DemoShell, demo: Try): void {
-  const { app, screen } = shell;
-  whenLoaded(app, () => {
-    app.player.stop();
-    // An open panel would cover the dashboard.
-    app.actions.openPanel(null);
-    const mergeUndo = asOneStep(app, actionsOf(demo.steps));
-    closeComparison(app, demo.steps);
-    screen.setState({ look: demo.host ?? null, cards: actorsOf(demo) });
-    restartIfChanged(app, endOf(demo));
-    mergeUndo();
-    app.player.play(demoScript(shell, demo, mergeUndo));
-    if (demo.view) app.actions.lookAt(demo.view);
-  });
+export interface PlannedDemo {
+  readonly demo: Try;
+  readonly plan: DemoPlan;
 }
 
-function demoScript(shell: DemoShell, demo: Try, mergeUndo: () => void): Script {
-  const { store, actions, player } = shell.app;
-  const { id, from, steps } = demo;
-  const { scenario } = store.getState().run;
-  const timeOf = (index: number): number =>
-    steps[index] ? from + steps[index].after : endOf(demo);
-  const restoreScreen = (): void => {
-    shell.screen.setState({ look: null });
-    if (steps.some(({ action }) => action?.kind === 'speed')) actions.setSpeed('auto');
-  };
-  const compiled = steps.map(({ action, say, pause }, index): Step => ({
-    id: String(index),
-    actions: action ? [action] : [],
-    until: { at: timeOf(index + 1) },
-    ...(say !== undefined && { caption: say }),
-    captionWhen: (state) => hasHadEffect(steps.slice(0, index + 1), state),
-    onEnter() {
-      if (action) offerAgain(shell, action);
-      if (pause && shell.screen.getState().room) actions.play(false);
-    },
-  }));
+/** How long the run stands still at a step, so that its caption and the picture can be read together. */
+const READING_MS = 2500;
+/** The real time from one step to the next, and its limit if the demo sets a speed. */
+const SECONDS_BETWEEN = { usual: 3, most: 6 };
+const SPEEDS = [1 / 100, 1 / 40, 1 / 20, 1 / 10, 1 / 4, 1 / 2, 1, 2, 4, 10, 20];
+/** Of a longer wait, only the end is played. */
+const LONGEST_PLAYED: Micros = 60 * SECOND;
+
+function speedOver(length: Micros, wanted: number | null): number {
+  const seconds = length / SECOND;
+  if (wanted !== null && seconds / wanted <= SECONDS_BETWEEN.most) return wanted;
+  return SPEEDS.find((speed) => seconds / speed <= SECONDS_BETWEEN.usual) ?? SPEEDS.at(-1)!;
+}
+
+export const momentsOf = ({ steps, end }: DemoPlan): DemoMoment[] => [...steps, end];
+
+/** Pauses at a step, or at the ending if `index` is past the last. */
+export function seekStep({ player, actions }: App, plan: DemoPlan, index: number): void {
+  player.goTo(index);
+  actions.look(momentsOf(plan)[index]!.at);
+}
+
+export function seekTime({ player, actions }: App, plan: DemoPlan, time: Micros): void {
+  player.goTo(momentsOf(plan).findIndex(({ at }) => at >= time));
+  actions.look(time);
+}
+
+export function demoScript(
+  app: App,
+  { demo, plan }: PlannedDemo,
+  hooks: { readonly onWatched: () => void; readonly onExit: () => void },
+): Script {
+  const { store, actions, player } = app;
+  const moments = momentsOf(plan);
+  const steps = moments.map(({ at, run, speed }, index): Step => {
+    const previous = moments[index - 1];
+    // The previous caption is not true of a run with other settings, so such a step is jumped to.
+    const from =
+      previous && previous.run !== run
+        ? at
+        : Math.max(previous?.at ?? demo.from, at - LONGEST_PLAYED);
+    return {
+      id: String(index),
+      start: { at: from },
+      until: { at },
+      pauseMs: index < plan.steps.length ? READING_MS : 0,
+      onEnter() {
+        if (!isSameRun(store.getState().run, run)) actions.openRun(run, from);
+        if (at > from) actions.setSpeed(speedOver(at - from, speed));
+      },
+      onDone() {
+        if (at === plan.end.at) hooks.onWatched();
+      },
+    };
+  });
   return {
     kind: 'demo',
-    id,
+    id: demo.id,
     input: 'free',
-    steps: [
-      { id: 'load', start: { at: from }, until: { at: from } },
-      { id: 'lead-in', until: { at: timeOf(0) }, onEnter: () => actions.play(true) },
-      ...compiled,
-      {
-        id: 'ending',
-        prompt: 'exit',
-        onEnter() {
-          actions.play(false);
-          restoreScreen();
-        },
-      },
-    ],
+    steps: [...steps, { id: 'ending', prompt: 'exit', onEnter: () => actions.play(false) }],
     onStateChange(now, before) {
-      const isAbandoned = isScriptOver(now)
-        ? now.run !== before.run || (now.playing && !before.playing)
-        : now.playhead < from ||
-          !isSameRunPart(now.run.scenario, scenario) ||
-          (now.canRedo && !before.canRedo);
-      if (isAbandoned) return player.stop();
-      // An Undo notice would repeat the caption, and cover part of the map.
-      if (now.notice !== before.notice && now.notice?.action === 'undo') actions.dismissNotice();
-      if (now.run !== before.run) mergeUndo();
+      const { index, prompt } = now.guided!;
+      const { run, at } = moments[index] ?? plan.end;
+      const { playhead } = now;
+      // Whoever changes the run has taken it over.
+      if (
+        now.comparedRuns.length > before.comparedRuns.length ||
+        (now.run !== before.run && !isSameRun(now.run, run))
+      )
+        return player.stop();
+      if (prompt === 'exit' && now.playing && !before.playing) return player.goTo(0);
+      // Inspect and the arrow keys move the playhead too.
+      const isInStep = playhead >= (moments[index - 1]?.at ?? 0) && playhead <= at;
+      if (isInStep || playhead === before.playhead || now.moment !== null) return;
+      if (playhead > plan.end.at) player.stop();
+      else seekTime(app, plan, playhead);
     },
-    onExit: restoreScreen,
+    onExit() {
+      actions.setSpeed('auto');
+      hooks.onExit();
+    },
   };
-}
-
-/** True once the last of `steps` has taken effect: its fault or repair is applied, or its request is done. */
-function hasHadEffect(steps: Try['steps'], { slice, scenario }: State): boolean {
-  const last = steps.at(-1)!.action;
-  if (last?.kind === 'repair') return !anyBroken(slice);
-  if (last?.kind === 'cut' || last?.kind === 'block') return anyBroken(slice);
-  if (last?.kind !== 'invoke') return true;
-  const asked = steps.filter(
-    ({ action }) => action?.kind === 'invoke' && action.client === last.client,
-  );
-  const answered = slice.operations.filter(
-    ({ byHand, client, outcome }) =>
-      byHand && outcome !== null && scenario.clients[client]?.id === last.client,
-  );
-  return answered.length >= asked.length;
-}
-
-/** Restarts the scenario, undoably, if the user has changed the run or played it past `until`. */
-function restartIfChanged({ store, actions }: App, until: number): void {
-  const { run, lock, frontier } = store.getState();
-  // Playing past `until` counts as a change: the demo would otherwise start with a "viewing the past" notice.
-  const isTouched =
-    frontier >= until ||
-    run.mode !== undefined ||
-    run.settings.length + run.interventions.length > 0;
-  // An unchanged run needs no restart, and a read-only run must not be restarted.
-  if (isTouched && lock === 'none') actions.openStage(run.scenario);
-}
-
-const actionsOf = (steps: Try['steps']): Action[] => steps.flatMap(({ action }) => action ?? []);
-
-/** Picks the two clients to show during a demo: the first two that send a request. */
-function actorsOf({ steps }: Try): readonly [string, string] {
-  const clients = actionsOf(steps).flatMap((one) => (one.kind === 'invoke' ? [one.client] : []));
-  const [first = '', second = ''] = new Set(clients);
-  return [first, second];
-}
-
-/** Sets a client's Pay button to the amount and payee of a demo's payment, so that the user can repeat it. */
-function offerAgain({ app, screen }: DemoShell, action: Action): void {
-  if (action.kind !== 'invoke' || action.act.kind !== 'change') return;
-  const { client } = action;
-  const { change } = action.act;
-  const now = screen.getState();
-  if (change.kind !== 'act') {
-    screen.setState({ amounts: { ...now.amounts, [client]: change.amount } });
-    return;
-  }
-  const index = transfersOf(app.store.getState().scenario, now, client).findIndex(
-    ({ to, amount }) => to === change.fields['to'] && amount === change.fields['amount'],
-  );
-  if (index >= 0) screen.setState({ transfers: { ...now.transfers, [client]: index } });
-}
-
-/** Closes the side-by-side view, unless the demo is about to use it. */
-function closeComparison({ store, actions }: App, steps: Try['steps']): void {
-  const compares = actionsOf(steps).some(({ kind }) => kind === 'compare');
-  if (!compares && store.getState().comparedRuns.length > 0) actions.compare([]);
 }

@@ -1,22 +1,26 @@
 import { LessonEvaluator, walkLesson } from '../../engine/index.ts';
-import { SHARED_TASKS } from '../../engine/internal.ts';
-import type { TaskTable } from '../../engine/internal.ts';
+import { SHARED_TASKS, planDemo } from '../../engine/internal.ts';
+import type { DemoInput, TaskTable } from '../../engine/internal.ts';
 import { searchForBug } from './bug-search.ts';
 import { measureExperiment } from './experiment.ts';
 import { tryAllSettings, tryOtherSeeds } from './lessons.ts';
 import type { LessonReadingsInput } from './lessons.ts';
 import { createIncidentReporter } from './live-incident.ts';
 import type { LiveIncidentInput } from './live-incident.ts';
+import { createRowMeasurer } from './live-rows.ts';
+import type { LiveRowsInput } from './live-rows.ts';
 import { measureSample } from './sample.ts';
 import type { Sample } from './sample.ts';
 
-/** The page's tasks, for one worker. `lessonReadings` and `liveIncident` resume that worker's last simulation. */
+/** The page's tasks, for one worker. `lessonReadings` and the live tasks resume that worker's last simulation. */
 export function createTasks() {
   const evaluator = new LessonEvaluator();
   const reportIncident = createIncidentReporter();
+  const measureRows = createRowMeasurer();
   return {
     ...SHARED_TASKS,
     bugSearch: searchForBug,
+    demoPlan: (input: DemoInput) => [planDemo(input)],
     experiment: measureExperiment,
     lessonReadings: ({ names, moment, before }: LessonReadingsInput) => [
       evaluator.read(names, moment, before),
@@ -25,6 +29,7 @@ export function createTasks() {
     lessonSettings: tryAllSettings,
     lessonSteps: walkLesson,
     liveIncident: (input: LiveIncidentInput) => [reportIncident(input)],
+    liveRows: (input: LiveRowsInput) => [measureRows(input)],
     sample: (sample: Sample) => [measureSample(sample)],
   } satisfies TaskTable;
 }

@@ -1,9 +1,8 @@
-import { builtInSystem } from '../../../engine/internal.ts';
 import { playerOf } from '../../../app/lesson/player.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { openSmallRun, type SmallRun } from '../../../app/run/small-runs.ts';
 import type { ShellContext } from '../../../kit/context.ts';
-import { playDemo } from '../../../views/systems/demo-script.ts';
+import { storyOf } from '../../../views/systems/story.ts';
 
 export type Example =
   | { readonly lesson: string; readonly step: number }
@@ -16,14 +15,6 @@ export function openExample(shell: ShellContext, example: Example, watch: string
   if ('lesson' in example) {
     playerOf(app).start({ lesson: builtInLesson(example.lesson)!, step: example.step });
   } else if ('system' in example) {
-    const one = builtInSystem(example.system)!.tries!.find(({ id }) => id === example.try)!;
-    app.actions.openStage(example.system);
-    // Start the scripted demo only after the worker has loaded the case study's run.
-    const stop = app.store.subscribe(({ run, scenario, replaying }) => {
-      const isWanted = run.scenario === example.system;
-      if (isWanted && (scenario.name !== example.system || replaying !== null)) return;
-      stop();
-      if (isWanted) playDemo(shell, one);
-    });
+    storyOf(shell).openDemo(example.system, example.try);
   } else openSmallRun(app, example, watch);
 }

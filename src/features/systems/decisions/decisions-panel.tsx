@@ -19,7 +19,7 @@ import { useSampling } from '../../../kit/use-sampling.ts';
 import { interventionPhrase } from '../../../wording/time-phrases.ts';
 import { capital, faultTextContext } from '../../../wording/fault-text-context.ts';
 import { LinkButton, QuietButton } from '../../../kit/buttons.tsx';
-import { useEnding } from '../../../views/systems/use-said.ts';
+import { useEnding } from '../use-ending.ts';
 import './decisions.css';
 
 export function DecisionsPanel() {

@@ -1,4 +1,4 @@
-import type { SystemRecord, Try } from '../../../engine/internal.ts';
+import type { SystemRecord } from '../../../engine/internal.ts';
 import { choicesInView, optionInForce } from '../../../app/run/choices.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
 import { loadGallery } from '../../../i18n/gallery/load.ts';
@@ -10,11 +10,8 @@ import { usePanelChunk } from '../../../kit/lazy.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
 import { useSystemText } from '../../../kit/system.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
-import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
-import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 import { enterPresenterView } from '../../teach/presenter/presenter.ts';
-import { tryTitle, useEnding } from '../../../views/systems/use-said.ts';
-import { playDemo } from '../../../views/systems/demo-script.ts';
+import { useEnding } from '../use-ending.ts';
 import './systems.css';
 
 interface Props {
@@ -43,27 +40,14 @@ export function SystemPanel() {
   const { system } = shell;
   const { openPanel } = useActions();
   const isRoom = useScreen(({ room }) => room);
-  // On a small screen the map has no demo controls, so list the demos first in this panel.
-  const areDemosFirst = useBreakpoint('compact');
   if (!says) return null;
   const toRoom = () => {
     openPanel(null);
     enterPresenterView(shell);
   };
-  const { tries = [], endings } = system?.record ?? {};
-  const demos = tries.length > 0 && (
-    <>
-      <h3>{says.tries}</h3>
-      <ol className="plain-list system-tries">
-        {tries.map((one) => (
-          <TryRow key={one.id} says={says} one={one} />
-        ))}
-      </ol>
-    </>
-  );
+  const endings = system?.record.endings;
   return (
     <Panel title={system?.text['name'] ?? system?.record.scenario.name ?? says.title}>
-      {areDemosFirst && demos}
       <p>{system?.text['summary'] ?? system?.text['about']}</p>
       {system?.text['why'] && (
         <p className="second">
@@ -74,11 +58,6 @@ export function SystemPanel() {
         <button type="button" className="link" onClick={() => openPanel('systems')}>
           {says.all}
         </button>
-        {system?.base?.record.grid && (
-          <button type="button" className="link" onClick={() => openPanel('grid')}>
-            {PANEL_LABELS.grid[shell.language].title}
-          </button>
-        )}
         {!isRoom && (
           <button type="button" className="link" onClick={toRoom}>
             {words.doors.room}
@@ -86,7 +65,6 @@ export function SystemPanel() {
         )}
       </p>
       {endings && <SoFar says={says} />}
-      {!areDemosFirst && demos}
       <OftenSaid says={says} />
     </Panel>
   );
@@ -105,29 +83,6 @@ function SoFar({ says }: Props) {
 function Sentence({ name }: { readonly name: string }) {
   const text = useSystemText(name);
   return text !== null && linkTerms(text);
-}
-
-function TryRow({ says, one }: Props & { readonly one: Try }) {
-  const shell = useShell();
-  const title = tryTitle(shell.system?.text, one.id);
-  return (
-    <li>
-      <span>
-        <b>{title}</b>
-        <small>
-          <Sentence name={`try.${one.id}.see`} />
-        </small>
-      </span>
-      <button
-        type="button"
-        className="button quiet"
-        aria-label={says.showThis({ title })}
-        onClick={() => playDemo(shell, one)}
-      >
-        {says.show}
-      </button>
-    </li>
-  );
 }
 
 /** A table of common claims about the case study (`said.N` texts) beside the simulated results (`measured.N`). */

@@ -4,6 +4,7 @@ import { focusOf } from '../../../app/run/focus.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { preload } from '../../../kit/lazy.ts';
 import { loadFlows } from '../../../wording/use-flows.ts';
+import { loadSystemStage } from './load-stage.ts';
 
 /** Preloads the code for a case study's page. Failures are ignored, since a chunk is fetched again when it is needed. */
 export async function fetchSystem({
@@ -12,7 +13,7 @@ export async function fetchSystem({
 }: Pick<ShellContext, 'words' | 'language'>): Promise<void> {
   await Promise.allSettled([
     import('../sheet/system-panel.tsx'),
-    import('./story.tsx'),
+    preload(loadSystemStage, language),
     import('../../../screen/mode/focus-selector.tsx'),
     import('../../../screen/trail/trail.tsx'),
     import('../../../screen/phones/flow-phone.tsx'),

@@ -15,8 +15,6 @@ import type { Texts } from '../../../kit/load-system.ts';
 import { offeredAmount, isReadOnlyClient } from '../../../kit/offered.ts';
 import { shownPhones, type Screen } from '../../../kit/screen.ts';
 import type { ShellContext } from '../../../kit/context.ts';
-import { tryTitle } from '../../../views/systems/use-said.ts';
-import { playDemo } from '../../../views/systems/demo-script.ts';
 
 export type DemoStep =
   | { readonly kind: 'pay'; readonly client: string; readonly amount: number }
@@ -24,8 +22,6 @@ export type DemoStep =
   | { readonly kind: 'rule'; readonly mode: Mode }
   | { readonly kind: 'cut'; readonly cut: State['scenario']['cuts'][number] }
   | { readonly kind: 'repair' }
-  /** One of the current case study's scripted demos, by id. */
-  | { readonly kind: 'try'; readonly id: string }
   | { readonly kind: 'system'; readonly name: string }
   | { readonly kind: 'story' };
 
@@ -49,11 +45,7 @@ export function remainingDemoSteps(
   const opening: DemoStep = { kind: 'story' };
   if (lock !== 'none') return [opening];
   if (state.openingStep !== null) return [afterThis(state)];
-  if (system && system.hasStory !== false)
-    return [
-      ...(system.record.tries ?? []).map(({ id }): DemoStep => ({ kind: 'try', id })),
-      afterThis(state),
-    ];
+  if (system && system.hasStory !== false) return [afterThis(state)];
   const isCut = slice.groups.length > 1;
   const wasCut = run.interventions.some(({ kind }) => kind === 'cut');
   const since = isCut ? (slice.cutSince ?? 0) : 0;
@@ -88,7 +80,7 @@ export function remainingDemoSteps(
 }
 
 export function demoStepText(
-  { words, system }: Pick<ShellContext, 'words' | 'system'>,
+  { words }: Pick<ShellContext, 'words'>,
   { next }: PresenterMessages,
   texts: Texts,
   step: DemoStep,
@@ -102,8 +94,6 @@ export function demoStepText(
       return next.rule({ rule: words.rules[step.mode].term });
     case 'cut':
       return next.cut({ cut: cutName(words, step.cut.id) });
-    case 'try':
-      return next.try({ title: tryTitle(system?.text, step.id) });
     case 'system': {
       const { name = step.name, about = '' } = texts[step.name]!;
       return next.system({ name, about });
@@ -138,11 +128,6 @@ export function performDemoStep(
       actions.repairAll();
       actions.play(true);
       return;
-    case 'try': {
-      const wanted = shell.system?.record.tries?.find(({ id }) => id === step.id);
-      if (wanted) playDemo(shell, wanted);
-      return;
-    }
     case 'system':
       actions.openStage(step.name);
       return;

@@ -12,7 +12,8 @@ import type { ShellContext } from '../../../kit/context.ts';
 import type { Screen } from '../../../kit/screen.ts';
 import { performDemoStep, remainingDemoSteps } from './demo-steps.ts';
 import type { DemoStep } from './demo-steps.ts';
-import { demoIdOf, isDemoPlaying } from '../../../app/player/guided.ts';
+import { storyOf } from '../../../views/systems/story.ts';
+import { demoIdOf } from '../../../app/player/guided.ts';
 
 type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 
@@ -31,10 +32,8 @@ const INITIAL_STATE: PresenterState = { offered: false, shown: [], took: null };
 
 export const presenterStore = createStore<PresenterState>(() => INITIAL_STATE);
 
-const nameOf = (step: DemoStep, { run, scenario }: State): string =>
-  step.kind === 'try'
-    ? `try ${scenario.name} ${step.id}`
-    : `${step.kind} ${'client' in step ? step.client : ''} ${run.interventions.length}`;
+const nameOf = (step: DemoStep, { run }: State): string =>
+  `${step.kind} ${'client' in step ? step.client : ''} ${run.interventions.length}`;
 
 export function nextDemoStep(
   { app }: PresenterShell,
@@ -97,7 +96,9 @@ export function goOn(shell: PresenterShell): void {
     actions.leaveMoment();
     return;
   }
-  if (isDemoPlaying(state)) return shell.app.player.next();
+  if (storyOf(shell).next()) return;
+  // A story has no caption in which to announce what follows.
+  if (demoIdOf(state) !== null) return showNext(shell);
   // Perform the next demo step only once its caption is on screen. The caption is lazy-loaded and may appear late.
   if (isAnnounced) {
     showNext(shell);
@@ -110,7 +111,9 @@ export function goOn(shell: PresenterShell): void {
   else actions.requestTimeline({ kind: 'step', by: 'narrated', direction: 1 });
 }
 
-export function goBack({ app: { store, actions } }: PresenterShell): void {
+export function goBack(shell: PresenterShell): void {
+  const { store, actions } = shell.app;
+  if (storyOf(shell).back()) return;
   presenterStore.setState({ offered: false, took: null });
   if (store.getState().openingStep !== null) {
     actions.undo();
@@ -122,16 +125,7 @@ export function goBack({ app: { store, actions } }: PresenterShell): void {
 
 export function watchRun({ app: { store, actions } }: PresenterShell): () => void {
   presenterStore.setState(INITIAL_STATE);
-  // A demo started from a panel also counts as shown, so that the presenter's Next key does not offer it again.
-  const noteDemo = (state: State): void => {
-    const id = demoIdOf(state);
-    const { shown } = presenterStore.getState();
-    const name = id !== null && nameOf({ kind: 'try', id }, state);
-    if (name && !shown.includes(name)) presenterStore.setState({ shown: [...shown, name] });
-  };
-  noteDemo(store.getState());
   return store.subscribe((now, before) => {
-    if (now.guided !== before.guided) noteDemo(now);
     const stepped = now.timelineResults?.stepped;
     if (stepped && stepped !== before.timelineResults?.stepped) {
       const isEnd = stepped.at === null && stepped.direction > 0;
@@ -140,8 +134,8 @@ export function watchRun({ app: { store, actions } }: PresenterShell): () => voi
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
     if (now.playing && !before.playing) presenterStore.setState({ offered: false });
-    // After an undo or restart, clear the list of demo steps already shown, unless a demo is still playing.
-    if (now.run.interventions.length < before.run.interventions.length && !isDemoPlaying(now))
+    // After an undo or restart, clear the list of demo steps already shown.
+    if (now.run.interventions.length < before.run.interventions.length)
       presenterStore.setState({ shown: [] });
   });
 }

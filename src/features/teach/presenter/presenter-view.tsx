@@ -11,7 +11,6 @@ import { loadCatalogues, useCreateTimelineText } from '../../../wording/time-kit
 import type { Catalogues } from '../../../wording/time-kit.ts';
 import { goBack, goOn, presenterStore, nextDemoStep, priceOf } from './presenter-navigation.ts';
 import { demoStepText } from './demo-steps.ts';
-import { useSaid } from '../../../views/systems/use-said.ts';
 import { useStepText } from '../../../views/timeline/use-step-text.ts';
 
 export function PresenterView() {
@@ -87,14 +86,13 @@ function useGuideCaption(text: PresenterMessages): string | null {
   const shell = useShell();
   const shown = useStore(presenterStore);
   const screen = useScreen((state) => state);
-  const said = useSaid();
   const texts = useLazy(loadTexts);
   return useApp(
     useShallow((state) => {
       if (state.openingStep !== null && state.openingStep !== 'end') return null;
       if (shown.offered)
         return texts && demoStepText(shell, text, texts, nextDemoStep(shell, screen, shown));
-      if (state.openingStep !== null || said !== null) return said;
+      if (state.openingStep !== null) return null;
       const price = priceOf(state, shown);
       return price && text.dailyPrice(price);
     }),

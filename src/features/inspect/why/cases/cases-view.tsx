@@ -25,8 +25,8 @@ const isReconciliation = (reading: NamedReading | undefined): boolean =>
 export function CasesView() {
   const says = usePanelChunk(loadControls)?.cases;
   const shell = useShell();
-  const { rows, readings, labelOf } = useScoreboard(says);
   const chosen = useScreen(({ cases }) => cases);
+  const { rows, readings, labelOf } = useScoreboard(says, chosen);
   const row =
     rows.find(({ reading }) => reading === chosen) ??
     rows.find(({ related }) => related?.includes(chosen ?? '')) ??

@@ -6,13 +6,10 @@ import { useLazy } from '../../kit/lazy.ts';
 import { useScoreboard } from '../../kit/scoreboard.ts';
 import { formatReading, useReadings } from '../../kit/system.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
-import './scoreboard.css';
+import './readings.css';
 
-/**
- * Shows a case study's key metrics, normally over the map. In a side-by-side comparison, `of` is the name of the run
- * that they belong to.
- */
-export function Scoreboard({ of }: { readonly of?: string }) {
+/** The columns of a system's table, under the compared run that `of` names. */
+export function RunReadings({ of }: { readonly of: string }) {
   const { app, screen } = useShell();
   const words = useLazy(loadControls);
   const says = words?.scoreboard;
@@ -30,12 +27,7 @@ export function Scoreboard({ of }: { readonly of?: string }) {
   const values = measured ?? last;
   if (!says || rows.length === 0) return null;
   return (
-    <ul
-      className="scoreboard"
-      aria-busy={measured === null}
-      aria-label={of === undefined ? says.label : `${says.label}: ${of}`}
-      data-map-overlay={of === undefined ? '' : undefined}
-    >
+    <ul className="run-readings" aria-busy={measured === null} aria-label={`${says.label}: ${of}`}>
       {rows.map(({ reading, must }) => {
         const value = values?.[reading] ?? null;
         const grade = must && value !== null ? (isMet(must, values!) ? 'good' : 'bad') : undefined;

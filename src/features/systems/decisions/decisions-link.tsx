@@ -1,0 +1,33 @@
+import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
+import { useActions, useApp, useShell } from '../../../kit/context.ts';
+import { storyTime } from '../../../kit/story-clock.ts';
+
+/**
+ * True if the scenario has scripted events that the user can turn off. Also checks the original scenario, because the
+ * resolved one omits events that are turned off.
+ */
+function useHasDecisions(): boolean {
+  const record = useShell().system?.record;
+  return useApp(({ run, scenario }) =>
+    [scenario, run.scenario, record?.freePlay ? '' : record?.scenario].some(
+      (one) => typeof one === 'object' && one.timeline.some(({ id, by }) => id && by),
+    ),
+  );
+}
+
+export function DecisionsLink() {
+  const { system, language } = useShell();
+  const clock = system?.record.clock;
+  const { openPanel } = useActions();
+  const time = useApp(({ playhead }) => clock && storyTime(clock, playhead));
+  return (
+    <>
+      {time && <time>{time}</time>}
+      {useHasDecisions() && (
+        <button type="button" className="link" onClick={() => openPanel('decisions')}>
+          {PANEL_LABELS.decisions[language].title}
+        </button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,101 @@
+/** Try it yourself: the table measures every strategy under the user's own cuts and requests. */
+import { useMemo } from 'react';
+import { changesTo, choicesInView, viewIn } from '../../../app/run/choices.ts';
+import type { Control } from '../../../app/run/choices.ts';
+import { tuned } from '../../../app/run/tuning.ts';
+import { resolveScenario } from '../../../engine/index.ts';
+import { defaultColumns, pickReadings, readingsOfColumns } from '../../../engine/internal.ts';
+import type { ScoreboardRow } from '../../../engine/internal.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { choose, labelOf, useChoiceKey, useOptionInForce } from '../../../kit/controls.ts';
+import { Caption } from '../../../screen/caption/caption.tsx';
+import { Dials } from '../../../screen/mode/dials.tsx';
+import { ModeNumbers } from '../../../screen/mode/mode.tsx';
+import { Phones } from '../../../screen/phones/phones.tsx';
+import { DecisionsLink } from '../decisions/decisions-link.tsx';
+import { VariantSelect } from './variant-select.tsx';
+import { StrategyTable } from './strategy-table.tsx';
+import type { StrategyRow } from './strategy-table.tsx';
+import { useLiveRows } from './use-live-rows.ts';
+import { useStory } from './use-story.ts';
+import type { StoryProps } from './use-story.ts';
+
+export function FreeColumn({ text }: StoryProps) {
+  const { record } = useShell().system!;
+  const scenario = useApp((state) => state.scenario);
+  const choices = useMemo(() => choicesInView(record, scenario), [record, scenario]);
+  useChoiceKey(choices);
+  return (
+    <>
+      <Caption />
+      <ChoiceTable text={text} choices={choices} />
+      <div className="mode">
+        <Dials record={record}>
+          <VariantSelect text={text} />
+          <DecisionsLink />
+        </Dials>
+        {choices.options.some(({ mode }) => mode) && <ModeNumbers />}
+      </div>
+      <Phones />
+    </>
+  );
+}
+
+/** The columns of the chapter that the user came from, or else those of the data on display. */
+function useColumns(): readonly ScoreboardRow[] {
+  const { system, chapter, latest } = useStory();
+  const view = useApp(({ scenario }) => viewIn(system, scenario));
+  const isOfDemo = latest !== null && (latest.view ?? system.views?.[0])?.service === view?.service;
+  return chapter && isOfDemo ? chapter.columns : defaultColumns(system, view);
+}
+
+function ChoiceTable({ text, choices }: StoryProps & { readonly choices: Control }) {
+  const shell = useShell();
+  const { system, message } = useStory();
+  const columns = useColumns();
+  const chosen = useOptionInForce(choices);
+  const run = useApp((state) => state.run);
+  const parked = useApp((state) => state.parked);
+  const scenario = useApp((state) => state.scenario);
+  const others = useMemo(
+    () =>
+      choices.options
+        .filter((option) => option !== chosen)
+        .map((option) => ({
+          option,
+          ...tuned(
+            { run, parked },
+            ...changesTo(choices, option, { run, scenario }),
+            scenario.shown,
+          ),
+        }))
+        .filter((other) => resolveScenario(other.run).ok),
+    [choices, chosen, run, parked, scenario],
+  );
+  const measured = useLiveRows(
+    others.map((other) => other.run),
+    pickReadings(shell.system!.record.readings, readingsOfColumns(columns)),
+  );
+  const rows = choices.options.map((option): StrategyRow => {
+    const index = others.findIndex((other) => other.option === option);
+    const label = labelOf(shell, choices, option);
+    const demo = system.tries?.find(({ strategy }) => strategy === option.id);
+    return {
+      id: option.id,
+      ...label,
+      name: message(`choice.${option.id}`) ?? message(`try.${demo?.id}`) ?? label.name,
+      isCurrent: option === chosen,
+      result:
+        index < 0 || measured === 'failed'
+          ? text.notMeasured
+          : (measured?.[index] ?? text.measuring),
+      onChoose: () => choose(shell.app, choices, option),
+    };
+  });
+  const own = chosen ? [] : [{ id: '', name: text.thisRun, isCurrent: true, result: '' }];
+  return (
+    <div className="story-choices">
+      <StrategyTable text={text} columns={columns} rows={[...own, ...rows]} />
+    </div>
+  );
+}

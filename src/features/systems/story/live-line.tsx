@@ -1,0 +1,81 @@
+/** Availability and consistency in one line, which opens into the dashboard. */
+import { useState } from 'react';
+import { loadDashboard } from '../../../i18n/dashboard/load.ts';
+import { useApp, useMessages } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useBrokenInvariants } from '../../../kit/invariants.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
+import { DashboardPlace } from '../../../screen/dashboard/dashboard-place.tsx';
+import { GradeMark } from '../../../views/meters/grade-mark.tsx';
+import { useVerdict } from '../../../views/meters/use-verdict.ts';
+import { COUNTS_BELOW, availabilityText } from '../../../wording/figures.ts';
+import { outcomeGrade, windowName } from '../../../wording/outcomes.ts';
+import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
+import { useStory } from './use-story.ts';
+import type { StoryProps } from './use-story.ts';
+
+export function LiveLine({ text }: StoryProps) {
+  const { chapter, isFree, current } = useStory();
+  const isCompact = useBreakpoint('compact');
+  const [chosen, choose] = useState<boolean | null>(null);
+  // In free play it shows what a cut does.
+  const isOpen =
+    chosen ?? (!isCompact && (isFree || (current !== null && chapter?.dashboard === true)));
+  return (
+    <div className="story-live">
+      <button type="button" aria-expanded={isOpen} onClick={() => choose(!isOpen)}>
+        <span className="sr-only">{text.dashboard} </span>
+        {!isOpen && <Figures />}
+        <ToolIcon kind="down" />
+      </button>
+      {isOpen && <DashboardPlace />}
+    </div>
+  );
+}
+
+function Figures() {
+  const words = useMessages();
+  const labels = useLazy(loadDashboard);
+  const { message } = useStory();
+  const scenario = useApp((state) => state.scenario);
+  const metrics = useApp((state) => metricsOf(state.slice));
+  const isWholeRun = useApp((state) => state.showWholeRun);
+  const outcomes = outcomesIn(metrics, isWholeRun);
+  const verdict = useVerdict(scenario, metrics, outcomes);
+  const [broken] = useBrokenInvariants() ?? [];
+  if (!labels) return null;
+  const { availability, overdue, firstTry } = outcomes;
+  const grade = outcomeGrade(outcomes);
+  const qualifier = (): string => {
+    if (overdue > 0) return words.outcomes.count.overdue({ n: overdue });
+    if (firstTry && firstTry.answered < firstTry.closed)
+      return labels.availability.firstTry({ share: availabilityText(firstTry) });
+    return availability.closed >= COUNTS_BELOW ? labels.availability.of(availability) : '';
+  };
+  const isBroken = broken !== undefined && verdict.grade !== 'bad';
+  return (
+    <span className="story-figures">
+      <span>
+        {labels.availability.term}{' '}
+        <b data-grade={grade === 'good' ? 'none' : grade}>{availabilityText(availability)}</b>{' '}
+      </span>
+      <span>
+        {labels.consistency.term}{' '}
+        <b data-grade={verdict.grade}>
+          <GradeMark grade={verdict.grade} /> {outcomes.requests === 0 ? '–' : verdict.text}
+        </b>{' '}
+      </span>
+      <small>
+        {[windowName(words, outcomes.window, metrics.time, isWholeRun), qualifier()]
+          .filter(Boolean)
+          .join(' · ')}{' '}
+        {isBroken && (
+          <b data-grade="bad">
+            <GradeMark grade="bad" /> {message(`reading.${broken}`) ?? broken}
+          </b>
+        )}
+      </small>
+    </span>
+  );
+}

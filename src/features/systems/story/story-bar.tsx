@@ -1,0 +1,74 @@
+import { useApp, useMessages, useShell } from '../../../kit/context.ts';
+import { Dropdown } from '../../../kit/popup/dropdown.tsx';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
+import { InspectTool, PlayTool, RunHash, SpeedChip, Tool } from '../../../screen/bar/bar.tsx';
+import { StepTrack } from '../../../views/story/step-track.tsx';
+import { seekTime } from '../../../views/systems/demo-script.ts';
+import type { PlannedDemo } from '../../../views/systems/demo-script.ts';
+import { NextButton } from './demo-column.tsx';
+import { useProgress, useStory } from './use-story.ts';
+import type { StoryProps } from './use-story.ts';
+
+export function StoryBar({ text }: StoryProps) {
+  const { bar } = useMessages();
+  const { player } = useShell().app;
+  const { story, current } = useStory();
+  const isCompact = useBreakpoint('compact');
+  const tools = (
+    <>
+      {current && <Tool icon="again" label={bar.again} onClick={() => player.goTo(0)} />}
+      <Tool icon="fault" label={text.tryYourself} onClick={() => story.tryYourself()} />
+      <InspectTool />
+    </>
+  );
+  return (
+    <footer className="bar story-bar" aria-label={bar.label}>
+      {current && <PlayTool className="solid" />}
+      {isCompact ? (
+        <>
+          <NextButton text={text} />
+          <Dropdown
+            className="bar-menu"
+            label={
+              <>
+                <ToolIcon kind="more" />
+                <span className="sr-only">{bar.others}</span>
+              </>
+            }
+          >
+            {tools}
+          </Dropdown>
+        </>
+      ) : (
+        <>
+          {current && <Timeline text={text} {...current} />}
+          <div className="story-tools">{tools}</div>
+        </>
+      )}
+      <RunHash />
+    </footer>
+  );
+}
+
+function Timeline({ text, demo, plan }: StoryProps & PlannedDemo) {
+  const { app } = useShell();
+  const { step, timeText } = useProgress();
+  const time = useApp(({ playhead }) => playhead);
+  return (
+    <>
+      <SpeedChip />
+      <StepTrack
+        label={text.timeline}
+        from={demo.from}
+        to={plan.end.at}
+        stepTimes={plan.steps.map(({ at }) => at)}
+        current={step}
+        time={time}
+        timeText={timeText(time)}
+        onSeek={(to) => seekTime(app, plan, to)}
+      />
+      <time>{timeText(time)}</time>
+    </>
+  );
+}

@@ -1,0 +1,154 @@
+import { useId, useState } from 'react';
+import { readingsOfColumns, unmetCondition } from '../../../engine/internal.ts';
+import type { ScoreboardRow } from '../../../engine/internal.ts';
+import { formatReading } from '../../../i18n/readings.ts';
+import type { SystemReadingValues } from '../../../i18n/readings.ts';
+import { useShell } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useReadings } from '../../../kit/system.ts';
+import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
+import { GradeMark } from '../../../views/meters/grade-mark.tsx';
+import { useStory } from './use-story.ts';
+import type { StoryProps } from './use-story.ts';
+import './strategy-table.css';
+
+export interface StrategyRow {
+  readonly id: string;
+  readonly name: string;
+  readonly gloss?: string | undefined;
+  /** The row of the run on screen, which is measured at the playhead. */
+  readonly isCurrent: boolean;
+  /** For another row: its readings, or why it has none. */
+  readonly result: SystemReadingValues | string;
+  readonly onChoose?: () => void;
+}
+
+interface Props extends StoryProps {
+  readonly columns: readonly ScoreboardRow[];
+  /** True while the current row's figures are still growing, and the others' are final. */
+  readonly isPartial?: boolean;
+}
+
+export function StrategyTable({
+  rows,
+  ...props
+}: Props & { readonly rows: readonly StrategyRow[] }) {
+  const { text, columns } = props;
+  const { message } = useStory();
+  const group = useId();
+  const position = rows.findIndex(({ isCurrent }) => isCurrent) + 1;
+  const [isUnfolded, setUnfolded] = useState(false);
+  const canFold = useBreakpoint('compact') && rows.length > 1;
+  return (
+    <table className="strategy-table" aria-label={text.strategies}>
+      <thead>
+        <tr>
+          <th scope="col">
+            {canFold ? (
+              <button
+                type="button"
+                aria-expanded={isUnfolded}
+                onClick={() => setUnfolded(!isUnfolded)}
+              >
+                {position > 0 ? text.position({ n: position, of: rows.length }) : text.strategies}
+                <ToolIcon kind="down" />
+              </button>
+            ) : (
+              text.strategy
+            )}
+          </th>
+          {columns.map(({ reading }) => (
+            <th key={reading} scope="col">
+              {message(`reading.${reading}`) ?? reading}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ id, name, gloss, isCurrent, result, onChoose }) => (
+          <tr
+            key={id}
+            aria-current={isCurrent || undefined}
+            hidden={canFold && !isUnfolded && !isCurrent}
+          >
+            <th scope="row">
+              <label>
+                {onChoose && (
+                  <input
+                    type="radio"
+                    name={group}
+                    value={id}
+                    checked={isCurrent}
+                    onChange={onChoose}
+                  />
+                )}
+                <span>
+                  {name} {gloss && <small>{gloss}</small>}
+                </span>
+              </label>
+            </th>
+            {isCurrent ? (
+              <CurrentCells {...props} />
+            ) : typeof result === 'string' ? (
+              columns.length > 0 && (
+                <td className="strategy-note" colSpan={columns.length}>
+                  {result}
+                </td>
+              )
+            ) : (
+              columns.map((column) => (
+                <td key={column.reading}>
+                  <Value text={text} column={column} values={result} />
+                </td>
+              ))
+            )}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function CurrentCells({ text, columns, isPartial = false }: Props) {
+  const { app, screen } = useShell();
+  const measured = useReadings(readingsOfColumns(columns));
+  // During a seek the last figures stay, as the map does.
+  const [last, setLast] = useState(measured);
+  if (measured && measured !== last) setLast(measured);
+  const openCases = (reading: string): void => {
+    screen.setState({ cases: reading });
+    app.actions.openPanel('cases');
+  };
+  return columns.map((column) => (
+    <td key={column.reading} aria-busy={measured === null}>
+      <button type="button" onClick={() => openCases(column.reading)}>
+        <Value text={text} column={column} values={last ?? {}} isPartial={isPartial} />
+      </button>
+    </td>
+  ));
+}
+
+function Value(
+  props: StoryProps & {
+    readonly column: ScoreboardRow;
+    readonly values: SystemReadingValues;
+    readonly isPartial?: boolean;
+  },
+) {
+  const { text, column, values, isPartial } = props;
+  const { system } = useStory();
+  const value = values[column.reading] ?? null;
+  const unmet = unmetCondition(column, values);
+  // A goal may yet be met.
+  const mark = unmet === 'goal' && isPartial ? undefined : unmet;
+  return (
+    <>
+      <b data-unmet={mark}>
+        {formatReading(system.readings[column.reading]!, value)}
+        {mark && <GradeMark grade={mark === 'must' ? 'bad' : 'partial'} />}
+      </b>
+      {mark && <span className="sr-only">, {text[mark]}</span>}
+      {isPartial && value !== null && <small> {text.soFar}</small>}
+    </>
+  );
+}

@@ -1,0 +1,112 @@
+/** A system's page, but for the map: its mechanism view, its column and its bar. */
+import { useEffect, useLayoutEffect, useRef } from 'react';
+import { isModeless } from '../../../app/state/panels.ts';
+import { chaptersOf } from '../../../engine/internal.ts';
+import { useActions, useApp, useMessages, useScreen, useShell } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useSubject } from '../../../kit/use-subject.ts';
+import { Bar } from '../../../screen/bar/bar.tsx';
+import { LazyMechanism } from '../../../views/mechanism/lazy-mechanism.tsx';
+import { actorsOf } from '../../../views/systems/story.ts';
+import { DemoColumn } from './demo-column.tsx';
+import { FreeColumn } from './free-column.tsx';
+import { LiveLine } from './live-line.tsx';
+import { StoryBar } from './story-bar.tsx';
+import { useStory } from './use-story.ts';
+import type { StoryProps } from './use-story.ts';
+import './system-stage.css';
+
+export function SystemStage({ text }: StoryProps) {
+  const { system: opened, screen } = useShell();
+  const { story, source, system, demo, isFree } = useStory();
+  const { column } = useMessages().app;
+  const isCovered = useApp(({ panel }) => isModeless(panel));
+  const isPresenterView = useScreen(({ room }) => room);
+  const isOutdated = useApp(({ run }) => run.seed !== source?.seed);
+  const service = useApp(({ scenario }) => scenario.shown?.service);
+  useLayoutEffect(() => story.open(opened!), [story, opened, isOutdated]);
+  useLayoutEffect(() => {
+    if (isFree || !demo) return undefined;
+    screen.setState({ storyClients: actorsOf(demo) });
+    return () => screen.setState({ storyClients: null });
+  }, [screen, isFree, demo]);
+  if (!source) return null;
+  const isDemoView =
+    !isFree || service === undefined || service === (demo?.view ?? system.views?.[0])?.service;
+  return (
+    <>
+      <div className="system-mechanism">
+        <LazyMechanism mechanism={isDemoView ? (demo?.mechanism ?? system.mechanism) : undefined} />
+      </div>
+      <section
+        className="side story"
+        aria-label={column}
+        inert={isCovered}
+        data-free={isFree || undefined}
+      >
+        <Heading text={text} />
+        {isFree ? <FreeColumn text={text} /> : <DemoColumn text={text} />}
+        <LiveLine text={text} />
+      </section>
+      {isFree || isPresenterView ? <Bar /> : <StoryBar text={text} />}
+    </>
+  );
+}
+
+function Heading({ text }: StoryProps) {
+  const { openPanel } = useActions();
+  const { story, system, chapter, demo, pending, current, isFree, message } = useStory();
+  const isLocked = useApp(({ lock }) => lock !== 'none');
+  const isBorrowed = useShell().system?.hasStory === false;
+  const name = (!isBorrowed && message('name')) || system.scenario.name;
+  const chapters = chaptersOf(system);
+  useSubject(name);
+  // The button that leads into or out of free play is gone once it is pressed.
+  const heading = useRef<HTMLDivElement>(null);
+  const wasFree = useRef(isFree);
+  useEffect(() => {
+    if (wasFree.current !== isFree && document.activeElement === document.body)
+      heading.current?.focus({ preventScroll: true });
+    wasFree.current = isFree;
+  }, [isFree]);
+  const question =
+    message(`chapter.${chapter?.id}.question`) ?? message('question') ?? message('about');
+  return (
+    <div ref={heading} className="story-heading" tabIndex={-1}>
+      <div>
+        <button type="button" className="story-back only-wide" onClick={() => openPanel('systems')}>
+          <ToolIcon kind="down" />
+          {text.systems}
+        </button>
+        <button
+          type="button"
+          className="story-name"
+          aria-label={text.about({ name })}
+          onClick={() => openPanel('system')}
+        >
+          {name}
+        </button>
+        {isFree && demo && !isLocked && (
+          <button type="button" className="story-resume" onClick={() => story.play(demo)}>
+            {pending ? text.measuring : text.toStory}
+          </button>
+        )}
+        {current && chapters.length > 1 && (
+          <select
+            aria-label={text.chapter}
+            value={chapter?.id}
+            onChange={({ target }) => story.play(chapters[target.selectedIndex]!.demos[0]!)}
+          >
+            {chapters.map(({ id, titleKey }, index) => (
+              <option
+                key={id}
+                value={id}
+              >{`${index + 1}/${chapters.length} · ${message(titleKey) ?? id}`}</option>
+            ))}
+          </select>
+        )}
+      </div>
+      {(!isFree || (!demo && !isBorrowed)) && question && <h2>{question}</h2>}
+    </div>
+  );
+}

@@ -1,0 +1,58 @@
+import { useStore } from 'zustand';
+import { useShallow } from 'zustand/shallow';
+import type { Micros } from '../../../engine/index.ts';
+import { SECOND, chapterOf } from '../../../engine/internal.ts';
+import { moment, shortTime } from '../../../i18n/format.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { systemMessage } from '../../../kit/controls.ts';
+import { storyTime } from '../../../kit/story-clock.ts';
+import { demoAfter, storyOf } from '../../../views/systems/story.ts';
+import type { StoryMessages } from './text/en.ts';
+
+export interface StoryProps {
+  readonly text: StoryMessages;
+}
+
+/** The open system's story. `demo` is the latest that was played, or else the first. */
+export function useStory() {
+  const shell = useShell();
+  const story = storyOf(shell);
+  const state = useStore(story.store);
+  const system = shell.system!.base?.record ?? shell.system!.record;
+  const demo = state.latest ?? demoAfter(system, null);
+  return {
+    ...state,
+    story,
+    system,
+    demo,
+    chapter: chapterOf(system, demo?.id ?? null),
+    isFree: !state.isAtQuestion && !state.current,
+    message: (key: string) => systemMessage(shell, key),
+  };
+}
+
+/** How far the picture on screen is in the demo that is playing. */
+export function useProgress() {
+  const { current, system } = useStory();
+  const progress = useApp(
+    useShallow(({ guided, slice }) => {
+      if (!current || !guided) return { step: -1, isAtEnd: false, isOver: false };
+      const { steps, end } = current.plan;
+      const { index, phase, prompt } = guided;
+      const reached =
+        steps[index] && (phase === 'done' || slice.time === steps[index].at) ? index : index - 1;
+      const step = Math.min(reached, steps.length - 1);
+      return {
+        step,
+        isAtEnd: step === steps.length - 1 && slice.time === end.at,
+        isOver: prompt === 'exit',
+      };
+    }),
+  );
+  const timeText = (time: Micros): string => {
+    if (system.clock || !current) return storyTime(system.clock, time);
+    const { demo, plan } = current;
+    return (plan.end.at - demo.from < SECOND ? shortTime : moment)(Math.max(0, time - demo.from));
+  };
+  return { ...progress, timeText };
+}

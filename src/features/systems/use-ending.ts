@@ -1,0 +1,17 @@
+import { endingOf, readingsForEndings } from '../../engine/internal.ts';
+import { filled } from '../../i18n/readings.ts';
+import { useShell } from '../../kit/context.ts';
+import { useReadings } from '../../kit/system.ts';
+
+/** The system's summary of the run so far. Null until the readings that it quotes are measured. */
+export function useEnding(): string | null {
+  const { system } = useShell();
+  const values = useReadings(
+    system ? readingsForEndings(system.record, undefined, system.text) : [],
+  );
+  if (!system || !values) return null;
+  const { record, text } = system;
+  return endingOf(record, undefined, values)
+    .map((key) => filled(text[key] ?? key, record.readings, values))
+    .join(' ');
+}

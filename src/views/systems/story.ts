@@ -1,0 +1,261 @@
+/** Where the user is in a system's story. It plans demos in a worker, and hands them to the player. */
+import { createStore } from 'zustand/vanilla';
+import type { App } from '../../app/state/app.ts';
+import { perApp } from '../../app/state/per-app.ts';
+import { isSameRun } from '../../engine/index.ts';
+import { chaptersOf, isSameRunPart, playableRun, withoutVariant } from '../../engine/internal.ts';
+import type { DemoInput, DemoPlan, SystemRecord, Try } from '../../engine/internal.ts';
+import type { ShellContext } from '../../kit/context.ts';
+import { withPrices } from '../../kit/prices.ts';
+import { createTaskRunner } from '../../worker/tasks/client.ts';
+import { SCENARIO_OPENS_AT } from '../../app/run/first-run.ts';
+import { demoScript, momentsOf, seekStep, seekTime } from './demo-script.ts';
+import type { PlannedDemo } from './demo-script.ts';
+
+type OpenSystem = NonNullable<ShellContext['system']>;
+
+interface StoryState {
+  /** What the demos are planned for. Null until a system is opened. */
+  readonly source: Omit<DemoInput, 'demo'> | null;
+  readonly isAtQuestion: boolean;
+  /** The demo that will play once it is planned. */
+  readonly pending: Try | null;
+  readonly current: PlannedDemo | null;
+  /** Free play keeps this demo's columns and mechanism view. */
+  readonly latest: Try | null;
+  /** The demos that were played to their end, by id. */
+  readonly watched: ReadonlyMap<string, DemoPlan>;
+}
+
+/** Free play starts this long before the demo did, to leave time for a cut. */
+const LEAD_IN = 3_000_000;
+
+const CLOSED: StoryState = {
+  source: null,
+  isAtQuestion: false,
+  pending: null,
+  current: null,
+  latest: null,
+  watched: new Map(),
+};
+
+/** The demo that follows `demo`, or the first. */
+export function demoAfter(system: SystemRecord, demo: Try | null): Try | undefined {
+  const all = chaptersOf(system).flatMap(({ demos }) => demos);
+  return all[all.findIndex(({ id }) => id === demo?.id) + 1];
+}
+
+class Story {
+  readonly store = createStore<StoryState>(() => CLOSED);
+  private readonly app: App;
+  private readonly screen: ShellContext['screen'];
+  private readonly runner = createTaskRunner({ maxWorkers: 1 });
+  private readonly plans = new Map<string, DemoPlan>();
+  private requested: { readonly system: string; readonly demoId: string } | null = null;
+  private planning: { readonly id: string; onPlan: (plan: DemoPlan) => void } | null = null;
+
+  constructor(app: App, screen: ShellContext['screen']) {
+    this.app = app;
+    this.screen = screen;
+    app.store.subscribe(({ run, playing, playhead, page }, before) => {
+      const { source, isAtQuestion, pending } = this.store.getState();
+      if (!source) return;
+      if (run !== before.run && !isSameRun(run, before.run)) {
+        if (isSameRunPart(withoutVariant(run.scenario), source.scenario))
+          this.store.setState({ isAtQuestion: false, pending: null });
+        else this.close();
+      } else if (page !== null && pending) this.store.setState({ pending: null });
+      else if (isAtQuestion && ((playing && !before.playing) || playhead > SCENARIO_OPENS_AT))
+        this.store.setState({ isAtQuestion: false });
+    });
+  }
+
+  /** Call when the system, its prices or the seed may have changed. A run that nobody has touched opens at the question. */
+  open({ record, base, text }: OpenSystem): void {
+    const { run, lock, playhead, playing, sent, guided } = this.app.store.getState();
+    const whole = base?.record ?? record;
+    const prices = this.screen.getState().prices?.[whole.scenario.name] ?? {};
+    const system = { ...whole, readings: withPrices(whole.readings, prices) };
+    const source = { system, text, scenario: withoutVariant(run.scenario), seed: run.seed };
+    const before = this.store.getState().source;
+    if (before && isSameRunPart({ ...before, text }, source)) return;
+    this.forgetPlans();
+    this.store.setState({ source, watched: new Map(), pending: null });
+    // The captions of a demo that is playing quote the old prices.
+    if (this.store.getState().current) this.app.player.stop();
+    const first = demoAfter(system, null);
+    if (before || guided || !first || lock !== 'none') return;
+    const isUntouched =
+      run.mode === undefined &&
+      run.settings.length + run.interventions.length === 0 &&
+      source.scenario === run.scenario;
+    if (isUntouched && (playhead <= SCENARIO_OPENS_AT || (playing && !sent)))
+      this.showQuestion(first);
+    else if (!playing) this.resume(source);
+    const { requested } = this;
+    this.requested = null;
+    const demo =
+      requested?.system === run.scenario && system.tries?.find(({ id }) => id === requested.demoId);
+    if (demo) this.play(demo);
+  }
+
+  /** Opens a built-in system, and plays one of its demos as soon as its page is there. */
+  openDemo(system: string, demoId: string): void {
+    this.app.actions.openStage(system);
+    this.close();
+    this.requested = { system, demoId };
+  }
+
+  private close(): void {
+    this.forgetPlans();
+    this.store.setState(CLOSED);
+  }
+
+  play(demo: Try): void {
+    const { actions } = this.app;
+    actions.openPanel(null);
+    actions.play(false);
+    this.store.setState({ pending: demo });
+    this.withPlan(
+      demo,
+      (plan) => this.store.getState().pending === demo && this.start({ demo, plan }),
+    );
+  }
+
+  /** The clicker's step forward. Returns false if the story has nothing more to show. */
+  next(): boolean {
+    const { source, current, latest, pending } = this.store.getState();
+    if (!source || this.app.store.getState().lock !== 'none') return false;
+    if (pending) return true;
+    if (current && this.app.store.getState().playhead < current.plan.end.at) {
+      this.app.player.next();
+      return true;
+    }
+    const demo = demoAfter(source.system, latest);
+    if (demo) this.play(demo);
+    return demo !== undefined;
+  }
+
+  /** The clicker's step back. Returns false outside a demo. */
+  back(): boolean {
+    const plan = this.store.getState().current?.plan;
+    const { playhead } = this.app.store.getState();
+    if (plan)
+      seekStep(
+        this.app,
+        plan,
+        Math.max(
+          0,
+          plan.steps.findLastIndex(({ at }) => at < playhead),
+        ),
+      );
+    return plan !== undefined;
+  }
+
+  /** Hands over the demo's run from its start, without the demo's actions. */
+  tryYourself(): void {
+    const { actions, player, store } = this.app;
+    const { current } = this.store.getState();
+    player.stop();
+    this.store.setState({ isAtQuestion: false, pending: null });
+    if (current)
+      actions.openRun(
+        { ...store.getState().run, interventions: [] },
+        Math.min(current.demo.from, Math.max(SCENARIO_OPENS_AT, current.demo.from - LEAD_IN)),
+      );
+    actions.play(true);
+  }
+
+  private showQuestion(first: Try): void {
+    const { actions } = this.app;
+    actions.look(SCENARIO_OPENS_AT);
+    if (first.view) actions.lookAt(first.view);
+    this.store.setState({ isAtQuestion: true });
+    this.withPlan(first);
+  }
+
+  /** A link or a reload holds only a run. If that is a demo's run, the demo goes on from the link's moment. */
+  private resume(source: Omit<DemoInput, 'demo'>): void {
+    const { store } = this.app;
+    const setup = { ...store.getState().run, interventions: [] };
+    const search = ([demo, ...rest]: readonly Try[]): void => {
+      if (!demo) return;
+      this.withPlan(demo, (plan) => {
+        const { run, playhead, playing, guided, comparedRuns } = store.getState();
+        if (playing || guided || comparedRuns.length > 0) return;
+        if (!isSameRun(run, plan.end.run) || playhead < demo.from || playhead > plan.end.at)
+          return search(rest);
+        this.start({ demo, plan });
+        seekTime(this.app, plan, playhead);
+      });
+    };
+    search(
+      (source.system.tries ?? []).filter((demo) =>
+        isSameRun(setup, playableRun(source.system, source, demo)),
+      ),
+    );
+  }
+
+  private start(planned: PlannedDemo): void {
+    const { app, screen, store } = this;
+    const { demo, plan } = planned;
+    const { run } = momentsOf(plan)[0]!;
+    app.player.stop();
+    if (app.store.getState().comparedRuns.length > 0) app.actions.compare([]);
+    const hooks = {
+      onWatched: () =>
+        store.setState(({ watched }) => ({ watched: new Map(watched).set(demo.id, plan) })),
+      onExit() {
+        store.setState({ current: null });
+        screen.setState({ look: null });
+      },
+    };
+    if (!isSameRun(app.store.getState().run, run)) app.actions.openRun(run, demo.from);
+    const { system } = store.getState().source!;
+    const view = demo.view ?? system.scenario.shown ?? system.views?.[0];
+    if (view) app.actions.lookAt({ service: view.service, key: view.key });
+    const [first = '', second = ''] = actorsOf(demo);
+    screen.setState({ look: demo.host ?? null, cards: [first, second] });
+    store.setState({ current: planned, latest: demo, pending: null, isAtQuestion: false });
+    app.player.play(demoScript(app, planned, hooks));
+    const next = demoAfter(system, demo);
+    if (next) this.withPlan(next);
+  }
+
+  /** Plans one demo at a time: a later request replaces an earlier one. */
+  private withPlan(demo: Try, onPlan: (plan: DemoPlan) => void = () => {}): void {
+    const known = this.plans.get(demo.id);
+    if (known) return onPlan(known);
+    const isUnderWay = this.planning?.id === demo.id;
+    this.planning = { id: demo.id, onPlan };
+    if (isUnderWay) return;
+    this.runner.start('demoPlan', [{ ...this.store.getState().source!, demo }], {
+      onResult: (plan) => {
+        const { planning } = this;
+        this.planning = null;
+        this.plans.set(demo.id, plan);
+        planning?.onPlan(plan);
+      },
+      onError: () => {
+        this.planning = null;
+        if (this.store.getState().pending) this.app.actions.cannotOpen();
+        this.store.setState({ pending: null });
+      },
+    });
+  }
+
+  private forgetPlans(): void {
+    this.runner.stop();
+    this.planning = null;
+    this.plans.clear();
+  }
+}
+
+export const actorsOf = ({ steps }: Try): string[] => [
+  ...new Set(steps.flatMap(({ action }) => (action && 'client' in action ? action.client : []))),
+];
+
+const stories = perApp((app, screen: ShellContext['screen']) => new Story(app, screen));
+
+export const storyOf = ({ app, screen }: Pick<ShellContext, 'app' | 'screen'>): Story =>
+  stories(app, screen);

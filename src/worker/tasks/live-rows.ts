@@ -1,0 +1,29 @@
+import type { Micros, Run, Simulation } from '../../engine/index.ts';
+import { sharedRuns, simulationFor, valuesOf } from '../../engine/internal.ts';
+import type { OtherRuns, Readings } from '../../engine/internal.ts';
+
+export interface LiveRowsInput {
+  readonly runs: readonly Run[];
+  readonly readings: Readings;
+  readonly at: Micros;
+}
+
+/** Measures several runs at one moment. While the moment moves forward, it resumes the simulations of the last call. */
+export function createRowMeasurer() {
+  let previous = new Map<string, { simulation: Simulation; otherRuns: OtherRuns }>();
+  return ({ runs, readings, at }: LiveRowsInput): Record<string, number | null>[] => {
+    const all = Object.values(readings);
+    const rows = runs.map((run) => {
+      const key = JSON.stringify([run, readings]);
+      const known = previous.get(key);
+      const row =
+        known && known.simulation.now <= at
+          ? known
+          : { simulation: simulationFor(run, all), otherRuns: sharedRuns(all) };
+      row.simulation.runUntil(at);
+      return [key, row] as const;
+    });
+    previous = new Map(rows);
+    return rows.map(([, { simulation, otherRuns }]) => valuesOf(readings, simulation, otherRuns));
+  };
+}
