@@ -154,7 +154,12 @@ export class TimeMachine {
         this.onStepResult(found);
         return;
       case 'readings':
-        this.patch({ readings: found.values, cases: found.cases, requests: found.requests });
+        this.patch({
+          readings: found.values,
+          cases: found.cases,
+          requests: found.requests,
+          mechanisms: found.mechanisms,
+        });
         return;
       case 'differ':
         if (found.branch === this.state.timelineResults?.beside) this.patch({ comparison: found });

@@ -18,14 +18,10 @@ import { LanguageCorner, Top } from '../screen/top/top.tsx';
 import { Trouble } from '../screen/trouble/trouble.tsx';
 import { VerdictPlace } from '../screen/verdict/verdict-place.tsx';
 import { useFocusedShell } from '../kit/about.ts';
-import { Shell, useActions, useApp, useScreen, useShell, useMessages } from '../kit/context.ts';
-import type { ShellContext } from '../kit/context.ts';
+import { Shell, useActions, useApp, useScreen, useShell, useMessages, type ShellContext } from '../kit/context.ts';
 import { useWithSystem } from '../kit/with-system.ts';
-import { useLazy } from '../kit/lazy.ts';
+import { useLazy, type Load } from '../kit/lazy.ts';
 import { useNames } from '../kit/names.ts';
-import { TrackPlace } from '../screen/track/track-place.tsx';
-import { TrailPlace } from '../screen/trail/trail-place.tsx';
-import type { Load } from '../kit/lazy.ts';
 import { enabledBugs } from '../app/run/fault-status.ts';
 import { OPENING_SCENARIO } from '../app/run/first-run.ts';
 import { focusOf } from '../app/run/focus.ts';
@@ -206,8 +202,7 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
       {lesson ? <lesson.LessonCorner /> : <LanguageCorner />}
       <MapSwitch />
       <SystemPlace />
-      <TrailPlace overMap />
-      <TrackPlace part="close-up" />
+
       <ScoreboardPlace />
       <Trouble />
       <EndPlace />

@@ -80,6 +80,10 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   // A run may name a system's scenario, so this list reads the systems' data.
   'engine/run/built-in.ts': engine('scenario', 'systems/index.ts', 'systems/system.ts'),
   'engine/reading/': [...engine(...RUNS, 'datatypes', 'validation'), 'valibot'],
+  'engine/mechanism/': [
+    ...engine(...RUNS, 'datatypes', 'kernel/ports.ts', 'reading', 'validation'),
+    'valibot',
+  ],
   'engine/decision/': [
     ...engine(...RUNS, 'checker', 'kernel/ports.ts', 'reading', 'validation'),
     'valibot',
@@ -87,7 +91,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/lesson/': [...engine(...RUNS, 'checker', 'reading', 'validation'), 'valibot'],
   'engine/lesson/library/': engine(...SCENARIO_DATA, 'lesson/types.ts'),
   'engine/systems/': [
-    ...engine(...RUNS, 'datatypes', 'protocol/modes.ts', 'reading', 'validation'),
+    ...engine(...RUNS, 'datatypes', 'mechanism', 'protocol/modes.ts', 'reading', 'validation'),
     'valibot',
   ],
 

@@ -9,7 +9,7 @@ import {
   ONLY_THROUGH_MUMBAI,
 } from '../../src/engine/systems/ledgers/scenario.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
-import { blockLanes } from '../../src/screen/map/block-lanes.ts';
+import { blockLanes } from '../../src/views/mechanism/block-lanes.ts';
 import { blockTags } from '../../src/screen/map/blocks.tsx';
 import { en } from '../../src/i18n/blocks/en.ts';
 import { LiveMap } from '../../src/screen/map/map-wiring.tsx';

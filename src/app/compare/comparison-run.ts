@@ -41,7 +41,7 @@ const OWN = [
 
 type Own = Pick<State, (typeof OWN)[number]>;
 
-const NOTHING_MEASURED: Pick<TimelineResults, 'readings' | 'cases' | 'requests'> = {
+const NOTHING_MEASURED: Pick<TimelineResults, 'readings' | 'cases' | 'requests' | 'mechanisms'> = {
   readings: null,
   cases: {},
   requests: {},
@@ -108,7 +108,12 @@ export class ComparisonRun implements App {
       // A side-by-side run is only ever queried for metrics, so ignore other kinds of result.
       onFound: (found) => {
         if (found.kind !== 'readings') return;
-        this.measured = { readings: found.values, cases: found.cases, requests: found.requests };
+        this.measured = {
+          readings: found.values,
+          cases: found.cases,
+          requests: found.requests,
+          mechanisms: found.mechanisms,
+        };
         this.publish();
       },
       onIntervened: (result) => this.hearIntervened(result),

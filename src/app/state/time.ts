@@ -1,5 +1,5 @@
 import type { Intervention, Micros } from '../../engine/index.ts';
-import type { CaseGroup, RequestList } from '../../engine/internal.ts';
+import type { CaseGroup, MechanismSnapshot, RequestList } from '../../engine/internal.ts';
 import type { Comparison, TimelineCounts, Stepped, Stride } from '../../worker/shared/messages.ts';
 import type { Branch } from '../../worker/shared/slice-types.ts';
 
@@ -37,6 +37,8 @@ export interface TimelineResults {
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
   /** The requests behind a figure, keyed by the JSON of `{ requestsOf: query }`. */
   readonly requests?: Readonly<Record<string, RequestList>>;
+  /** What the mechanism views draw, keyed by the JSON of a `MechanismQuery`. */
+  readonly mechanisms?: Readonly<Record<string, MechanismSnapshot>>;
 }
 
 export interface Speed {

@@ -150,6 +150,19 @@ export class FaultTimeline {
     return { kind: 'fault', since: own[0]!.since, until: until <= now ? until : null, faults };
   }
 
+  /** The latest partition's last sides, and since when the network was split. `until` is null while it still is. */
+  latestSplit(now: Micros): (Partition & { since: Micros; until: Micros | null }) | null {
+    const past = lasting(
+      this.stretches.filter(({ since }) => since <= now),
+      now,
+    );
+    const last = past.findLastIndex(({ partition }) => partition);
+    if (last < 0) return null;
+    const first = 1 + past.findLastIndex(({ partition }, at) => at < last && !partition);
+    const { partition, until } = past[last]!;
+    return { ...partition!, since: past[first]!.since, until: until <= now ? until : null };
+  }
+
   latestPartition({ kind, since, until }: OutcomeWindow, now: Micros): Partition | undefined {
     if (kind === 'run') return undefined;
     const own = this.stretches.filter((one) => one.until > since && one.since < (until ?? now + 1));

@@ -57,7 +57,7 @@ export const names = optional(
 const keys = { service: names, key: names };
 const replicas = { ...keys, host: names };
 const calls = optional(listSchema(word, LIMITS.settings, 1));
-const filter = {
+export const filter = {
   ...replicas,
   site: names,
   client: names,

@@ -18,6 +18,7 @@ import type { Problem } from '../validation/problem.ts';
 import { judgeShape } from '../validation/shape.ts';
 import { isFields, matcher, respelled } from '../validation/spelling.ts';
 import { withUnits } from '../validation/units.ts';
+import { mechanismSchema } from '../mechanism/schema.ts';
 import type { Condition } from '../reading/conditions.ts';
 import { namedReading, names } from '../reading/schema.ts';
 import { respelledScenario } from '../run/respell.ts';
@@ -161,6 +162,7 @@ const oneTry = fieldsOf<Try>({
   from: played,
   view: optional(fieldsOf<ScenarioFocus>({ service: word, key })),
   host: optional(id),
+  mechanism: optional(mechanismSchema),
   steps: listSchema(step, MOST.steps, 1),
   endings,
 });
@@ -223,6 +225,7 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   ),
   track: optional(track),
   chapters: optional(listSchema(chapter, MOST.chapters)),
+  mechanism: optional(mechanismSchema),
   tries: optional(listSchema(oneTry, MOST.tries)),
   endings,
   readings: optional(named(namedReading, MOST.readings), {}),

@@ -1,5 +1,6 @@
 import { allMet, readingsIn as readingsOfConditions } from '../reading/conditions.ts';
 import type { Condition } from '../reading/conditions.ts';
+import type { Mechanism } from '../mechanism/types.ts';
 import type { Micros } from '../model.ts';
 import { ms } from '../scenario/common.ts';
 import type { Intervention, Mode, Scenario, Setting } from '../scenario/types.ts';
@@ -57,6 +58,8 @@ export interface Try {
   readonly view?: NonNullable<Scenario['shown']>;
   /** The host to highlight on the map during the demo. */
   readonly host?: string;
+  /** Replaces the system's `mechanism` during the demo. */
+  readonly mechanism?: Mechanism;
   readonly steps: readonly TryStep[];
   /** The demo's closing sentences. If none matches the run, the case study's `endings` are used. */
   readonly endings?: readonly Ending[];

@@ -1,4 +1,5 @@
 /** Types for a case study ("system"): a scenario plus expected results ("claims") that `npm run systems` checks. */
+import type { Mechanism } from '../mechanism/types.ts';
 import type { Micros } from '../model.ts';
 import type { Filter, Readings } from '../reading/types.ts';
 import type { Scenario, Setting, TimelineEntry } from '../scenario/types.ts';
@@ -104,6 +105,8 @@ export interface SystemRecord extends SystemStory, Controls {
   readonly freePlay?: true;
   /** Files may carry it; nothing uses it. */
   readonly preview?: Setup;
+  /** The view under the map. Absent means that the scenario decides. */
+  readonly mechanism?: Mechanism;
   readonly track?: TrackSettings;
   /** The case study's text, by language. Absent for a built-in case study, whose text `loadText` loads separately. */
   readonly text?: Partial<Record<Language, SystemText>>;

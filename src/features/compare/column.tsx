@@ -15,7 +15,7 @@ import { shownPhones } from '../../kit/screen.ts';
 import { displayValueText } from '../../kit/value-text.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { loadFlowPhone } from '../../screen/phones/phone-buttons.tsx';
-import { hasFlows } from '../../screen/trail/trail-place.tsx';
+import { hasFlows } from '../../wording/has-flows.ts';
 import { Trouble } from '../../screen/trouble/trouble.tsx';
 import { ComparisonResult } from './result.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';

@@ -2,7 +2,7 @@ import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { shownPhones } from '../../kit/screen.ts';
 import { PhoneButtons } from '../../screen/phones/phone-buttons.tsx';
 import { Owner } from '../../screen/phones/phone-row.tsx';
-import { hasFlows } from '../../screen/trail/trail-place.tsx';
+import { hasFlows } from '../../wording/has-flows.ts';
 import { personInitial, personName } from '../../i18n/names.ts';
 import type { CompareMessages } from './text/en.ts';
 

@@ -1,11 +1,10 @@
 /** Badges beside the map's replica labels: partial sums, overdrafts, overdue calls, circuit breakers, money in flight. */
 import type { Scenario } from '../../engine/index.ts';
-import { shardsOf, focusOf } from '../../app/run/focus.ts';
+import { focusOf } from '../../app/run/focus.ts';
 import type { RunSummary } from '../../app/state/state.ts';
 import type { SignModel } from '../../map/render/map-model.ts';
 import { count, rupees } from '../../i18n/format.ts';
-import { LONG_QUEUE } from '../../map/components/map-crowd.tsx';
-import type { Tone } from '../../map/components/map-crowd.tsx';
+import { LONG_QUEUE, type Tone } from '../../map/components/map-crowd.tsx';
 import type { FlowWords } from '../../wording/flow-text.ts';
 
 export interface DataTag {
@@ -19,28 +18,6 @@ export interface DataTag {
 
 const signed = (amount: number, isMoney: boolean): string =>
   (amount < 0 ? '−' : '+') + (isMoney ? rupees : count)(Math.abs(amount));
-
-/**
- * Formats a value as its initial amount plus each host's acknowledged changes, e.g. "100 + 20 − 5 = 115". Null if there
- * is nothing to add up.
- */
-export function sumText(
-  { words, scenario }: FlowWords,
-  { contributions = {} }: RunSummary,
-): string | null {
-  const { settings, key, kept } = focusOf(scenario);
-  const first = [settings, ...shardsOf(scenario)].reduce(
-    (all, one) => all + (one.initial[key] ?? 0),
-    0,
-  );
-  const parts = Object.values(contributions);
-  if (parts.length < (first === 0 ? 2 : 1)) return null;
-  const format = kept === 'rupees' ? rupees : count;
-  const terms = parts.map((part) => `${part < 0 ? '−' : '+'} ${format(Math.abs(part))}`).join(' ');
-  const sum = parts.reduce((all, part) => all + part, first);
-  const left = first === 0 ? terms.replace(/^\+ /, '') : `${format(first)} ${terms}`;
-  return `${left} = ${words.outcome.sees({ sees: sum })}`;
-}
 
 const tag = (id: string, host: string, tone: Tone, full: string, text = full): DataTag => ({
   id,

@@ -1,5 +1,4 @@
 import { useCallback, useRef, useState } from 'react';
-import { focusOf } from '../../app/run/focus.ts';
 import { loadLegendWords } from './legend-text/load.ts';
 import type { Language } from '../../i18n/load.ts';
 import { useActions, useApp, useMessages, useShell } from '../../kit/context.ts';
@@ -62,12 +61,4 @@ export function MapTools() {
       )}
     </>
   );
-}
-
-const loadSum = () => import('./traffic.tsx');
-
-export function SignsNote() {
-  const addsUp = useApp(({ scenario }) => focusOf(scenario).addsUp);
-  const sum = useLazy(addsUp ? loadSum : null);
-  return addsUp && sum && <sum.SumNote />;
 }

@@ -13,10 +13,10 @@ import { useLazy } from '../../kit/lazy.ts';
 import { useDiffering } from '../../views/timeline/use-differing.ts';
 import { createFrameSource } from './frame-source.ts';
 import { autoResetZoom } from './auto-reset-zoom.ts';
-import { useBlocks } from './use-blocks.ts';
+import { MechanismPlace } from './mechanism-place.tsx';
 import { useIdle } from './use-idle.ts';
 import { mapModel, previewGroups } from './map-model.ts';
-import { MapTools, SignsNote } from './map-notes.tsx';
+import { MapTools } from './map-notes.tsx';
 import { stableMapSummary } from './stable-summary.ts';
 import { useMapSurroundings } from './use-map-surroundings.ts';
 import { tapsOn } from './taps.ts';
@@ -33,7 +33,6 @@ const loadHighlight = async () =>
 const loadTraffic = () => import('./traffic.tsx');
 
 const loadPolicyChart = () => import('../../views/policy/policy-chart.tsx');
-const loadWaitingRoom = () => import('./waiting-room.tsx');
 
 const loadServiceSigns = () => import('./service-signs.ts');
 
@@ -52,15 +51,6 @@ const hasTraffic = ({ scenario, slice }: State): boolean =>
   slice.congestion !== undefined ||
   scenario.clients.some(({ workload }) => workload) ||
   slice.meters.queues.some((length) => length > 1);
-
-const hasWaitingRoom = ({ slice: { congestion } }: State): boolean =>
-  congestion !== undefined && congestion.rate + congestion.waiting > 0;
-
-function OpenWaitingRoom() {
-  const isOpen = useApp(hasWaitingRoom);
-  const part = useLazy(isOpen ? loadWaitingRoom : null);
-  return isOpen && part && <part.WaitingRoomBox />;
-}
 
 const WIDE_VIEWPORT = { width: 760, height: 616 };
 
@@ -112,7 +102,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const highlightedHost = useScreen((all) => all.look);
   const highlight = useLazy(highlightedHost === null ? null : loadHighlight);
   const speech = useFlowWords();
-  const blocks = useBlocks();
+
   const byKind = useLazy(speech ? loadServiceSigns : null);
   const model = useMemo(() => {
     const short = phone || room;
@@ -166,15 +156,14 @@ export function LiveMap({ of }: { readonly of?: string }) {
         {...tapsOn({ app, screen, words, state, hands: faultLayers, want })}
       />
       {hasPolicy && policy && <policy.RecentPolicy />}
-      <OpenWaitingRoom />
-      {state.openingStep === null && <SignsNote />}
+
       {state.openingStep === null && <MapTools />}
     </div>
   );
   return (
     <>
       {map}
-      {blocks && <blocks.BlockStrip says={blocks.says} short={phone} />}
+      <MechanismPlace />
     </>
   );
 }

@@ -6,29 +6,20 @@ import { isAbout, focusOf, focusOptions } from '../../app/run/focus.ts';
 import { isServed, trafficOf } from '../../engine/internal.ts';
 import { RunningCount } from '../../app/run/running-count.ts';
 import type { State } from '../../app/state/state.ts';
-import { crowdSpots } from '../../map/render/crowd.ts';
-import type { ClientOutcome } from '../../map/render/crowd.ts';
-import { lerpPoint, squareAround } from '../../map/render/geometry.ts';
-import type { Rect } from '../../map/render/geometry.ts';
+import { crowdSpots, type ClientOutcome } from '../../map/render/crowd.ts';
+import { lerpPoint, squareAround, type Rect } from '../../map/render/geometry.ts';
 import type { MapLayout, ViewportSize } from '../../map/render/layout.ts';
 import type { SignModel } from '../../map/render/map-model.ts';
 import { buttonCentre, tagSpot } from '../../map/render/tags.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useApp, useShell } from '../../kit/context.ts';
-import {
-  ClientMarks,
-  QueueTag,
-  TextTag,
-  queueSize,
-  textTagSize,
-} from '../../map/components/map-crowd.tsx';
+import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../map/components/map-crowd.tsx';
 import type { TrafficProps } from '../../map/components/map-stage.tsx';
 import { AS_IMAGE } from '../../map/components/roles.ts';
-import { ownerOf } from '../../wording/flow-text.ts';
 import { useFlowWords } from '../../wording/use-flows.ts';
 import { TrackPlace } from '../track/track-place.tsx';
 import { useBlocks } from './use-blocks.ts';
-import { dataTags, isCrowded, queueAt, sumText } from './data-tags.ts';
+import { dataTags, isCrowded, queueAt } from './data-tags.ts';
 import type { DataTag } from './data-tags.ts';
 import { FlowLines } from './flow-lines.tsx';
 import { policyTags } from './policy-tags.ts';
@@ -83,28 +74,6 @@ function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   if (now.length > before.length) setFormed({ hosts, at: now.map(([host]) => host) });
   const down = new Set(signs.filter(({ lamp }) => lamp === 'crashed').map(({ host }) => host));
   return new Map(now.filter(([host]) => !down.has(host)));
-}
-
-/** Shows the sum of all acknowledged writes, so that the user can compare it with each replica's value. */
-export function SumNote() {
-  const speech = useFlowWords();
-  const { kept, key } = focusOf(useApp((state) => state.scenario));
-  const sum = useApp(({ slice }) => speech && sumText(speech, slice));
-  return (
-    <p className="sum-note" data-map-overlay="">
-      {sum === null ? (
-        '\u00a0'
-      ) : (
-        <span>
-          <span className="only-wide">{speech?.says.map.confirmed}: </span>
-          {speech && kept === 'rupees' && (
-            <span className="only-phone">{ownerOf(speech, key)}: </span>
-          )}
-          <b>{sum}</b>
-        </span>
-      )}
-    </p>
-  );
 }
 
 /**

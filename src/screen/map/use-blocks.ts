@@ -4,7 +4,7 @@ import { useApp } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 
 async function load(language: Language) {
-  const [code, says] = await Promise.all([import('./blocks.tsx'), loadBlockWords(language)]);
+  const [code, says] = await Promise.all([import('./block-tags.ts'), loadBlockWords(language)]);
   return { ...code, says };
 }
 

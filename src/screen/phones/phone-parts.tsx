@@ -4,10 +4,9 @@ import type { Phone as PhoneState, State } from '../../app/state/state.ts';
 import { personInitial, personName } from '../../i18n/names.ts';
 import { useApp, useShell, useMessages } from '../../kit/context.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
-import { hasFlows } from '../trail/trail-place.tsx';
+import { hasFlows } from '../../wording/has-flows.ts';
 import { displayValueText, signText } from '../../kit/value-text.ts';
-import { ticketText } from '../../wording/phone-text.ts';
-import type { Ticket } from '../../wording/phone-text.ts';
+import { ticketText, type Ticket } from '../../wording/phone-text.ts';
 import { askedHost, whereIs } from '../../wording/client-location.ts';
 
 export interface PhoneProps {

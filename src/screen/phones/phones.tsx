@@ -5,7 +5,7 @@ import { OutcomeMark } from '../../kit/icons/icons.tsx';
 import { shownPhones } from '../../kit/screen.ts';
 import { followedIn } from '../../wording/use-flows.ts';
 import { TrackPlace } from '../track/track-place.tsx';
-import { TrailPlace, hasFlows } from '../trail/trail-place.tsx';
+import { hasFlows } from '../../wording/has-flows.ts';
 import { ValueAge, ClientBadge, Balance, useCards, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 import { FlowRow, PhoneRow } from './phone-row.tsx';
@@ -51,7 +51,6 @@ function FlowPhones() {
       {shown.map((phone, index) => (
         <FlowRow key={index} phone={phone} index={index} followed={phone.client === followed} />
       ))}
-      <TrailPlace />
     </div>
   );
 }

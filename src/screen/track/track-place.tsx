@@ -1,5 +1,5 @@
 import type { MapLayout } from '../../map/render/layout.ts';
-import { loadTrack } from './text/load.ts';
+import { loadTrack } from '../../i18n/track/load.ts';
 import type { Language } from '../../i18n/load.ts';
 import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
@@ -13,7 +13,7 @@ async function load(language: Language) {
  * Lazy-loads the UI that tracks a moving client, such as a delivery rider. If `part` is a `MapLayout`, renders the
  * markers on the map.
  */
-export function TrackPlace(props: { readonly part: 'close-up' | 'phones' | MapLayout }) {
+export function TrackPlace(props: { readonly part: 'phones' | MapLayout }) {
   const track = useShell().system?.record.track;
   const loaded = useLazy(track ? load : null);
   return track && loaded && <loaded.TrackPart track={track} says={loaded.says} {...props} />;

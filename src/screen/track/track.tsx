@@ -1,18 +1,18 @@
 /**
- * The view that tracks a moving client, such as a delivery rider: map markers, a close-up of the route, and a card each
+ * The view that tracks a moving client, such as a delivery rider: map markers, and a card each
  * for the rider and the watching client.
  */
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { TrackSettings } from '../../engine/internal.ts';
 import { lerpPoint, pathOf } from '../../map/render/geometry.ts';
 import type { MapLayout } from '../../map/render/layout.ts';
 import { personName } from '../../i18n/names.ts';
-import type { TrackMessages } from './text/en.ts';
+import type { TrackMessages } from '../../i18n/track/en.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { OutcomeMark } from '../../kit/icons/icons.tsx';
 import { whereIs } from '../../wording/client-location.ts';
-import { useJourney } from './use-journey.ts';
-import type { Journey } from './use-journey.ts';
+import { useJourney, type Journey, STALE_AFTER } from '../../views/mechanism/use-journey.ts';
+import { RIDER, RIDER_ICON } from '../../views/mechanism/rider.tsx';
 import './track.css';
 
 interface Props {
@@ -21,27 +21,12 @@ interface Props {
   readonly journey: Journey;
 }
 
-export function TrackPart(
-  props: Omit<Props, 'journey'> & { readonly part: 'close-up' | 'phones' | MapLayout },
-) {
+export function TrackPart(props: Omit<Props, 'journey'> & { readonly part: 'phones' | MapLayout }) {
   const { part, ...rest } = props;
   const all = { ...rest, journey: useJourney(props.track) };
-  if (part === 'close-up') return <CloseUp {...all} overMap />;
+
   return part === 'phones' ? <TrackPhones {...all} /> : <Marks {...all} layout={part} />;
 }
-
-/** A scooter icon in a 24 x 24 box, centred on the origin. */
-const RIDER = (
-  <g className="track-rider">
-    <circle r={12} />
-    <path d="M2-6.5h2.5L7 3.5M-8.5-1.5h5.5l2 5h3l2.8-5.5M-8.5 3.5a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0M4.5 3.5a2.2 2.2 0 1 0 4.4 0a2.2 2.2 0 1 0-4.4 0" />
-  </g>
-);
-const RIDER_ICON = (
-  <svg className="track-icon" viewBox="-13 -13 26 26" aria-hidden="true">
-    {RIDER}
-  </svg>
-);
 
 function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout }) {
   const hosts = useApp(({ scenario }) => scenario.hosts);
@@ -57,60 +42,6 @@ function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout 
       <g transform={`translate(${rider.x} ${rider.y}) scale(${layout.unit / 16})`}>{RIDER}</g>
       {dot && <circle className="track-map-dot" cx={dot.x} cy={dot.y} r={0.25 * layout.unit} />}
     </g>
-  );
-}
-
-/** The length of route in the close-up view, in seconds of travel. Older positions are drawn at its edge. */
-const SECONDS_SHOWN = 60;
-/** A reported position older than this many µs is marked as stale. */
-const OLD = 10_000_000;
-
-function CloseUp({ track, says, journey, overMap }: Props & { readonly overMap?: boolean }) {
-  const words = useMessages();
-  const { at, dot, isRefused } = journey;
-  const shown = (track.speed / 3.6) * SECONDS_SHOWN;
-  const share = (metres: number): number => Math.max(0, 1 - (at - metres) / shown);
-  const post = 10 ** Math.floor(Math.log10(shown / 2));
-  const name = personName(words, track.watcher);
-  const wentBack = dot !== null && dot.furthest > dot.at;
-  const style = {
-    '--dot': dot ? share(dot.at) : 0.5,
-    '--furthest': share(dot?.furthest ?? at),
-    '--post': post / shown,
-    '--passed': (at % post) / shown,
-  } as CSSProperties;
-  return (
-    <section
-      className={`track ${overMap ? 'only-wide' : 'only-phone'}`}
-      aria-label={says.closeUp}
-      data-map-overlay={overMap ? '' : undefined}
-      data-old={dot && dot.age >= OLD ? '' : undefined}
-      style={style}
-    >
-      <p className="track-above">
-        {wentBack ? (
-          <b className="track-alert">{says.back({ length: dot.furthest - dot.at })}</b>
-        ) : (
-          <small aria-hidden="true">{says.closeUp}</small>
-        )}
-        {dot && <b className="track-metres">{says.behind({ length: at - dot.at })}</b>}
-      </p>
-      <div className="track-road" aria-hidden="true">
-        {dot && <i className="track-gap" />}
-        {wentBack && <i className="track-jump" />}
-        {RIDER_ICON}
-        {dot && <i className="track-dot" />}
-      </div>
-      <b className="track-name">{personName(words, track.client)}</b>
-      <p className="track-below">
-        {dot && (
-          <span>
-            {says.dot({ name })}: <b>{says.old({ age: dot.age })}</b>
-          </span>
-        )}
-        {isRefused && <b className="track-alert">✕ {says.noDot({ name })}</b>}
-      </p>
-    </section>
   );
 }
 
@@ -145,9 +76,9 @@ function TrackPhones(props: Props) {
       <Row client={track.client} badge={RIDER_ICON}>
         <div className="row-result">{sent === null ? says.notSent : says.sent({ age: sent })}</div>
       </Row>
-      <CloseUp {...props} />
+
       <Row client={track.watcher} badge={<i className="track-dot" />}>
-        <div className="row-result" data-old={dot && dot.age >= OLD ? '' : undefined}>
+        <div className="row-result" data-old={dot && dot.age >= STALE_AFTER ? '' : undefined}>
           {isRefused && <OutcomeMark kind="failed" />}
           {dot && <span className="only-wide">{says.position}:</span>}
           <b>{dot ? says.old({ age: dot.age }) : says.none}</b>

@@ -1,6 +1,13 @@
 /** Answers the timeline's queries (event counts, next or previous event, branch comparison) in time slices. */
-import { casesOf, evaluate, listRequests } from '../../engine/internal.ts';
-import type { CaseGroup, Reading, RequestList, RequestQuery } from '../../engine/internal.ts';
+import { MechanismReader, casesOf, evaluate, listRequests } from '../../engine/internal.ts';
+import type {
+  CaseGroup,
+  MechanismQuery,
+  MechanismSnapshot,
+  Reading,
+  RequestList,
+  RequestQuery,
+} from '../../engine/internal.ts';
 import type { Micros, Run, Simulation } from '../../engine/index.ts';
 import { differences } from './differences.ts';
 import { scopeOf } from './figures.ts';
@@ -27,7 +34,7 @@ interface Job {
   readonly run: Run;
   readonly work: Work;
 }
-type Wanted = Reading | { casesOf: Reading } | { requestsOf: RequestQuery };
+type Wanted = Reading | { casesOf: Reading } | { requestsOf: RequestQuery } | MechanismQuery;
 type Of<Kind extends RunQuery['kind']> = Extract<RunQuery, { readonly kind: Kind }>;
 
 /** Returns a string of all replicas' current versions of the displayed key, for comparison. */
@@ -47,6 +54,7 @@ export class QueryRunner {
   /** Cached event times for the timeline's histogram, which is requested repeatedly during playback. */
   private marked: { readonly run: Run; readonly steps: StepKeeper; until: Micros } | null = null;
   private readonly otherRuns = new OtherRunCache();
+  private mechanisms: { readonly run: Run; readonly reader: MechanismReader } | null = null;
 
   constructor(host: RunHost, ports: HostPorts, report: Report) {
     this.host = host;
@@ -114,7 +122,7 @@ export class QueryRunner {
     const at = Math.min(time, host.ahead.now);
     const requests = readings.map((json) => JSON.parse(json) as Wanted);
     const ofValues = requests.filter(
-      (one): one is Reading => !('casesOf' in one || 'requestsOf' in one),
+      (one): one is Reading => !('casesOf' in one || 'requestsOf' in one || 'mechanism' in one),
     );
     // Lists are of the frame on screen. Scrolling asks for many, which must not cost a replay each.
     const needsReplay = requests.some((one) => !('requestsOf' in one));
@@ -124,9 +132,12 @@ export class QueryRunner {
     const values: Record<string, number | null> = {};
     const cases: Record<string, CaseGroup[]> = {};
     const lists: Record<string, RequestList> = {};
+    const mechanisms: Record<string, MechanismSnapshot> = {};
     for (const [i, json] of readings.entries()) {
       const request = requests[i]!;
       if ('casesOf' in request) cases[json] = casesOf(request.casesOf, simulation);
+      else if ('mechanism' in request)
+        mechanisms[json] = this.mechanismReader.read(simulation, request);
       else if ('requestsOf' in request) {
         lists[json] = listRequests(
           displayed,
@@ -135,7 +146,14 @@ export class QueryRunner {
         );
       } else values[json] = evaluate(request, simulation, under).value;
     }
-    this.report({ kind, values, cases, requests: lists });
+    this.report({ kind, values, cases, requests: lists, mechanisms });
+  }
+
+  private get mechanismReader(): MechanismReader {
+    const { run } = this.host.checkpoint;
+    if (this.mechanisms?.run !== run)
+      this.mechanisms = { run, reader: new MechanismReader(this.host) };
+    return this.mechanisms.reader;
   }
 
   private *stepOn(query: Of<'step'>): Work {

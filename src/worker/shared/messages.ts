@@ -9,7 +9,7 @@ import type {
   OperationRecord,
   Outcome,
 } from '../../engine/index.ts';
-import type { CaseGroup, RequestList } from '../../engine/internal.ts';
+import type { CaseGroup, MechanismSnapshot, RequestList } from '../../engine/internal.ts';
 import type { Branch, ServiceInspection, RunSummary } from './slice-types.ts';
 import type { FeedDelta } from './feed-delta.ts';
 import type { Metrics } from './metrics.ts';
@@ -109,6 +109,7 @@ export type RunQuery =
   /**
    * Evaluates metrics at `time`. Each string is a metric definition (`Reading`) as JSON. To list the items that a
    * metric counted, send `{casesOf: reading}` instead. `{requestsOf: query}` lists the requests behind a figure.
+   * A `MechanismQuery` asks for what a mechanism view draws.
    */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
   /** Compares the current run with `run` at `time`. `branch` is the id of the timeline branch holding `run`. */
@@ -150,6 +151,7 @@ export type RunQueryResult =
       readonly values: Readonly<Record<string, number | null>>;
       readonly requests: Readonly<Record<string, RequestList>>;
       readonly cases: Readonly<Record<string, readonly CaseGroup[]>>;
+      readonly mechanisms: Readonly<Record<string, MechanismSnapshot>>;
     }
   /** A query failed, e.g. because its code did not load or the run being compared threw an error. */
   | { readonly kind: 'failed'; readonly of: RunQuery['kind']; readonly detail: string };

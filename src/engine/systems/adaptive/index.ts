@@ -7,6 +7,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 export const ADAPTIVE: SystemRecord = {
   scenario: adaptive,
   teaches: 'operations',
+  mechanism: { view: 'queue' },
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,

@@ -7,6 +7,7 @@ import { STORY } from './story.ts';
 export const BANK: SystemRecord = {
   scenario: secondSite,
   teaches: 'operations',
+  mechanism: { view: 'log' },
   variants: VARIANTS,
   readings: READINGS,
   claims: CLAIMS,

@@ -7,6 +7,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 export const CASSANDRA_INDIA: SystemRecord = {
   scenario: cassandraIndia,
   teaches: 'conflicts',
+  mechanism: { view: 'lanes', by: 'replica', manual: true },
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,

@@ -7,6 +7,7 @@ import { STORY } from './story.ts';
 export const DELIVERY: SystemRecord = {
   scenario: delivery,
   teaches: 'staleness',
+  mechanism: { view: 'values' },
   track: TRACK,
   variants: VARIANTS,
   readings: READINGS,

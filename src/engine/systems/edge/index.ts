@@ -7,6 +7,17 @@ import { STORY } from './story.ts';
 export const EDGE: SystemRecord = {
   scenario: edge,
   teaches: 'staleness',
+  mechanism: {
+    view: 'lanes',
+    service: '*',
+    lanes: [
+      { id: 'pay', client: 'pay-1' },
+      { id: 'exact', client: 'exact-near-1' },
+      { id: 'bounded', client: 'bounded-near-1' },
+      { id: 'page', client: 'page-1' },
+      { id: 'like', client: 'like-1' },
+    ],
+  },
   variants: VARIANTS,
   readings: READINGS,
   claims: CLAIMS,

@@ -7,6 +7,7 @@ import { STORY } from './story.ts';
 export const FLIPKART: SystemRecord = {
   scenario: flipkart,
   teaches: 'transactions',
+  mechanism: { view: 'lanes' },
   variants: VARIANTS,
   readings: READINGS,
   claims: CLAIMS,

@@ -8,6 +8,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 export const MERGING: SystemRecord = {
   scenario: merging,
   teaches: 'conflicts',
+  mechanism: { view: 'values' },
   variants: {
     likes: { only: { service: 'likes' } },
     list: { only: { service: 'shared' } },

@@ -7,6 +7,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 export const MONSOON: SystemRecord = {
   scenario: monsoon,
   teaches: 'operations',
+  mechanism: { view: 'log', hosts: ['bkc', 'andheri'] },
   variants: {},
   readings: { ...READINGS, ...SCOREBOARD_READINGS, ...STORY_READINGS },
   claims: CLAIMS,

@@ -7,6 +7,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 export const PAYTM: SystemRecord = {
   scenario: paytm,
   teaches: 'conflicts',
+  mechanism: { view: 'values' },
   // Runs only the wallet service, since wallet settings do not affect cards or bank transfers.
   variants: { wallet: { only: { service: 'wallet' } } },
   readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },

@@ -16,6 +16,7 @@ const announce = (at: number, client: string, platform: number): Intervention =>
 export const TRAINS: SystemRecord = {
   scenario: trains,
   teaches: 'partitions',
+  mechanism: { view: 'values' },
   variants: {
     whole: { timeline: [] },
     // Clients on both sides of the partition write the train's platform number.

@@ -11,6 +11,7 @@ const { pairs } = oneWayCutBlock(upiEvening, ANSWERS_LOST);
 export const UPI_EVENING: SystemRecord = {
   scenario: upiEvening,
   teaches: 'overload',
+  mechanism: { view: 'queue', operation: 'write' },
   variants: {
     whole: { timeline: [] },
     'answers-lost': {

@@ -26,6 +26,7 @@ const crashLeader = {
 export const UPI: SystemRecord = {
   scenario: upi,
   teaches: 'transactions',
+  mechanism: { view: 'lanes' },
   variants: {
     cut: { timeline: [{ kind: 'cut', at: PAID_AT - 1, fibres: BANK_LINE }, payment] },
     failover: { timeline: [payment], crashLeader },

@@ -17,6 +17,7 @@ const leader = (host: string) => ({
 export const WHATIF: SystemRecord = {
   scenario: whatif,
   teaches: 'partitions',
+  mechanism: { view: 'lanes', operation: 'write', span: 200_000 },
   variants: {
     cp: {},
     ap: { settings: [AP] },

@@ -14,7 +14,7 @@ export async function fetchSystem({
     import('../sheet/system-panel.tsx'),
     import('./story.tsx'),
     import('../../../screen/mode/focus-selector.tsx'),
-    import('../../../screen/trail/trail.tsx'),
+    import('../../../views/mechanism/mechanism-view.tsx'),
     import('../../../screen/phones/flow-phone.tsx'),
     import('../../../screen/map/service-signs.ts'),
     import('../../../kit/system-names.ts'),

@@ -87,4 +87,8 @@ export const text = {
   'service.accounts': 'Accounts',
   'cut.mumbai-alone': 'Mumbai',
   'person.customer-#': 'Customer #',
+
+  'mechanism.title': 'The payments that each site has',
+  'mechanism.legend': 'One box is one confirmed payment',
+  'mechanism.leader': 'primary',
 };

@@ -87,4 +87,8 @@ export const text = {
   'service.accounts': 'Accounts',
   'cut.mumbai-alone': 'Mumbai',
   'person.customer-#': 'Customer #',
+
+  'mechanism.title': 'Kis site ke paas kaun se payments hain',
+  'mechanism.legend': 'Ek dabba, ek confirmed payment',
+  'mechanism.leader': 'primary',
 };

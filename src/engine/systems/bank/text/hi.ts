@@ -83,4 +83,8 @@ export const text = {
   'service.accounts': 'खाते',
   'cut.mumbai-alone': 'मुंबई',
   'person.customer-#': 'ग्राहक #',
+
+  'mechanism.title': 'किस साइट के पास कौन से पेमेंट हैं',
+  'mechanism.legend': 'एक डिब्बा, एक कन्फ़र्म पेमेंट',
+  'mechanism.leader': 'primary',
 };

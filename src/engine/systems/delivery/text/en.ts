@@ -81,4 +81,6 @@ export const text = {
   'person.imran': 'Imran',
   'person.rider-#': 'Rider #',
   'person.customer-#': 'Customer #',
+
+  'mechanism.title': 'How far the rider has come, by each side’s data',
 };

@@ -85,4 +85,6 @@ export const text = {
   'person.imran': 'Imran',
   'person.rider-#': 'Rider #',
   'person.customer-#': 'Customer #',
+
+  'mechanism.title': 'Har side ke hisaab se rider kahan tak pahuncha',
 };

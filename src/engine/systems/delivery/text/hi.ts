@@ -78,4 +78,6 @@ export const text = {
   'person.imran': 'इमरान',
   'person.rider-#': 'राइडर #',
   'person.customer-#': 'ग्राहक #',
+
+  'mechanism.title': 'हर हिस्से के हिसाब से राइडर कहाँ तक पहुँचा',
 };

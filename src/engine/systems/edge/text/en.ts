@@ -130,4 +130,11 @@ export const text = {
   'person.bounded-far-#': 'Distant reader #',
   'person.page-#': 'Visitor #',
   'person.like-#': 'Fan #',
+
+  'mechanism.title': 'What Ahmedabad’s edge answers, and how fast',
+  'mechanism.lane.pay': 'Payment',
+  'mechanism.lane.exact': 'Exact balance',
+  'mechanism.lane.bounded': 'Recent balance',
+  'mechanism.lane.page': 'Cached page',
+  'mechanism.lane.like': 'Like',
 };

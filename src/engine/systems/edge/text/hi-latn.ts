@@ -134,4 +134,11 @@ export const text = {
   'person.bounded-far-#': 'Door ka reader #',
   'person.page-#': 'Visitor #',
   'person.like-#': 'Fan #',
+
+  'mechanism.title': 'Ahmedabad ka edge kya jawab deta hai, aur kitni jaldi',
+  'mechanism.lane.pay': 'Payment',
+  'mechanism.lane.exact': 'Pakka balance',
+  'mechanism.lane.bounded': 'Haal ka balance',
+  'mechanism.lane.page': 'Cached page',
+  'mechanism.lane.like': 'Like',
 };

@@ -126,4 +126,11 @@ export const text = {
   'person.bounded-far-#': 'दूर का रीडर #',
   'person.page-#': 'विज़िटर #',
   'person.like-#': 'फ़ैन #',
+
+  'mechanism.title': 'अहमदाबाद का edge क्या जवाब देता है, और कितनी जल्दी',
+  'mechanism.lane.pay': 'पेमेंट',
+  'mechanism.lane.exact': 'पक्का बैलेंस',
+  'mechanism.lane.bounded': 'हाल का बैलेंस',
+  'mechanism.lane.page': 'कैश का पेज',
+  'mechanism.lane.like': 'लाइक',
 };

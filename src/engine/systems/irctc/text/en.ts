@@ -124,4 +124,7 @@ export const text = {
   'cut.mumbai-off': 'Mumbai',
   'cut.delhi-off': 'Delhi',
   'cut.one-line': 'Mumbai–Delhi',
+
+  'mechanism.sold': 'of # berths sold',
+  'mechanism.oversold': 'sold twice',
 };

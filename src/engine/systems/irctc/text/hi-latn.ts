@@ -125,4 +125,7 @@ export const text = {
   'cut.mumbai-off': 'Mumbai',
   'cut.delhi-off': 'Delhi',
   'cut.one-line': 'Mumbai–Delhi',
+
+  'mechanism.sold': 'berth biki, kul #',
+  'mechanism.oversold': 'do baar biki',
 };

@@ -122,4 +122,7 @@ export const text = {
   'cut.mumbai-off': 'मुंबई',
   'cut.delhi-off': 'दिल्ली',
   'cut.one-line': 'मुंबई–दिल्ली',
+
+  'mechanism.sold': 'बर्थ बिकीं, कुल #',
+  'mechanism.oversold': 'दो बार बिकीं',
 };

@@ -103,4 +103,7 @@ export const text = {
   'person.near-#': 'Traveller #',
   'person.middle-#': 'Traveller #',
   'person.far-#': 'Traveller #',
+
+  'mechanism.title': 'Which regions have Asha’s post',
+  'mechanism.legend': 'One box is one post',
 };

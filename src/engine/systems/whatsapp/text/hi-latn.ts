@@ -109,4 +109,7 @@ export const text = {
   'person.near-#': 'Yatri #',
   'person.middle-#': 'Yatri #',
   'person.far-#': 'Yatri #',
+
+  'mechanism.title': 'Asha ki post kin regions mein hai',
+  'mechanism.legend': 'Ek dabba, ek post',
 };

@@ -101,4 +101,7 @@ export const text = {
   'person.near-#': 'यात्री #',
   'person.middle-#': 'यात्री #',
   'person.far-#': 'यात्री #',
+
+  'mechanism.title': 'आशा की पोस्ट किन regions में है',
+  'mechanism.legend': 'एक डिब्बा, एक पोस्ट',
 };

@@ -1,6 +1,6 @@
 import { catalogueLoader } from '../../../i18n/catalogue.ts';
 
-export const loadTrack = catalogueLoader({
+export const loadMechanismMessages = catalogueLoader({
   en: () => import('./en.ts'),
   'hi-Latn': () => import('./hi-latn.ts'),
   hi: () => import('./hi.ts'),

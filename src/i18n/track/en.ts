@@ -1,4 +1,4 @@
-import { metres, wholeSeconds } from '../../../i18n/format.ts';
+import { metres, wholeSeconds } from '../format.ts';
 
 export const en = {
   closeUp: 'Close-up of the route',

@@ -4,6 +4,9 @@ import type { TrackSettings } from '../../engine/internal.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { trackLength, trackPosition } from '../../kit/track-position.ts';
 
+/** A position that is older than this is marked as stale. */
+export const STALE_AFTER: Micros = 10_000_000;
+
 /** A moving client's state at the playhead. Positions are in metres from the start of its route. */
 export interface Journey {
   readonly length: number;

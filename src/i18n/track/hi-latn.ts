@@ -1,4 +1,4 @@
-import { metres, wholeSeconds } from '../../../i18n/format.ts';
+import { metres, wholeSeconds } from '../format.ts';
 import type { TrackMessages } from './en.ts';
 
 export const hiLatn: TrackMessages = {

@@ -1,0 +1,220 @@
+/** Which of the confirmed writes each replica has, lacks or has lost. */
+import { calleeOf } from '../datatypes/flow/record.ts';
+import type { OperationRecord } from '../history/history.ts';
+import type { ReplicaView } from '../kernel/ports.ts';
+import { branchOf } from '../measure/branches.ts';
+import { flowStateOf } from '../money/flow-state.ts';
+import {
+  findingsOf,
+  hostOf,
+  hostsToShow,
+  isConfirmedWrite,
+  isUnanswered,
+  latestPartitionOf,
+  replicasOf,
+  select,
+  shownRequest,
+} from './source.ts';
+import type { ShownRequest, Source } from './source.ts';
+import { MAX_ROWS } from './types.ts';
+import type { LogMechanism } from './types.ts';
+
+/** The entries after position `from`, up to and including `to`. */
+export interface LogRange {
+  /** `new` and `rival` are the two branches after a fork. Without a fork, `new` entries are not yet in every row. */
+  readonly state: 'shared' | 'new' | 'rival' | 'unconfirmed' | 'missing' | 'lost';
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface LogRow {
+  /** A host or a service. For `discarded`, the hosts that had confirmed the writes. */
+  readonly places: readonly string[];
+  readonly role: 'leader' | 'follower' | 'replica' | 'service' | 'down' | 'discarded';
+  readonly isCutOff: boolean;
+  readonly ranges: readonly LogRange[];
+  /** The positions of the latest writes that phones made. */
+  readonly authors: readonly { readonly position: number; readonly client: string }[];
+  readonly unanswered: number;
+  /** The latest request that a phone sent here. */
+  readonly request: ShownRequest | null;
+}
+
+export interface LogSnapshot {
+  readonly view: 'log';
+  readonly rows: readonly LogRow[];
+  /** The last position before the logs part. */
+  readonly fork: number | null;
+  /** `confirmed` is `everywhere + lost +` those that some row lacks. */
+  readonly confirmed: number;
+  readonly everywhere: number;
+  readonly lost: number;
+}
+
+interface Holder extends Pick<LogRow, 'role' | 'isCutOff'> {
+  readonly place: string;
+  readonly branch: number;
+  readonly side: number;
+  readonly has: (write: OperationRecord) => boolean;
+}
+
+const MAX_AUTHORS = 2;
+
+function replicaHolders({ simulation, service }: Source): Holder[] {
+  const { scenario, run, now } = simulation;
+  const replicas = replicasOf(simulation, service);
+  const latest = latestPartitionOf(simulation);
+  const partition = latest?.until === null ? latest : null;
+  const sideOf = (host: string) =>
+    partition?.sides.findIndex(({ hosts }) => hosts.includes(host)) ?? 0;
+  const hasSwitched = [...scenario.timeline, ...run.interventions].some(
+    ({ kind, at }) => kind === 'switch' && at <= now,
+  );
+  const holdings = (host: string, replica: ReplicaView): Holder['has'] => {
+    const { branches } = replica.protocol;
+    if (branches && !hasSwitched) {
+      const log = new Set(branches.operations(replica, 0));
+      return ({ id }) => log.has(id);
+    }
+    // Without a whole log, a replica has a write if it could receive it, and holds that version or a later one.
+    return (write) => {
+      const isApart = sideOf(hostOf(simulation, write)) !== sideOf(host);
+      if (partition && isApart && write.invokedAt >= partition.since) return false;
+      const version = simulation.held(replica.slot, write.op.key);
+      const writer = version && simulation.operation(version.id);
+      return !!writer && (writer.outcome !== 'ok' || writer.finishedAt >= write.invokedAt);
+    };
+  };
+  return [...replicas].map(([host, replica]) => {
+    const role = simulation.facts(replica.slot)?.role ?? 'down';
+    const reachable = [...replicas.keys()].filter((other) => sideOf(other) === sideOf(host));
+    return {
+      place: host,
+      role: role === 'member' ? 'replica' : role === 'candidate' ? 'follower' : role,
+      isCutOff: 2 * reachable.length <= replicas.size,
+      branch: branchOf(replica),
+      side: sideOf(host),
+      has: holdings(host, replica),
+    };
+  });
+}
+
+/** For a flow, such as a dual write: the services that it writes to. */
+function calleeHolders({ simulation, service, key }: Source): Holder[] | undefined {
+  const { tableOf, effectOf } = flowStateOf(simulation);
+  const table = tableOf(service, key);
+  if (!table) return undefined;
+  return Object.entries(table.calls)
+    .filter(([, call]) => call.of === undefined)
+    .slice(0, MAX_ROWS)
+    .map(([name, call]) => ({
+      place: calleeOf(call, key).service,
+      role: 'service',
+      isCutOff: false,
+      branch: 0,
+      side: 0,
+      has: (write) => effectOf(write, name)?.effect === 'done',
+    }));
+}
+
+function holdersOf(source: Source, { hosts }: LogMechanism): Holder[] {
+  const callees = calleeHolders(source);
+  if (callees?.length) return callees;
+  const all = replicaHolders(source);
+  return hostsToShow(
+    source.simulation,
+    all.map(({ place }) => place),
+    hosts,
+  ).map((host) => all.find(({ place }) => place === host)!);
+}
+
+/** Lays ranges of the given lengths end to end. */
+function rangesOf(start: number, lengths: Partial<Record<LogRange['state'], number>>): LogRange[] {
+  let to = start;
+  return Object.entries(lengths).flatMap(([state, length]) =>
+    length > 0 ? { state: state as LogRange['state'], from: to, to: (to += length) } : [],
+  );
+}
+
+/** Splits each holder's writes into those on the winning branch and those on a rival one. */
+function compared(holders: readonly Holder[], surviving: readonly OperationRecord[]) {
+  const logs = holders.map((holder) => ({ ...holder, writes: surviving.filter(holder.has) }));
+  const main = logs.toSorted(
+    (a, b) => b.branch - a.branch || b.writes.length - a.writes.length,
+  )[0]!;
+  const onMain = new Set(main.writes);
+  return logs.map((log) => {
+    const isApart = log.side !== main.side || log.branch !== main.branch;
+    return {
+      ...log,
+      common: log.writes.filter((write) => !isApart || onMain.has(write)),
+      rival: log.writes.filter((write) => isApart && !onMain.has(write)),
+    };
+  });
+}
+
+export function logOf(source: Source, mechanism: LogMechanism): LogSnapshot {
+  const { simulation } = source;
+  const requests = select(source, mechanism);
+  const { isLost } = findingsOf(simulation);
+  const confirmed = requests.filter(isConfirmedWrite);
+  const lost = confirmed.filter(isLost);
+  const surviving = confirmed.filter((write) => !isLost(write));
+  const logs = compared(holdersOf(source, mechanism), surviving);
+  const lengths = logs.map(({ common }) => common.length);
+  // Lost writes stay in the row of a replica that still stores them. Once it has dropped them, they get their own.
+  const loser = logs.find(
+    ({ has, branch }) =>
+      lost.length > 0 && logs.some((other) => other.branch > branch) && lost.every(has),
+  );
+  const lostAfter = loser?.common.length ?? confirmed.findIndex(isLost);
+  const forks = logs.flatMap(({ rival, common }) => (rival.length > 0 ? common.length : []));
+  const fork = forks.length > 0 ? Math.min(...forks) : lost.length > 0 ? lostAfter : null;
+  const authorsOf = (writes: readonly OperationRecord[], start: number) =>
+    writes
+      .flatMap(({ byHand, client }, at) =>
+        byHand ? { position: start + at + 1, client: simulation.scenario.clients[client]!.id } : [],
+      )
+      .slice(-MAX_AUTHORS);
+  const rows = logs.map((log): LogRow => {
+    const { place, role, isCutOff, common, rival } = log;
+    const gone = log === loser ? lost : [];
+    const shared = Math.min(common.length, fork ?? Math.min(...lengths));
+    const here = requests.filter((one) => hostOf(simulation, one) === place);
+    const latest = here.findLast(({ byHand }) => byHand);
+    return {
+      places: [place],
+      role,
+      isCutOff,
+      ranges: rangesOf(0, {
+        shared,
+        new: common.length - shared,
+        lost: gone.length,
+        rival: rival.length,
+        missing: gone.length + rival.length > 0 ? 0 : Math.max(...lengths) - common.length,
+      }),
+      authors: authorsOf([...common, ...gone, ...rival], 0),
+      unanswered: here.filter(isUnanswered).length,
+      request: latest ? shownRequest(simulation, latest) : null,
+    };
+  });
+  if (lost.length > 0 && !loser) {
+    rows.push({
+      places: [...new Set(lost.map((write) => hostOf(simulation, write)))],
+      role: 'discarded',
+      isCutOff: false,
+      ranges: rangesOf(fork!, { lost: lost.length }),
+      authors: authorsOf(lost, fork!),
+      unanswered: 0,
+      request: null,
+    });
+  }
+  return {
+    view: 'log',
+    rows,
+    fork,
+    confirmed: confirmed.length,
+    everywhere: surviving.filter((write) => logs.every(({ has }) => has(write))).length,
+    lost: lost.length,
+  };
+}

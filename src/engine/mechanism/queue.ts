@@ -1,0 +1,135 @@
+/** Where the requests are: not sent yet, waiting, turned away or answered. */
+import type { OperationRecord } from '../history/history.ts';
+import { SECOND, amountOf } from '../model.ts';
+import type { Micros } from '../model.ts';
+import { matches, timeOf } from '../reading/select.ts';
+import { valueKindOfKey } from '../scenario/value-kind.ts';
+import { findingsOf, isUnanswered, select } from './source.ts';
+import type { Source } from './source.ts';
+import type { QueueMechanism } from './types.ts';
+
+const NO_REQUESTS = {
+  notAsked: 0,
+  waitingRoom: 0,
+  waiting: 0,
+  retrying: 0,
+  refused: 0,
+  breaker: 0,
+  timedOut: 0,
+  pending: 0,
+  late: 0,
+  ok: 0,
+  stale: 0,
+  declined: 0,
+};
+export type QueuePlace = keyof typeof NO_REQUESTS;
+
+export interface QueueSnapshot {
+  readonly view: 'queue';
+  /** Each request is in exactly one place. */
+  readonly counts: Readonly<Record<QueuePlace, number>>;
+  readonly isFull: boolean;
+  /** Requests a second that the waiting room lets in; 0 if it sets no limit. */
+  readonly admissionRate: number;
+  readonly retried: number;
+  /** Null if each client asks only once, so that a request is a person. */
+  readonly load: {
+    readonly requests: number;
+    readonly statusChecks: number;
+    /** From the start until now, in equal stretches of time. */
+    readonly bars: readonly { answered: number; unanswered: number }[];
+  } | null;
+  /** For seats or pieces: what each service had and has confirmed as sold. */
+  readonly stock: readonly { host: string; size: number; sold: number }[];
+}
+
+const LOAD_BARS = 32;
+/** A queue counts as full for this long after it turned a request away. */
+const FULL_FOR: Micros = 250_000;
+
+function stockOf(source: Source, { service = source.service }: QueueMechanism) {
+  const { simulation, key } = source;
+  return Object.entries(simulation.scenario.services).flatMap(([id, settings]) => {
+    const initial = settings.initial[key];
+    const isStock = ['seats', 'pieces'].includes(valueKindOfKey(settings, key));
+    if (!initial || !isStock || !matches(service, id)) return [];
+    const moved = { pay: 0, add: 0, act: 0 };
+    for (const { op, outcome } of select(source, { service: id, key }))
+      if (outcome === 'ok' && op.f === 'update') moved[op.change.kind] += amountOf(op.change);
+    return { host: settings.hosts[0]!, size: initial + moved.add, sold: moved.pay };
+  });
+}
+
+function loadOf({ simulation }: Source, requests: readonly OperationRecord[], from: Micros) {
+  const { now, flows } = simulation;
+  const since = Math.min(from, now);
+  const barLength =
+    SECOND * 2 ** Math.max(-2, Math.ceil(Math.log2((now - since + 1) / SECOND / LOAD_BARS)));
+  const bars = Array.from({ length: LOAD_BARS }, () => ({ answered: 0, unanswered: 0 }));
+  for (const one of requests) {
+    const bar = bars[Math.floor((one.invokedAt - since) / barLength)]!;
+    if (one.outcome) bar[isUnanswered(one) ? 'unanswered' : 'answered']++;
+  }
+  return {
+    requests: requests.length - 1 - requests.findLastIndex((one) => now - one.invokedAt >= SECOND),
+    statusChecks: flows?.checking().length ?? 0,
+    bars,
+  };
+}
+
+export function queueOf(source: Source, mechanism: QueueMechanism): QueueSnapshot {
+  const { simulation } = source;
+  const { scenario, congestion, flows, now } = simulation;
+  const { service = source.service, operation } = mechanism;
+  const requests = select(source, mechanism);
+  const from = timeOf(mechanism.from ?? 0, simulation);
+  const retrying = new Set(congestion.retrying);
+  const { isStale } = findingsOf(simulation);
+  const placeOf = (one: OperationRecord): QueuePlace => {
+    if (one.outcome === null) return retrying.has(one.client) ? 'retrying' : 'waiting';
+    if (one.outcome === 'failed') return one.why === 'breaker-open' ? 'breaker' : 'refused';
+    if (one.outcome !== 'unknown') return isStale(one) ? 'stale' : one.outcome;
+    const inquiry = flows?.inquiry(one.id);
+    return inquiry ? (inquiry.told === null ? 'pending' : 'late') : 'timedOut';
+  };
+  const isSelected = scenario.clients.map(
+    (one) =>
+      matches(service, one.service) &&
+      matches(mechanism.site, one.site) &&
+      matches(mechanism.client, one.id) &&
+      mechanism.manual !== Boolean(one.workload),
+  );
+  const queued = simulation.requests.queued.filter(
+    ({ client, op, dueAt }) =>
+      isSelected[client] &&
+      dueAt >= from &&
+      matches(mechanism.key, op.key) &&
+      matches(operation, op.f === 'read' ? 'read' : 'write'),
+  );
+  const crowd = scenario.clients.flatMap(({ workload }, client) =>
+    workload && isSelected[client] ? { ...workload, client } : [],
+  );
+  const asksOnce =
+    crowd.length > 0 &&
+    crowd.every(({ start, end = Infinity, gapMin }) => end - start <= gapMin) &&
+    scenario.services[source.service]!.retry?.id !== 'new';
+  const counts = { ...NO_REQUESTS, waitingRoom: queued.length };
+  for (const one of requests) counts[placeOf(one)]++;
+  if (asksOnce) {
+    const asked = new Set([...simulation.history, ...queued].map(({ client }) => client));
+    counts.notAsked = crowd.filter(({ client }) => !asked.has(client)).length;
+  }
+  const services = Object.keys(scenario.services);
+  return {
+    view: 'queue',
+    counts,
+    isFull: simulation.replicas.some((one) => {
+      const { count = 0, lastAt = 0 } = congestion.rejections[one.host] ?? {};
+      return matches(service, services[one.service]) && count > 0 && now - lastAt < FULL_FOR;
+    }),
+    admissionRate: congestion.rate,
+    retried: requests.filter(({ id }) => simulation.firstTry(id) === id).length,
+    load: asksOnce ? null : loadOf(source, requests, from),
+    stock: stockOf(source, mechanism),
+  };
+}

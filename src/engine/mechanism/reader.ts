@@ -1,0 +1,45 @@
+import type { Key } from '../model.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import { lanesOf } from './lanes.ts';
+import type { LanesSnapshot } from './lanes.ts';
+import { logOf } from './log.ts';
+import type { LogSnapshot } from './log.ts';
+import { queueOf } from './queue.ts';
+import type { QueueSnapshot } from './queue.ts';
+import type { Replay, Source } from './source.ts';
+import type { Mechanism } from './types.ts';
+import { valuesOf } from './values.ts';
+import type { ValuesSnapshot } from './values.ts';
+
+/** What a view draws at one moment. Its size does not grow with the run. */
+export type MechanismSnapshot = QueueSnapshot | LogSnapshot | LanesSnapshot | ValuesSnapshot;
+
+export interface MechanismQuery {
+  readonly mechanism: Mechanism;
+  readonly service: string;
+  readonly key: Key;
+}
+
+/** Takes snapshots of one run. A run with other interventions needs a new reader. */
+export class MechanismReader {
+  private readonly replay: Replay;
+  private cache = new Map<string, unknown>();
+
+  constructor(replay: Replay) {
+    this.replay = replay;
+  }
+
+  read(simulation: Simulation, { mechanism, service, key }: MechanismQuery): MechanismSnapshot {
+    const previous = this.cache;
+    this.cache = new Map();
+    const cached = <T>(name: string, compute: () => T): T => {
+      const value = (previous.get(name) as T | undefined) ?? compute();
+      this.cache.set(name, value);
+      return value;
+    };
+    const source: Source = { simulation, service, key, replay: this.replay, cached };
+    if (mechanism.view === 'queue') return queueOf(source, mechanism);
+    if (mechanism.view === 'log') return logOf(source, mechanism);
+    return mechanism.view === 'lanes' ? lanesOf(source, mechanism) : valuesOf(source, mechanism);
+  }
+}

@@ -1,0 +1,124 @@
+/** What the four views read from a run. */
+import type { DisplayValue } from '../datatypes/record.ts';
+import type { OperationRecord } from '../history/history.ts';
+import type { ReplicaView } from '../kernel/ports.ts';
+import type { Content, Key, Micros, Operation, OperationId, Why } from '../model.ts';
+import { selectOperations } from '../reading/select.ts';
+import { FaultTimeline } from '../analysis/fault-timeline.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import { MAX_ROWS } from './types.ts';
+import type { MechanismFilter } from './types.ts';
+
+/** Access to earlier moments of the run. */
+export interface Replay {
+  /** A separate simulation at `time`. */
+  at(time: Micros): Simulation;
+  advance(simulation: Simulation, time: Micros): void;
+}
+
+export interface Source {
+  readonly simulation: Simulation;
+  /** The service and key on display. */
+  readonly service: string;
+  readonly key: Key;
+  readonly replay: Replay;
+  /** Keeps what was read from the past, for as long as each snapshot asks for it. */
+  readonly cached: <T>(name: string, compute: () => T) => T;
+}
+
+export interface ShownValue {
+  readonly data: number | null;
+  readonly display: DisplayValue | null;
+}
+
+export interface ShownRequest {
+  readonly id: OperationId;
+  readonly client: string;
+  readonly service: string;
+  readonly host: string;
+  readonly op: Operation;
+  readonly result: 'waiting' | 'ok' | 'declined' | 'stale' | 'lost' | 'refused' | 'timedOut';
+  readonly why: Why | undefined;
+  /** Until the answer, or until now. */
+  readonly latency: Micros;
+  readonly seen: ShownValue | null;
+}
+
+export const select = ({ simulation, service }: Source, filter: MechanismFilter) =>
+  selectOperations(simulation, { service, ...filter });
+
+export const isUnanswered = ({ outcome }: OperationRecord): boolean =>
+  outcome === 'failed' || outcome === 'unknown';
+
+export const isConfirmedWrite = ({ op, outcome }: OperationRecord): boolean =>
+  op.f !== 'read' && outcome === 'ok';
+
+export const hostOf = ({ scenario }: Simulation, { service, replica }: OperationRecord): string =>
+  scenario.services[service]!.hosts[replica]!;
+
+export const shownValue = (
+  simulation: Simulation,
+  service: string,
+  key: Key,
+  content: Content,
+): ShownValue => ({ data: content.data, display: simulation.show(service, key, content) });
+
+/** What the checkers have found so far. */
+export function findingsOf({ requests: { lostWrites, measurer } }: Simulation) {
+  const lost = new Set(lostWrites.map(({ version }) => version));
+  return {
+    isLost: ({ id }: OperationRecord): boolean => lost.has(id),
+    isStale: ({ id }: OperationRecord): boolean => Boolean(measurer.staleness(id)),
+  };
+}
+
+const RESULTS = { ok: 'ok', declined: 'declined', failed: 'refused', unknown: 'timedOut' } as const;
+
+export function shownRequest(simulation: Simulation, record: OperationRecord): ShownRequest {
+  const { id, service, op, outcome, why, seen, invokedAt, finishedAt } = record;
+  const { isLost, isStale } = findingsOf(simulation);
+  const answer = outcome ? RESULTS[outcome] : 'waiting';
+  return {
+    id,
+    client: simulation.scenario.clients[record.client]!.id,
+    service,
+    host: hostOf(simulation, record),
+    op,
+    result: isLost(record) ? 'lost' : isStale(record) ? 'stale' : answer,
+    why,
+    latency: (outcome ? finishedAt : simulation.now) - invokedAt,
+    seen: seen ? shownValue(simulation, service, op.key, seen) : null,
+  };
+}
+
+/** A service's replicas, by host. */
+export function replicasOf({ scenario, replicas }: Simulation, service: string) {
+  const index = Object.keys(scenario.services).indexOf(service);
+  return new Map<string, ReplicaView>(
+    replicas
+      .filter((one) => one.service === index)
+      .map((one) => [scenario.hosts[one.host]!.id, one]),
+  );
+}
+
+export function regionOf({ scenario: { hosts, sites } }: Simulation, host: string): string {
+  const { site } = hosts.find(({ id }) => id === host)!;
+  return sites.find(({ id }) => id === site)!.region ?? site;
+}
+
+/** Those of `wanted` that are among `hosts`. Otherwise as many as fit, and a host of each region first. */
+export function hostsToShow(
+  simulation: Simulation,
+  hosts: readonly string[],
+  wanted: readonly string[] = [],
+): readonly string[] {
+  const chosen = wanted.filter((host) => hosts.includes(host));
+  if (chosen.length > 0) return chosen;
+  const regions = hosts.map((host) => regionOf(simulation, host));
+  const firsts = hosts.filter((_, at) => regions.indexOf(regions[at]!) === at);
+  return (hosts.length > MAX_ROWS && firsts.length > 1 ? firsts : hosts).slice(0, MAX_ROWS);
+}
+
+export function latestPartitionOf({ scenario, requests, run, now }: Simulation) {
+  return new FaultTimeline(scenario, requests.measurer.world, run.interventions).latestSplit(now);
+}

@@ -1,0 +1,162 @@
+/** One key's value before the latest partition, on each of its sides, and after the repair. */
+import type { OperationRecord } from '../history/history.ts';
+import { amountOf } from '../model.ts';
+import type { Micros, Value } from '../model.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import {
+  findingsOf,
+  hostOf,
+  hostsToShow,
+  isConfirmedWrite,
+  isUnanswered,
+  latestPartitionOf,
+  replicasOf,
+  select,
+  shownRequest,
+  shownValue,
+} from './source.ts';
+import type { ShownRequest, ShownValue, Source } from './source.ts';
+import type { ValuesMechanism } from './types.ts';
+
+export interface ValueSide {
+  readonly name: string;
+  readonly hosts: readonly string[];
+  /** Now, or just before the repair. Null if its replicas are down. */
+  readonly value: ShownValue | null;
+  /** The sum of the writes that this side confirmed during the partition. */
+  readonly change: number;
+  readonly writes: number;
+  readonly lost: number;
+  readonly stale: number;
+  readonly unanswered: number;
+  /** The latest request from a phone. */
+  readonly request: ShownRequest | null;
+}
+
+export interface ValuesSnapshot {
+  readonly view: 'values';
+  readonly replicas: readonly { readonly host: string; readonly value: ShownValue | null }[];
+  readonly agree: boolean;
+  /** The initial value, and that plus all confirmed additions and payments. */
+  readonly initial: number;
+  readonly total: number;
+  readonly partition: {
+    readonly since: Micros;
+    readonly until: Micros | null;
+    readonly before: ShownValue | null;
+    readonly totalBefore: number;
+    readonly sides: readonly ValueSide[];
+    /** The value now, once the sides have exchanged what they held. */
+    readonly merged: ShownValue | null;
+  } | null;
+}
+
+const changeOf = (requests: readonly OperationRecord[]): number =>
+  requests.reduce((sum, { op, outcome }) => {
+    if (outcome !== 'ok' || op.f !== 'update') return sum;
+    return sum + (op.change.kind === 'pay' ? -1 : 1) * amountOf(op.change);
+  }, 0);
+
+type Held = ReadonlyMap<string, Value>;
+
+function heldIn(simulation: Simulation, { service, key }: Source): Held {
+  const owners = simulation.keepers(service, key);
+  return new Map(
+    [...replicasOf(simulation, service)].flatMap(([host, { slot }]) => {
+      const value = owners.includes(host) && simulation.held(slot, key);
+      return value ? [[host, value] as const] : [];
+    }),
+  );
+}
+
+const show = ({ simulation, service, key }: Source, value: Value | undefined) =>
+  value ? shownValue(simulation, service, key, value) : null;
+
+const areEqual = (source: Source, values: Iterable<Value>): boolean =>
+  new Set([...values].map((value) => JSON.stringify(show(source, value)))).size <= 1;
+
+/** Under steady writes replicas are never quite equal, so this asks whether the partition's differences are gone. */
+function hasMerged(source: Source, apart: Held, now: Held): boolean {
+  const { simulation, service, key } = source;
+  const unchanged = [...now].flatMap(([host, value]) =>
+    apart.get(host)?.id === value.id ? value : [],
+  );
+  const lacksAny = (value: Value) =>
+    [...apart.values()].some((old) => simulation.lacks(service, key, value, old));
+  return areEqual(source, unchanged) && ![...now.values()].some(lacksAny);
+}
+
+function partitionOf(
+  source: Source,
+  requests: readonly OperationRecord[],
+  now: Held,
+  initial: number,
+): ValuesSnapshot['partition'] {
+  const { simulation, service, key, replay, cached } = source;
+  const partition = latestPartitionOf(simulation);
+  const owners = simulation.keepers(service, key);
+  const sides =
+    partition?.sides.filter(({ hosts }) => hosts.some((host) => owners.includes(host))) ?? [];
+  if (!partition || sides.length < 2) return null;
+  const { since, until } = partition;
+  const heldBefore = (time: Micros) =>
+    cached(`held ${service} ${key} ${time}`, () =>
+      heldIn(replay.at(Math.max(0, time - 1)), source),
+    );
+  const apart = until === null ? now : heldBefore(until);
+  const writtenAt = ({ id }: Value) => simulation.operation(id)?.invokedAt ?? 0;
+  const newest = (held: Held, hosts = owners) =>
+    show(
+      source,
+      hosts
+        .flatMap((host) => held.get(host) ?? [])
+        .toSorted((a, b) => writtenAt(b) - writtenAt(a))[0],
+    );
+  const during = requests.filter(
+    ({ invokedAt }) => invokedAt >= since && invokedAt < (until ?? Infinity),
+  );
+  const { isLost, isStale } = findingsOf(simulation);
+  const isMerged =
+    until !== null && (areEqual(source, now.values()) || hasMerged(source, apart, now));
+  return {
+    since,
+    until,
+    before: newest(heldBefore(since)),
+    totalBefore: initial + changeOf(requests.filter(({ invokedAt }) => invokedAt < since)),
+    merged: isMerged ? newest(now) : null,
+    sides: sides.map(({ name, hosts }) => {
+      const own = during.filter((one) => hosts.includes(hostOf(simulation, one)));
+      const latest = own.findLast(({ byHand }) => byHand);
+      return {
+        name,
+        hosts,
+        value: newest(apart, hosts),
+        change: changeOf(own),
+        writes: own.filter(isConfirmedWrite).length,
+        lost: own.filter(isLost).length,
+        stale: own.filter(isStale).length,
+        unanswered: own.filter(isUnanswered).length,
+        request: latest ? shownRequest(simulation, latest) : null,
+      };
+    }),
+  };
+}
+
+export function valuesOf(source: Source, { hosts }: ValuesMechanism): ValuesSnapshot {
+  const { simulation, service, key } = source;
+  // A key that names its service is also written through other services, such as card terminals.
+  const requests = select(source, { key, service: key.startsWith(`${service}:`) ? '*' : service });
+  const now = heldIn(simulation, source);
+  const initial = simulation.begins(service, key).data ?? 0;
+  return {
+    view: 'values',
+    replicas: hostsToShow(simulation, simulation.keepers(service, key), hosts).map((host) => ({
+      host,
+      value: show(source, now.get(host)),
+    })),
+    agree: areEqual(source, now.values()),
+    initial,
+    total: initial + changeOf(requests),
+    partition: partitionOf(source, requests, now, initial),
+  };
+}

@@ -1,0 +1,120 @@
+/** The lanes view where clients ask a flow: the phone's lane, and one for each call with its commit or compensation. */
+import type { Micros } from '../../engine/index.ts';
+import type { Trail } from '../../engine/internal.ts';
+import { shortTime } from '../../i18n/format.ts';
+import { personName } from '../../i18n/names.ts';
+import { useApp } from '../../kit/context.ts';
+import type { MarkKind } from '../../kit/icons/icons.tsx';
+import { paymentText, ticketOf } from '../../wording/flow-text.ts';
+import { useFlowWords, useTrail } from '../../wording/use-flows.ts';
+import { longestFlowIn, trailSteps } from './call-steps.ts';
+import type { Labels, Tone } from './labels.ts';
+import { Bar, Frame, RowName } from './parts.tsx';
+import './lanes.css';
+
+const TONES: Readonly<Record<MarkKind, Tone>> = {
+  paid: 'ok',
+  checked: 'ok',
+  failed: 'bad',
+  declined: 'plain',
+  pending: 'wait',
+  sent: 'active',
+};
+
+/** Calls take milliseconds and their retries seconds, so the axis grows with the cube root of each gap. */
+function timingOf({ operation, calls, heard, lateReply }: Trail, now: Micros) {
+  const { invokedAt, finishedAt, outcome } = operation;
+  const answeredAt =
+    outcome === null || outcome === 'unknown' ? (lateReply === null ? now : heard!.at) : finishedAt;
+  const spans = new Map(
+    calls.map(({ name, askedAt, answer, retryAt, silentAt }) => {
+      const followUp = calls.find(({ of }) => of === name);
+      const end = answer?.at ?? followUp?.askedAt ?? (retryAt === null ? silentAt : null) ?? now;
+      return [name, [askedAt, end]] as const;
+    }),
+  );
+  const times = [invokedAt, answeredAt, ...[...spans.values()].flat()].toSorted((a, b) => a - b);
+  const lengthTo = (time: Micros) =>
+    times.reduce(
+      (sum, one, at) => sum + (at > 0 && one <= time ? Math.cbrt(one - times[at - 1]!) : 0),
+      0,
+    );
+  const share = (time: Micros) => lengthTo(time) / (lengthTo(Infinity) || 1);
+  return {
+    phone: { from: 0, to: share(answeredAt) },
+    waited: answeredAt - invokedAt,
+    total: times.at(-1)! - invokedAt,
+    of: (name: string) => ({ from: share(spans.get(name)![0]), to: share(spans.get(name)![1]) }),
+  };
+}
+
+export function CallsView({ labels }: { readonly labels: Labels }) {
+  const { text, words, scenario } = labels;
+  const flowText = useFlowWords();
+  const trail = useTrail();
+  const now = useApp(({ slice }) => slice.time);
+  if (!flowText) return null;
+  const longest = longestFlowIn(scenario);
+  const steps = trailSteps(flowText, trail, longest && (trail?.table ?? longest), now);
+  const columns = [...new Set(steps.map(({ column }) => column))].toSorted((a, b) => a - b);
+  const timing = trail && timingOf(trail, now);
+  const ticket = trail && ticketOf(flowText, trail);
+  return (
+    <Frame labels={labels} title={text.lanes.call} legend={text.lanes.callKey}>
+      {!trail && steps.length === 0 && <p className="mechanism-empty">{text.lanes.none}</p>}
+      <ul
+        className="mechanism-rows lanes-view lanes-calls"
+        data-dense={columns.length > 2 || undefined}
+      >
+        {timing && ticket && (
+          <li>
+            <RowName
+              name={personName(words, scenario.clients[trail.operation.client]!.id)}
+              detail={paymentText(flowText, trail)}
+              isPlain
+            />
+            <span className="lanes-track">
+              <Bar {...timing.phone} tone={TONES[ticket.mark ?? 'sent']} />
+            </span>
+            <span className="mechanism-status">
+              <span>
+                {text.lanes.phone}: <b data-tone={TONES[ticket.mark ?? 'sent']}>{ticket.head}</b>
+                {trail.lateReply === null && ` · ${shortTime(timing.waited)}`}
+              </span>
+            </span>
+          </li>
+        )}
+        {columns.map((column) => {
+          const own = steps.filter((step) => step.column === column);
+          return (
+            <li key={column}>
+              <RowName name={own[0]!.service} />
+              <span className="lanes-track">
+                {own.map(
+                  ({ id, mark }) =>
+                    timing && mark && <Bar key={id} {...timing.of(id)} tone={TONES[mark]} />,
+                )}
+              </span>
+              <span className="mechanism-status">
+                {own.map(({ id, name, mark, state, details }) => (
+                  <span key={id}>
+                    {name}: <b data-tone={mark ? TONES[mark] : 'plain'}>{state}</b>
+                    {details.map((detail) => `, ${detail}`)}{' '}
+                  </span>
+                ))}
+              </span>
+            </li>
+          );
+        })}
+        {timing && (
+          <li className="lanes-axis" aria-hidden="true">
+            <span>
+              <small>{shortTime(0)}</small>
+              <small>{shortTime(timing.total)}</small>
+            </span>
+          </li>
+        )}
+      </ul>
+    </Frame>
+  );
+}

@@ -1,0 +1,103 @@
+/** The log view where replicas agree on blocks: a row for each fork. */
+import type { Scenario } from '../../engine/index.ts';
+import type { LogRange } from '../../engine/internal.ts';
+import { placeName } from '../../i18n/names.ts';
+import { useApp } from '../../kit/context.ts';
+import { cityIn } from '../../wording/sides.ts';
+import { blockLanes } from './block-lanes.ts';
+import type { Lane } from './block-lanes.ts';
+import type { Labels } from './labels.ts';
+import { Logs } from './log-view.tsx';
+import type { DrawnLog } from './log-view.tsx';
+import { Frame, RowName } from './parts.tsx';
+
+/** Names a fork after its cities, or after its only host if the rest of that city follows another. */
+function nameOf({ words, scenario }: Labels, { hosts, isDiscarded }: Lane): string {
+  const cityOf = cityIn(scenario);
+  const cities = scenario.hosts
+    .filter(({ id }) => hosts.includes(id))
+    .map(({ site }) => cityOf(site));
+  const isPart = scenario.hosts.filter(({ site }) => cityOf(site) === cities[0]).length > 1;
+  const places = hosts.length === 1 && isPart && !isDiscarded ? hosts : [...new Set(cities)];
+  return places.map((place) => placeName(words, place)).join(', ');
+}
+
+function latitudeOf({ hosts, sites }: Scenario, host: string): number {
+  const site = hosts.find(({ id }) => id === host)?.site;
+  return sites.find(({ id }) => id === site)?.lat ?? 0;
+}
+
+function rangesOf(
+  { height, blocks, confirmed, isDiscarded, tally }: Lane,
+  isFirst: boolean,
+): LogRange[] {
+  const fork = height - blocks.length;
+  if (isDiscarded) return [{ state: 'lost', from: fork, to: height }];
+  const ranges: LogRange[] = [
+    { state: 'shared', from: 0, to: Math.min(fork, confirmed) },
+    { state: isFirst ? 'new' : 'rival', from: fork, to: confirmed },
+    { state: 'unconfirmed', from: Math.max(0, confirmed), to: height },
+    { state: 'missing', from: height, to: height + (tally ? 1 : 0) },
+  ];
+  return ranges.filter(({ from, to }) => from < to);
+}
+
+export function ChainView({ labels }: { readonly labels: Labels }) {
+  const { text, scenario } = labels;
+  const slice = useApp((state) => state.slice);
+  if (!slice.blockTree) return null;
+  const { trunk, lanes } = blockLanes(
+    slice.blockTree,
+    slice,
+    (host) => -latitudeOf(scenario, host),
+  );
+  const followed = lanes.filter(({ isDiscarded }) => !isDiscarded);
+  const rows = lanes.map((lane): DrawnLog => {
+    const { blocks, isDiscarded, tally, hosts, height } = lane;
+    // `lostWrites` does not say which fork a write was on, so the fork's own writes bound the count.
+    const undone = Math.min(
+      slice.lostWrites.length,
+      blocks.reduce((sum, { writes }) => sum + writes, 0),
+    );
+    return {
+      ranges: rangesOf(lane, lane === followed[0]),
+      authors: [...(isDiscarded ? [] : trunk), ...blocks].flatMap((block) =>
+        block.phones.map((client) => ({ position: block.height, client })),
+      ),
+      name: isDiscarded ? (
+        <RowName name={text.log.roles.discarded} detail={nameOf(labels, lane)} isPlain />
+      ) : (
+        <RowName
+          name={followed.length > 1 ? nameOf(labels, lane) : text.log.everybody}
+          detail={text.lanes.replicas(hosts.length)}
+        />
+      ),
+      status: (
+        <>
+          <b data-tone={isDiscarded ? 'bad' : 'plain'}>
+            {text.log.blocks(isDiscarded ? blocks.length : height)}
+          </b>{' '}
+          {tally && <small data-tone="wait">{text.log.votes(tally.have, tally.need)}</small>}
+          {isDiscarded && undone > 0 && <small data-tone="bad">{text.log.undone(undone)}</small>}
+        </>
+      ),
+    };
+  });
+  const forks = lanes.flatMap(({ height, blocks }) =>
+    blocks.length > 0 ? height - blocks.length : [],
+  );
+  const depth = Math.max(
+    0,
+    ...followed.map(({ height, confirmed }) => (confirmed > 0 ? height - confirmed : 0)),
+  );
+  return (
+    <Frame
+      labels={labels}
+      title={text.log.chain}
+      legend={text.log.blockKey}
+      summary={depth > 0 && text.log.depth(depth)}
+    >
+      <Logs labels={labels} rows={rows} fork={forks.length > 1 ? Math.min(...forks) : null} />
+    </Frame>
+  );
+}

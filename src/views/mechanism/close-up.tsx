@@ -1,0 +1,64 @@
+/** The road behind a moving client, with the position that its watcher last read. */
+import type { CSSProperties } from 'react';
+import type { TrackSettings } from '../../engine/internal.ts';
+import { loadTrack } from '../../i18n/track/load.ts';
+import { personName } from '../../i18n/names.ts';
+import { useMessages } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { RIDER_ICON } from './rider.tsx';
+import { STALE_AFTER, useJourney } from './use-journey.ts';
+import './close-up.css';
+
+/** The length of route in the close-up view, in seconds of travel. Older positions are drawn at its edge. */
+const SECONDS_SHOWN = 60;
+
+export function CloseUp({ track }: { readonly track: TrackSettings }) {
+  const words = useMessages();
+  const text = useLazy(loadTrack);
+  const { at, dot, isRefused } = useJourney(track);
+  if (!text) return null;
+  const shown = (track.speed / 3.6) * SECONDS_SHOWN;
+  const share = (metres: number): number => Math.max(0, 1 - (at - metres) / shown);
+  const post = 10 ** Math.floor(Math.log10(shown / 2));
+  const name = personName(words, track.watcher);
+  const wentBack = dot !== null && dot.furthest > dot.at;
+  const style = {
+    '--dot': dot ? share(dot.at) : 0.5,
+    '--furthest': share(dot?.furthest ?? at),
+    '--post': post / shown,
+    '--passed': (at % post) / shown,
+  } as CSSProperties;
+  return (
+    <section
+      className="track"
+      aria-label={text.closeUp}
+
+      data-old={dot && dot.age >= STALE_AFTER ? '' : undefined}
+      style={style}
+    >
+      <p className="track-above">
+        {wentBack ? (
+          <b className="track-alert">{text.back({ length: dot.furthest - dot.at })}</b>
+        ) : (
+          <small aria-hidden="true">{text.closeUp}</small>
+        )}
+        {dot && <b className="track-metres">{text.behind({ length: at - dot.at })}</b>}
+      </p>
+      <div className="track-road" aria-hidden="true">
+        {dot && <i className="track-gap" />}
+        {wentBack && <i className="track-jump" />}
+        {RIDER_ICON}
+        {dot && <i className="track-dot" />}
+      </div>
+      <b className="track-name">{personName(words, track.client)}</b>
+      <p className="track-below">
+        {dot && (
+          <span>
+            {text.dot({ name })}: <b>{text.old({ age: dot.age })}</b>
+          </span>
+        )}
+        {isRefused && <b className="track-alert">✕ {text.noDot({ name })}</b>}
+      </p>
+    </section>
+  );
+}

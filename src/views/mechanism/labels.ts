@@ -1,0 +1,70 @@
+/** Puts values and requests into words, for all four views. */
+import type { Scenario } from '../../engine/index.ts';
+import type { ShownRequest, ShownValue } from '../../engine/internal.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { count, rupees } from '../../i18n/format.ts';
+import { personName } from '../../i18n/names.ts';
+import { focusOf, valueKindOfKey } from '../../worker/shared/focus.ts';
+import type { MechanismMessages } from './text/en.ts';
+
+export interface Labels {
+  readonly words: Messages;
+  readonly text: MechanismMessages;
+  readonly scenario: Scenario;
+  /** A system's own wording of a label, with its readings filled in. */
+  readonly custom: (name: string) => string | undefined;
+}
+
+export type Tone = 'plain' | 'active' | 'ok' | 'wait' | 'bad';
+
+export const RESULT_TONES: Readonly<Record<ShownRequest['result'], Tone>> = {
+  waiting: 'active',
+  ok: 'ok',
+  declined: 'plain',
+  stale: 'bad',
+  lost: 'bad',
+  refused: 'bad',
+  timedOut: 'bad',
+};
+
+export function valueText({ words, text }: Labels, value: ShownValue | null): string {
+  if (!value) return text.log.roles.down;
+  const { data, display } = value;
+  if (!display) return data === null ? text.values.empty : words.outcome.sees({ sees: data });
+  return (
+    display.items.filter(Boolean).join(display.as === 'list' ? ', ' : ' / ') || text.values.empty
+  );
+}
+
+export function actionText(
+  { words, text: { request }, scenario }: Labels,
+  { client, op, service }: ShownRequest,
+): string {
+  const name = personName(words, client);
+  if (op.f !== 'update') return op.f === 'read' ? request.reads(name) : request.writes(name);
+  const { change } = op;
+  if (change.kind === 'act') {
+    const { item } = change.fields;
+    if (item === undefined) return request.writes(name);
+    return request[change.name === 'remove' ? 'removes' : 'adds'](name, String(item));
+  }
+  const isMoney = valueKindOfKey(scenario.services[service]!, op.key) === 'rupees';
+  const verb = change.kind === 'add' ? 'adds' : isMoney ? 'pays' : 'buys';
+  return request[verb](name, (isMoney ? rupees : count)(change.amount));
+}
+
+/** The value that a request saw, if it is of the key on display: only that key's unit is known. */
+export function seenText(labels: Labels, { seen, op, service }: ShownRequest): string | null {
+  const focus = focusOf(labels.scenario);
+  return seen && service === focus.service && op.key === focus.key ? valueText(labels, seen) : null;
+}
+
+export function resultText(labels: Labels, request: ShownRequest): string {
+  const { results, answered, tooOld } = labels.text.request;
+  const { result, op, why } = request;
+  if (why === 'too-old') return tooOld;
+  if (op.f !== 'read') return labels.custom(result) ?? results[result];
+  const seen = seenText(labels, request);
+  if (result === 'ok') return seen ?? answered;
+  return seen ? `${seen}, ${results[result]}` : results[result];
+}

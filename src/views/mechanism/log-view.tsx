@@ -1,0 +1,151 @@
+import { useRef } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
+import type { LogRange, LogRow, LogSnapshot } from '../../engine/internal.ts';
+import { personName, placeName } from '../../i18n/names.ts';
+import { useMeasured, widthAndFontSize } from '../../kit/use-measured.ts';
+import type { Labels } from './labels.ts';
+import { logColumns } from './log-columns.ts';
+import { Frame, RequestNote, RowName } from './parts.tsx';
+import './log.css';
+
+export interface DrawnLog extends Pick<LogRow, 'ranges' | 'authors'> {
+  readonly name: ReactNode;
+  readonly status: ReactNode;
+}
+
+export function Logs(props: {
+  readonly labels: Labels;
+  readonly rows: readonly DrawnLog[];
+  readonly fork: number | null;
+}) {
+  const { labels, rows, fork } = props;
+  const { words, text } = labels;
+  const ref = useRef<HTMLUListElement>(null);
+  const { width, letter } = useMeasured(ref, widthAndFontSize, { width: 720, letter: 15 });
+  const most = Math.max(6, Math.floor(width / letter / 4.4));
+  const edges = rows.flatMap(({ ranges }) => ranges.flatMap(({ from, to }) => [from, to]));
+  const columns = logColumns([...edges, fork ?? 0], most);
+  const count = Math.max(most, columns.length);
+  const style = {
+    '--columns': count,
+    '--fork': columns.filter(({ to }) => to <= (fork ?? 0)).length / count,
+  } as CSSProperties;
+  return (
+    <ul
+      className="mechanism-rows log-view"
+      ref={ref}
+      style={style}
+      data-fork={fork === null ? undefined : ''}
+      data-dense={rows.length > 3 || undefined}
+    >
+      {rows.map(({ name, ranges, authors, status }, row) => (
+        <li key={row}>
+          {name}
+          <span className="log-entries" aria-hidden="true">
+            {row === 0 && fork !== null && <em>{text.log.fork(fork)}</em>}
+            {columns.length === 0 && <small>{text.log.empty}</small>}
+            {columns.map(({ from, to }) => {
+              const state = ranges.find((range) => range.from <= from && to <= range.to)?.state;
+              const names = authors
+                .filter(({ position }) => from < position && position <= to)
+                .map(({ client }) => personName(words, client));
+              return (
+                <i key={to} data-state={state}>
+                  {state && (to - from > 1 ? '…' : state !== 'missing' && to)}
+                  {names.length > 0 && <small>{[...new Set(names)].join(', ')}</small>}
+                </i>
+              );
+            })}
+          </span>
+          <span className="mechanism-status">{status}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Status({
+  labels,
+  row,
+  hasFork,
+}: {
+  readonly labels: Labels;
+  readonly row: LogRow;
+  readonly hasFork: boolean;
+}) {
+  const { text } = labels;
+  const { ranges, request, unanswered } = row;
+  const last: LogRange | undefined = ranges.find(({ state }) => state === 'lost') ?? ranges.at(-1);
+  const length = last ? last.to - last.from : 0;
+  const has = ['plain', text.log.has(last?.to ?? 0)];
+  const [tone, words] = {
+    lost: ['bad', text.lost(length)],
+    rival: ['wait', text.log.rival(length)],
+    missing: ['wait', text.log.missing(length)],
+    new: hasFork ? ['active', text.log.added(length)] : has,
+    shared: has,
+    unconfirmed: has,
+  }[last?.state ?? 'shared'];
+  // A confirmed write is named on its entry.
+  const isNoted = request && (request.op.f === 'read' || !['ok', 'lost'].includes(request.result));
+  return (
+    <>
+      <b data-tone={tone}>{words}</b>{' '}
+      <small>
+        {isNoted ? (
+          <RequestNote labels={labels} request={request} />
+        ) : (
+          unanswered > 0 && text.unanswered(unanswered)
+        )}
+      </small>
+    </>
+  );
+}
+
+export function LogView({
+  labels,
+  snapshot,
+}: {
+  readonly labels: Labels;
+  readonly snapshot: LogSnapshot;
+}) {
+  const { words, text, custom } = labels;
+  const { fork, confirmed, everywhere, lost } = snapshot;
+  const rows = snapshot.rows.map((row): DrawnLog => {
+    const places =
+      row.places.length > 2
+        ? ''
+        : row.places.map((id) => custom(`row.${id}`) ?? placeName(words, id)).join(', ');
+    const role = custom(row.role) ?? text.log.roles[row.role];
+    return {
+      ...row,
+      name:
+        row.role === 'discarded' ? (
+          <RowName name={role} detail={places} isPlain />
+        ) : (
+          <RowName name={places} detail={row.isCutOff ? `${role}, ${text.cutOff}` : role} />
+        ),
+      status: <Status labels={labels} row={row} hasFork={fork !== null} />,
+    };
+  });
+  const partly = confirmed - everywhere - lost;
+  const terms = [
+    text.log.everywhere(everywhere),
+    partly > 0 && text.log.notEverywhere(partly),
+    text.lost(lost),
+  ];
+  return (
+    <Frame
+      labels={labels}
+      title={text.log.title}
+      legend={text.log.key}
+      summary={
+        <>
+          <b>{text.log.confirmed(confirmed)}</b> = {terms.filter(Boolean).join(' + ')}
+        </>
+      }
+    >
+      <Logs labels={labels} rows={rows} fork={fork} />
+    </Frame>
+  );
+}

@@ -1,0 +1,63 @@
+/** A block of countable marks. Each kind is one SVG path, however many marks it has. */
+import { useRef } from 'react';
+import { useMeasured } from '../../kit/use-measured.ts';
+import type { Tone } from './labels.ts';
+
+const circle = 'm.18 .5a.32 .32 0 1 0 .64 0a.32 .32 0 1 0-.64 0';
+const square = 'm.16 .16h.68v.68h-.68z';
+const SHAPES = {
+  ring: circle,
+  dot: circle,
+  box: square,
+  tile: square,
+  cross: 'm.25 .25l.5 .5m0-.5l-.5 .5',
+  dash: 'm.22 .5h.56',
+};
+
+export interface MarkStyle {
+  readonly shape: keyof typeof SHAPES;
+  readonly tone: Tone;
+}
+
+const sizeOf = (element: HTMLElement) =>
+  element.clientHeight > 0
+    ? {
+        width: element.clientWidth,
+        height: element.clientHeight,
+        em: Number.parseFloat(getComputedStyle(element).fontSize),
+      }
+    : null;
+
+export function Marks(props: {
+  readonly groups: readonly (MarkStyle & { readonly count: number })[];
+  /** The largest distance between marks, in em. They move closer when they do not fit. */
+  readonly pitch?: number;
+}) {
+  const { groups, pitch = 0.85 } = props;
+  const ref = useRef<HTMLDivElement>(null);
+  const { width, height, em } = useMeasured(ref, sizeOf, { width: 200, height: 60, em: 15 });
+  const ends = groups.map((_, at) =>
+    groups.slice(0, at + 1).reduce((sum, { count }) => sum + count, 0),
+  );
+  let columns = Math.max(1, Math.ceil(width / (pitch * em)));
+  while ((Math.ceil((ends.at(-1) ?? 0) / columns) * width) / columns > height) columns++;
+  const corner = (at: number) => `M${at % columns} ${Math.floor(at / columns)}`;
+  return (
+    <div className="mechanism-marks" ref={ref} aria-hidden="true">
+      <svg>
+        {groups.map(({ shape, tone, count }, group) => (
+          <path
+            key={group}
+            data-shape={shape}
+            data-tone={tone}
+            transform={`scale(${width / columns})`}
+            d={Array.from(
+              { length: count },
+              (_, at) => corner(ends[group]! - count + at) + SHAPES[shape],
+            ).join('')}
+          />
+        ))}
+      </svg>
+    </div>
+  );
+}

@@ -1,0 +1,83 @@
+/** Asks the worker for a mechanism's snapshot at the playhead, and draws it with the view that it names. */
+import { readingsInTemplate } from '../../engine/internal.ts';
+import type { Mechanism } from '../../engine/internal.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { filled, useReadings, useWanted } from '../../kit/system.ts';
+import { focusOf } from '../../worker/shared/focus.ts';
+import './mechanism.css';
+import { CallsView } from './calls-view.tsx';
+import { ChainView } from './chain-view.tsx';
+import { CloseUp } from './close-up.tsx';
+import { defaultMechanism } from './default-mechanism.ts';
+import type { Labels } from './labels.ts';
+import { LanesView } from './lanes-view.tsx';
+import { LogView } from './log-view.tsx';
+import { QueueView } from './queue-view.tsx';
+import type { MechanismMessages } from './text/en.ts';
+import { ValuesView } from './values-view.tsx';
+
+function useCustomText({ id }: Mechanism): Labels['custom'] {
+  const { system } = useShell();
+  const prefix = id === undefined ? 'mechanism.' : `mechanism.${id}.`;
+  const templates = new Map(
+    Object.entries(system?.text ?? {}).filter(([key]) => key.startsWith(prefix)),
+  );
+  const values = useReadings([...templates.values()].flatMap(readingsInTemplate));
+  return (name) => {
+    const template = templates.get(prefix + name);
+    if (template === undefined || readingsInTemplate(template).length === 0) return template;
+    return values ? filled(template, system!.record.readings, values) : '\u00a0';
+  };
+}
+
+function Measured({
+  labels,
+  mechanism,
+}: {
+  readonly labels: Labels;
+  readonly mechanism: Mechanism;
+}) {
+  const { service, key } = focusOf(labels.scenario);
+  const track = useShell().system?.record.track;
+  const request = JSON.stringify({ mechanism, service, key });
+  useWanted([request]);
+  const snapshot = useApp(
+    ({ timelineResults }) => timelineResults?.readings && timelineResults.mechanisms?.[request],
+  );
+  if (!snapshot) return null;
+  if (snapshot.view === 'queue') return <QueueView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'log') return <LogView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'lanes')
+    return (
+      mechanism.view === 'lanes' && (
+        <LanesView labels={labels} snapshot={snapshot} mechanism={mechanism} />
+      )
+    );
+  return (
+    <ValuesView labels={labels} snapshot={snapshot}>
+      {track && <CloseUp track={track} />}
+    </ValuesView>
+  );
+}
+
+export function MechanismView(props: {
+  readonly text: MechanismMessages;
+  readonly mechanism: Mechanism | undefined;
+}) {
+  const { words } = useShell();
+  const scenario = useApp((state) => state.scenario);
+  const hasBlocks = useApp(({ slice }) => slice.blockTree !== undefined);
+  const hasFlows = useApp(({ slice }) => slice.flows !== undefined);
+  const mechanism = props.mechanism ?? defaultMechanism(scenario, hasBlocks);
+  const labels = { words, text: props.text, scenario, custom: useCustomText(mechanism) };
+  // Blocks and calls are in the run's summary already, because the map shows them too.
+  if (mechanism.view === 'log' && hasBlocks) return <ChainView labels={labels} />;
+  if (
+    mechanism.view === 'lanes' &&
+    hasFlows &&
+    !mechanism.lanes &&
+    (mechanism.by ?? 'call') === 'call'
+  )
+    return <CallsView labels={labels} />;
+  return <Measured labels={labels} mechanism={mechanism} />;
+}

@@ -1,0 +1,87 @@
+import type { CSSProperties, ReactNode } from 'react';
+import type { ShownRequest } from '../../engine/internal.ts';
+import { RESULT_TONES, actionText, resultText } from './labels.ts';
+import type { Labels, Tone } from './labels.ts';
+
+/** A view's heading, drawing and closing line. The drawing's labels are text, and are its alternative. */
+export function Frame(props: {
+  readonly labels: Labels;
+  readonly title: string;
+  readonly legend?: string;
+  readonly summary?: ReactNode;
+  readonly children: ReactNode;
+}) {
+  const { custom } = props.labels;
+  const title = custom('title') ?? props.title;
+  const summary = custom('summary') ?? props.summary;
+  return (
+    <figure className="mechanism-frame" aria-label={title}>
+      <figcaption>
+        <b>{title}</b> <span>{custom('legend') ?? props.legend}</span>
+      </figcaption>
+      {props.children}
+      {summary && <p className="mechanism-summary">{summary}</p>}
+    </figure>
+  );
+}
+
+export function RowName(props: {
+  readonly name: string;
+  readonly detail?: string;
+  readonly isPlain?: boolean;
+}) {
+  return (
+    <span className="mechanism-name">
+      <b data-plain={props.isPlain || undefined}>{props.name}</b>{' '}
+      {props.detail && <small>{props.detail} </small>}
+    </span>
+  );
+}
+
+export function RequestNote({
+  labels,
+  request,
+}: {
+  readonly labels: Labels;
+  readonly request: ShownRequest;
+}) {
+  return (
+    <span>
+      {actionText(labels, request)}:{' '}
+      <b data-tone={RESULT_TONES[request.result]}>{resultText(labels, request)}</b>{' '}
+    </span>
+  );
+}
+
+const SYMBOLS: Readonly<Record<Tone, string>> = {
+  ok: 'M-3 0l2 2.5l4-5',
+  bad: 'M-2.5-2.5l5 5m0-5l-5 5',
+  plain: 'M-3 0h6',
+  wait: 'M0-3.5v3.5h3',
+  active: '',
+};
+
+/** A stretch of a lane, from 0 to 1, that ends in a symbol of its result. */
+export function Bar(props: {
+  readonly from: number;
+  readonly to: number;
+  readonly tone: Tone;
+  readonly isMinor?: boolean;
+}) {
+  const { from, to, tone, isMinor } = props;
+  const style = { '--from': Math.min(1, from), '--to': Math.min(1, to) } as CSSProperties;
+  return (
+    <i className="mechanism-bar" data-tone={tone} style={style}>
+      <svg viewBox="-7 -7 14 14" aria-hidden="true">
+        <circle r={isMinor || tone === 'active' ? 4 : 7} />
+        {!isMinor && <path d={SYMBOLS[tone]} />}
+      </svg>
+    </i>
+  );
+}
+
+/** The least of 1, 2, 5, 10, 20 and so on that is not below `value`. */
+export function roundUp(value: number): number {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, value)));
+  return power * [1, 2, 5, 10].find((step) => step * power >= value)!;
+}

@@ -1,0 +1,208 @@
+import type { ReactNode } from 'react';
+import type { QueuePlace, QueueSnapshot } from '../../engine/internal.ts';
+import { count } from '../../i18n/format.ts';
+import { placeName } from '../../i18n/names.ts';
+import { cityIn } from '../../wording/sides.ts';
+import type { Labels, Tone } from './labels.ts';
+import { Marks } from './marks.tsx';
+import type { MarkStyle } from './marks.tsx';
+import { Frame, roundUp } from './parts.tsx';
+import './queue.css';
+
+const STYLES: Readonly<Record<QueuePlace, MarkStyle>> = {
+  notAsked: { shape: 'ring', tone: 'plain' },
+  waitingRoom: { shape: 'dot', tone: 'wait' },
+  waiting: { shape: 'dot', tone: 'active' },
+  retrying: { shape: 'cross', tone: 'wait' },
+  refused: { shape: 'cross', tone: 'bad' },
+  breaker: { shape: 'dash', tone: 'plain' },
+  timedOut: { shape: 'ring', tone: 'bad' },
+  pending: { shape: 'ring', tone: 'wait' },
+  late: { shape: 'box', tone: 'wait' },
+  ok: { shape: 'tile', tone: 'ok' },
+  stale: { shape: 'box', tone: 'bad' },
+  declined: { shape: 'dash', tone: 'plain' },
+};
+const TURNED_AWAY: readonly QueuePlace[] = [
+  'retrying',
+  'refused',
+  'breaker',
+  'timedOut',
+  'pending',
+];
+const MAX_MARKS = 300;
+
+interface Props {
+  readonly labels: Labels;
+  readonly snapshot: QueueSnapshot;
+}
+
+function Count(props: { readonly n: number; readonly tone?: Tone; readonly children: ReactNode }) {
+  return (
+    <span className="queue-count">
+      <b data-tone={props.n > 0 ? props.tone : 'plain'}>{count(props.n)}</b> {props.children}{' '}
+    </span>
+  );
+}
+
+export function QueueView({ labels, snapshot }: Props) {
+  const { counts, load, stock, isFull, admissionRate, retried } = snapshot;
+  const { queue } = labels.text;
+  const total = Object.values(counts).reduce((sum, n) => sum + n);
+  const scale = roundUp(
+    Math.max(
+      total,
+      stock.reduce((sum, one) => sum + Math.max(one.size, one.sold), 0),
+    ) / MAX_MARKS,
+  );
+  const hasStock = stock.length > 0;
+  const occupied = (places: readonly QueuePlace[]) => places.filter((place) => counts[place] > 0);
+  const named = (places: readonly QueuePlace[]) =>
+    places.map((place) => (
+      <Count key={place} n={counts[place]} tone={STYLES[place].tone}>
+        {labels.custom(place) ??
+          (place === 'declined' && hasStock ? queue.soldOut : queue.places[place])}
+      </Count>
+    ));
+  const groups = (places: readonly QueuePlace[]) =>
+    places.map((place) => ({ ...STYLES[place], count: Math.ceil(counts[place] / scale) }));
+  const hasRoom = admissionRate + counts.waitingRoom > 0;
+  const away = occupied(hasStock ? [...TURNED_AWAY, 'declined'] : TURNED_AWAY);
+  const answered: QueuePlace[] = ['ok', ...occupied(['declined', 'stale', 'late'])];
+  return (
+    <Frame
+      labels={labels}
+      title={load ? queue.requests(total) : queue.people(total)}
+      legend={load || scale > 1 ? queue.scale(scale) : queue.onePerson}
+      summary={[
+        admissionRate > 0 && queue.admits(admissionRate),
+        retried > 0 && `${count(retried)} ${queue.retried}`,
+      ]
+        .filter(Boolean)
+        .join(' · ')}
+    >
+      <div className="queue-view">
+        <div>
+          {load ? <Load labels={labels} load={load} /> : <p>{named(['notAsked'])}</p>}
+          {counts.notAsked > 0 && <Marks groups={groups(['notAsked'])} />}
+          {hasRoom && <p>{named(['waitingRoom'])}</p>}
+          {hasRoom && <Marks groups={groups(['waitingRoom'])} />}
+        </div>
+        <div>
+          <p>
+            {named(['waiting'])}
+            {isFull && <strong>{queue.full}</strong>}
+          </p>
+          <div className="queue-line" data-full={isFull || undefined}>
+            <Marks groups={groups(['waiting'])} pitch={isFull ? 1.6 : 0.85} />
+          </div>
+          <p className="queue-away">{named(away.length > 0 ? away : ['refused'])}</p>
+          <Marks groups={groups(away)} />
+        </div>
+        {hasStock ? (
+          <Stock labels={labels} snapshot={snapshot} scale={scale} />
+        ) : (
+          <div>
+            <p>{named(answered)}</p>
+            <div className="queue-box">
+              <Marks groups={groups(answered)} />
+            </div>
+          </div>
+        )}
+      </div>
+    </Frame>
+  );
+}
+
+function Stock({ labels, snapshot: { stock }, scale }: Props & { readonly scale: number }) {
+  const { words, text, scenario, custom } = labels;
+  const sum = (of: (part: (typeof stock)[number]) => number) =>
+    stock.reduce((all, part) => all + of(part), 0);
+  const oversold = sum(({ size, sold }) => Math.max(0, sold - size));
+  const cityOf = (host: string) =>
+    cityIn(scenario)(scenario.hosts.find(({ id }) => id === host)?.site ?? host);
+  return (
+    <div>
+      <p>
+        <Count n={sum(({ sold }) => sold) - oversold} tone="ok">
+          {(custom('sold') ?? text.queue.sold).replace('#', count(sum(({ size }) => size)))}
+        </Count>
+      </p>
+      <div className="queue-box">
+        {stock.map(({ host, size, sold }, at) => {
+          const taken = Math.ceil(Math.min(size, sold) / scale);
+          return (
+            <div key={at} className="queue-share">
+              {stock.length > 1 && (
+                <small>
+                  {placeName(words, cityOf(host))} <b>{count(sold)}</b>
+                </small>
+              )}
+              <Marks
+                pitch={1.7}
+                groups={[
+                  { ...STYLES.ok, count: taken },
+                  { shape: 'box', tone: 'plain', count: Math.ceil(size / scale) - taken },
+                ]}
+              />
+            </div>
+          );
+        })}
+      </div>
+      {oversold > 0 && (
+        <>
+          <p>
+            <Count n={oversold} tone="bad">
+              {custom('oversold') ?? text.queue.oversold}
+            </Count>
+          </p>
+          <Marks
+            pitch={1.2}
+            groups={[{ shape: 'tile', tone: 'bad', count: Math.ceil(oversold / scale) }]}
+          />
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Requests over time: the answered ones above the line, the unanswered below it. */
+function Load({
+  labels,
+  load,
+}: {
+  readonly labels: Labels;
+  readonly load: NonNullable<QueueSnapshot['load']>;
+}) {
+  const { queue } = labels.text;
+  const { bars } = load;
+  const up = Math.max(1, ...bars.map(({ answered }) => answered));
+  const down = Math.max(up / 2, ...bars.map(({ unanswered }) => unanswered));
+  const path = (heights: readonly number[]) =>
+    heights.map((height, at) => `M${at} 0v${height}h.8V0z`).join('');
+  return (
+    <>
+      <p>
+        <Count n={load.requests}>{labels.custom('rate') ?? queue.perSecond}</Count>
+        {load.statusChecks > 0 && (
+          <Count n={load.statusChecks} tone="wait">
+            {queue.statusChecks}
+          </Count>
+        )}
+      </p>
+      <div className="queue-load" aria-hidden="true">
+        <svg viewBox={`0 ${-up} ${bars.length} ${up + down}`} preserveAspectRatio="none">
+          <path data-tone="ok" d={path(bars.map(({ answered }) => -answered))} />
+          <path data-tone="bad" d={path(bars.map(({ unanswered }) => unanswered))} />
+          <line x2={bars.length} />
+        </svg>
+        <small>
+          <span data-tone="bad">
+            {bars.some(({ unanswered }) => unanswered > 0) && queue.unanswered}
+          </span>
+          <span>{queue.time} →</span>
+        </small>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,192 @@
+import type { CSSProperties, ReactNode } from 'react';
+import type { ShownValue, ValueSide, ValuesSnapshot } from '../../engine/internal.ts';
+import { count, rupees } from '../../i18n/format.ts';
+import { placeName } from '../../i18n/names.ts';
+import { useApp } from '../../kit/context.ts';
+import { sideName } from '../../wording/sides.ts';
+import { focusOf } from '../../worker/shared/focus.ts';
+import { valueText } from './labels.ts';
+import type { Labels } from './labels.ts';
+import { Frame, RequestNote, RowName } from './parts.tsx';
+import './values.css';
+
+const MAX_SIDES = 3;
+
+interface Props {
+  readonly labels: Labels;
+  readonly snapshot: ValuesSnapshot;
+}
+
+const amountText = ({ scenario }: Labels, amount: number): string =>
+  (focusOf(scenario).kept === 'rupees' ? rupees : count)(amount);
+const signed = (labels: Labels, amount: number): string =>
+  `${amount < 0 ? '−' : '+'}\u00a0${amountText(labels, Math.abs(amount))}`;
+
+function Value({ labels, value }: { readonly labels: Labels; readonly value: ShownValue | null }) {
+  return (
+    <b className="values-value" data-long={value?.display ? '' : undefined}>
+      <span>{valueText(labels, value)}</span>{' '}
+    </b>
+  );
+}
+
+/** What the confirmed writes add up to, and whether the replicas hold that. */
+function Sum({ labels, snapshot: { partition, initial, total, agree, replicas } }: Props) {
+  const { values } = labels.text;
+  const start = partition?.totalBefore ?? initial;
+  const changes = partition?.sides.map(({ change }) => change) ?? [total - initial];
+  const later = changes.reduce((rest, change) => rest - change, total - start);
+  const terms = changes.filter(Boolean).map((change) => signed(labels, change));
+  if (later !== 0) terms.push(`${signed(labels, later)} ${values.since}`);
+  const held = replicas.find(({ value }) => value)?.value?.data ?? total;
+  return (
+    <>
+      {values.confirmed}: {terms.length > 0 && `${amountText(labels, start)} ${terms.join(' ')} = `}
+      <b>{amountText(labels, total)}</b>
+      {partition?.merged && agree && held !== total && (
+        <b data-tone="bad">, {values.held(amountText(labels, held))}</b>
+      )}
+    </>
+  );
+}
+
+function Side({
+  labels,
+  side,
+  colour,
+}: {
+  readonly labels: Labels;
+  readonly side: ValueSide;
+  readonly colour: string;
+}) {
+  const { words, text, scenario } = labels;
+  const { request, change, writes, lost, stale, unanswered } = side;
+  // A phone's request speaks for itself, unless there were others like it.
+  const isOnly = (n: number, ...results: string[]) =>
+    n === 0 || (n === 1 && results.includes(request?.result ?? ''));
+  const problems = [
+    !isOnly(lost, 'lost') && text.lost(lost),
+    !isOnly(stale, 'stale') && text.stale(stale),
+    !isOnly(unanswered, 'refused', 'timedOut') && text.unanswered(unanswered),
+  ].filter(Boolean);
+  const isSum = focusOf(scenario).addsUp && change !== 0;
+  return (
+    <li style={{ '--side': colour } as CSSProperties}>
+      <p>
+        <b>{sideName(words, scenario, [side.name])}</b>{' '}
+        <span>{isSum ? signed(labels, change) : text.values.writes(writes)}</span>{' '}
+      </p>
+      <small>
+        {request && <RequestNote labels={labels} request={request} />}
+        {problems.length > 0 && <b data-tone="bad">{problems.join(', ')} </b>}
+      </small>
+      <Value labels={labels} value={side.value} />
+    </li>
+  );
+}
+
+function Fan({
+  colours,
+  state,
+}: {
+  readonly colours: readonly string[];
+  readonly state: 'split' | 'apart' | 'merging' | 'merged';
+}) {
+  const middle = colours.length / 2;
+  return (
+    <svg
+      className="values-fan"
+      data-state={state}
+      viewBox={`0 0 1 ${colours.length}`}
+      preserveAspectRatio="none"
+      aria-hidden="true"
+    >
+      {colours.map((stroke, at) => (
+        <path
+          key={at}
+          style={{ stroke }}
+          d={`M0 ${middle}C.6 ${middle} .4 ${at + 0.5} 1 ${at + 0.5}`}
+        />
+      ))}
+    </svg>
+  );
+}
+
+function Branches({ labels, snapshot }: Props) {
+  const { values } = labels.text;
+  const { before, merged, until, totalBefore, sides: all } = snapshot.partition!;
+  const periods = useApp(({ slice }) => slice.periods);
+  const onMap = periods.findLast(({ sides }) => sides.length > 1)?.sides;
+  const sides = all.slice(0, MAX_SIDES);
+  const colours = sides.map(
+    ({ name }, at) =>
+      `var(--group-${onMap?.find((side) => side.name === name)?.pattern ?? at + 1})`,
+  );
+  const isNegative = (merged?.data ?? 0) < 0;
+  return (
+    <div className="values-view" data-dense={sides.length > 2 || undefined}>
+      <p className="values-end">
+        <small>{values.before} </small>
+        <Value
+          labels={labels}
+          value={focusOf(labels.scenario).addsUp ? { data: totalBefore, display: null } : before}
+        />
+      </p>
+      <Fan colours={colours} state="split" />
+      <ul>
+        {sides.map((side, at) => (
+          <Side key={side.name} labels={labels} side={side} colour={colours[at]!} />
+        ))}
+      </ul>
+      <Fan colours={colours} state={until === null ? 'apart' : merged ? 'merged' : 'merging'} />
+      <p className="values-end">
+        {merged && (
+          <>
+            <small data-tone={isNegative ? 'bad' : undefined}>
+              {isNegative
+                ? (labels.custom('belowZero') ?? values.belowZero)
+                : values[snapshot.agree ? 'agree' : 'merged']}{' '}
+            </small>
+            <Value labels={labels} value={merged} />
+          </>
+        )}
+        {until !== null && !merged && <small>{values.merging}</small>}
+      </p>
+      <p className="values-axis" aria-hidden="true">
+        <b data-tone="bad">{values.cut}</b>
+        {all.length > MAX_SIDES && values.moreSides(all.length - MAX_SIDES)}
+        <b>{until !== null && values.repair}</b>
+      </p>
+    </div>
+  );
+}
+
+export function ValuesView({
+  labels,
+  snapshot,
+  children,
+}: Props & { readonly children?: ReactNode }) {
+  const { words, text, scenario } = labels;
+  const { partition, replicas } = snapshot;
+  return (
+    <Frame
+      labels={labels}
+      title={partition ? text.values.title : text.values.together}
+      summary={focusOf(scenario).addsUp && <Sum labels={labels} snapshot={snapshot} />}
+    >
+      {partition ? (
+        <Branches labels={labels} snapshot={snapshot} />
+      ) : (
+        <ul className="values-replicas">
+          {replicas.map(({ host, value }) => (
+            <li key={host}>
+              <RowName name={placeName(words, host)} isPlain />
+              <Value labels={labels} value={value} />
+            </li>
+          ))}
+        </ul>
+      )}
+      {children}
+    </Frame>
+  );
+}
