@@ -65,7 +65,6 @@ export const PANELS = {
   // Parts of a system or lesson
   system: { ofOneRun: true, modeless: true },
   decisions: { ofOneRun: true, modeless: true },
-  grid: {},
   maker: {},
   intro: {},
   recap: {},

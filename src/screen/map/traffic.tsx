@@ -158,7 +158,7 @@ export function MapTraffic(props: TrafficProps) {
     ...(speech ? dataTags(speech, slice, signs, isSmall) : []).filter(
       ({ text }) => !isStory || !/\d/.test(text),
     ),
-    ...(blocks?.blockTags(blocks.says, slice, signs, isSmall) ?? []),
+    ...(isStory ? [] : blocks?.blockTags(blocks.says, slice, signs, isSmall) ?? []),
   ].map((tag) => ({
     ...tag,
     host:

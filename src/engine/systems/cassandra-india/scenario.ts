@@ -2,7 +2,7 @@
 import { CITY_ACCESS, ms } from '../../scenario/common.ts';
 import { INDIA_CUTS, INDIA_HOSTS, india } from '../../scenario/library/india.ts';
 import type { ClientSettings, NamedCut, Scenario, Setting } from '../../scenario/types.ts';
-import type { Untimed } from '../story.ts';
+import type { Untimed } from '../../simulation/repair-all.ts';
 
 /** The consistency levels, ordered by how many replicas a request waits for, fewest first. */
 const LEVELS = [

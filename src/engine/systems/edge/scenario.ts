@@ -2,7 +2,7 @@
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
 import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../scenario/types.ts';
 import type { ServiceSettings, Setting, Site, Workload } from '../../scenario/types.ts';
-import type { Untimed } from '../story.ts';
+import type { Untimed } from '../../simulation/repair-all.ts';
 
 const CLOUD = { id: 'hyderabad', lon: 78.4867, lat: 17.385 };
 /** The regional data centres. `toCloud` is the one-way latency to the cloud, in ms. */

@@ -2,7 +2,7 @@
 import { CITY_ACCESS, ms } from '../../scenario/common.ts';
 import { INDIA_FIBRES, INDIA_SITES } from '../../scenario/library/india.ts';
 import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts';
-import type { Untimed } from '../story.ts';
+import type { Untimed } from '../../simulation/repair-all.ts';
 
 const racksIn = (city: string) => [1, 2, 3].map((rack) => `${city}-${rack}`);
 const [DELHI, BENGALURU] = [racksIn('delhi'), racksIn('bengaluru')];

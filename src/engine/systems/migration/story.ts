@@ -21,7 +21,7 @@ const trial = TRIAL / 1000;
 const tryOf = (id: string, from: number, ...steps: TryStep[]) => ({
   id,
   from: ms(from),
-  steps: steps.map((one) => ({ ...one, after: Math.max(0, one.after - ms(from)) })),
+  steps: steps.map((one) => ({ ...one, after: Math.max(0, one.after! - ms(from)) })),
 });
 
 /** Demo steps that cut the link for 8 s, before the migration begins. The client Asha pays while it is cut. */

@@ -18,7 +18,7 @@ export function StoryBar({ text }: StoryProps) {
   const tools = (
     <>
       {current && <Tool icon="again" label={bar.again} onClick={() => player.goTo(0)} />}
-      <Tool icon="fault" label={text.tryYourself} onClick={() => story.tryYourself()} />
+      <Tool className="story-try" icon="fault" label={text.tryYourself} onClick={() => story.tryYourself()} />
       <InspectTool />
     </>
   );
