@@ -16,7 +16,7 @@ import { BREAKPOINTS } from './src/kit/breakpoints.ts';
 const APART = [
   'test/formats/link/link-cost.test.ts',
   'test/swarm/{ages,members,switches}.test.ts',
-  'test/app/back.test.tsx',
+  'test/app/back.test.ts',
 ];
 
 /** UI tests that mock modules or globals, or need an untouched browser history. */

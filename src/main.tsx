@@ -3,11 +3,9 @@ import { createRoot } from 'react-dom/client';
 import { createBrowserApp } from './app/browser.ts';
 import type { Language } from './engine/internal.ts';
 import type { State } from './app/state/state.ts';
-import { listenForFileDrops } from './features/histories/file-drop-listener.ts';
-import { enterPresenterOnPageDown } from './features/teach/presenter/presenter.ts';
 import { LiveMap } from './screen/map/map-wiring.tsx';
 import { AppShell } from './shell/app-shell.tsx';
-import { fetchPanels } from './screen/panels.tsx';
+import { fetchPanels } from './shell/preload.ts';
 import { createScreen } from './kit/screen.ts';
 import { attachSounds } from './shell/sound/attach-sounds.ts';
 import { fontsLoaded } from './kit/fonts.ts';
@@ -16,11 +14,14 @@ import { loadWords } from './i18n/load.ts';
 import { keepOffline } from './worker/base/trusted.ts';
 import { watchForNewerBuild } from './shell/newer-build.ts';
 import { retryStylesheets } from './shell/stylesheets.ts';
+import { installFeatures } from './kit/registry.ts';
+import { FEATURES } from './shell/features.ts';
 
 const container = document.getElementById('root');
 if (!container) throw new Error('the page has no #root');
 
 retryStylesheets();
+installFeatures(FEATURES);
 const app = createBrowserApp();
 const screen = createScreen();
 const root = createRoot(container);
@@ -66,8 +67,7 @@ app.start();
 watchForNewerBuild().catch(() => undefined);
 void loadKeyHandler();
 attachSounds(app);
-listenForFileDrops(app);
-enterPresenterOnPageDown({ app, screen });
+for (const { onStart } of FEATURES) onStart?.({ app, screen });
 applyTheme(app.store.getState());
 app.store.subscribe((now, before) => {
   if (now.theme !== before.theme) applyTheme(now);

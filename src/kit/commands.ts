@@ -1,7 +1,6 @@
 /** Single-key shortcuts. The key listener executes them and the Keys panel lists them. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../app/state/app.ts';
-import { PANELS } from '../app/state/panels.ts';
 import type { PanelId } from '../app/state/state.ts';
 import { oneWayCutBlock, MODES } from '../engine/index.ts';
 import { currentMode } from '../app/run/main-service.ts';
@@ -11,7 +10,7 @@ import type { PanelMessages } from '../i18n/panels/en.ts';
 import { press } from './offered.ts';
 import { shownPhones } from './screen.ts';
 import type { Screen } from './screen.ts';
-import { toggleSideBySide } from './side-by-side.ts';
+import { featureShortcuts } from './registry.ts';
 
 interface KeyContext {
   readonly app: App;
@@ -108,7 +107,6 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
     repeats: true,
   },
   { says: 'leap', shown: '[ ]', keys: { '[': steps(-1), ']': steps(1) } },
-  { says: 'beside', shown: 'S', keys: { s: ({ app }) => toggleSideBySide(app) } },
   { says: 'a', shown: 'A', keys: { a: ({ app }) => app.actions.setSpeed('auto') } },
   {
     says: 'zoom',
@@ -136,10 +134,6 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
   { says: 'escape', shown: 'escape' },
 ];
 
-export const PANEL_KEYS: readonly (readonly [key: string, panel: PanelId])[] = Object.entries(
-  PANELS,
-).flatMap(([panel, known]) => ('key' in known ? [[known.key, panel as PanelId] as const] : []));
-
 const toggles =
   (panel: PanelId): KeyHandler =>
   ({ app: { store, actions } }) => {
@@ -149,12 +143,20 @@ const toggles =
   };
 
 const HANDLERS: ReadonlyMap<string, { readonly act: KeyHandler; readonly repeats: boolean }> =
-  new Map([
-    ...KEY_COMMANDS.flatMap(({ keys = {}, repeats = false }) =>
+  new Map(
+    KEY_COMMANDS.flatMap(({ keys = {}, repeats = false }) =>
       Object.entries(keys).map(([key, act]) => [key, { act, repeats }] as const),
     ),
-    ...PANEL_KEYS.map(([key, panel]) => [key, { act: toggles(panel), repeats: false }] as const),
-  ]);
+  );
+
+function featureHandler(key: string): KeyHandler | undefined {
+  const shortcut = featureShortcuts().find((one) => one.key === key);
+  if (!shortcut) return undefined;
+  return 'panel' in shortcut ? toggles(shortcut.panel) : ({ app }) => shortcut.onPress(app);
+}
+
+export const isPanelKey = (key: string): boolean =>
+  featureShortcuts().some((shortcut) => 'panel' in shortcut && shortcut.key === key.toLowerCase());
 
 /** Runs the key's command and returns whether it was handled. Ignores auto-repeat unless the command allows it. */
 export function runShortcut(
@@ -163,6 +165,7 @@ export function runShortcut(
 ): boolean {
   const name = key.toLowerCase();
   const known = (shiftKey && HANDLERS.get(`shift+${name}`)) || HANDLERS.get(name);
-  if (!known || (repeat && !known.repeats)) return false;
-  return (context.screen.getState().keys[name] ?? known.act)(context) !== false;
+  const handler = known?.act ?? featureHandler(name);
+  if (!handler || (repeat && !known?.repeats)) return false;
+  return (context.screen.getState().keys[name] ?? handler)(context) !== false;
 }

@@ -1,7 +1,7 @@
 /** Makes the first occurrence of each glossary term on a screen a link to its entry. */
 import { Fragment, cloneElement, createElement, isValidElement, useEffect, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { PAGES } from '../app/state/destinations.ts';
+import { addressOf } from '../app/state/destinations.ts';
 import type { State } from '../app/state/state.ts';
 import { findTerms } from '../i18n/glossary/terms.ts';
 import type { Term } from '../i18n/glossary/terms.ts';
@@ -106,7 +106,8 @@ function relink(): void {
     screens.set(within, [...earlier, one]);
     if (one.localName !== 'a' || one === document.activeElement) continue;
     if (isRepeat || one.closest(UNLINKED)) one.removeAttribute('href');
-    else if (!one.hasAttribute('href')) one.setAttribute('href', `?${PAGES.glossary}=${term}`);
+    else if (!one.hasAttribute('href'))
+      one.setAttribute('href', `?${addressOf('glossary')}=${term}`);
   }
 }
 

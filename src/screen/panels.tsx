@@ -3,45 +3,29 @@ import type { ComponentType } from 'react';
 import { isPage } from '../app/state/destinations.ts';
 import { panelOf } from '../app/state/panels.ts';
 import type { PanelId } from '../app/state/state.ts';
-import type { Language } from '../i18n/load.ts';
-import { loadMoment } from '../views/proof/use-moment.ts';
-import { closerPlates, drawnPlates, opened } from '../map/components/lazy-parts.tsx';
 import { useApp, useShell } from '../kit/context.ts';
-import { preload } from '../kit/lazy.ts';
 import type { Load } from '../kit/lazy.ts';
 import { EMPTY_PANEL_STACK, PanelStackContext, nextPanelStack } from '../kit/panel/panel-stack.ts';
 import type { PanelStack } from '../kit/panel/panel-stack.ts';
 import { LazyPanel } from '../kit/panel/lazy-panel.tsx';
-import { loadDashboardView } from './dashboard/dashboard-place.tsx';
-import { loadQuorums } from './mode/mode.tsx';
-import { notices } from './toast/toast.tsx';
-import { verdictBoard } from './verdict/verdict-place.tsx';
+import { findPanel } from '../kit/registry.ts';
+
+async function loadPanel(id: PanelId): Promise<ComponentType> {
+  const panel = findPanel(id);
+  if (!panel) throw new Error(`no feature has the panel "${id}"`);
+  // The frames' styles come first in the cascade, so that a panel's own can override them.
+  const { asPage } = await import('../kit/page.tsx');
+  const view = await panel.load();
+  return isPage(id) ? asPage(view) : view;
+}
 
 const loads = new Map<PanelId, Load<ComponentType>>();
 
-/** Returns a panel's cached loader. Most panels are in one chunk, because users tend to open several. */
+/** Always the same function for one panel, since `useLazy` caches by it. */
 export function loadOf(id: PanelId): Load<ComponentType> {
-  const load =
-    loads.get(id) ?? (async () => (await import('../shell/views.ts')).loadPanelComponent(id));
+  const load = loads.get(id) ?? (() => loadPanel(id));
   loads.set(id, load);
   return load;
-}
-
-export async function fetchPanels(language: Language): Promise<void> {
-  const [{ BUNDLED_PANELS, SHARED_CATALOGUES }] = await Promise.all([
-    import('../shell/views.ts'),
-    drawnPlates.load(),
-    verdictBoard.load(),
-  ]);
-  const panels = BUNDLED_PANELS.map((id) => preload(loadOf(id), language));
-  const parts = [...SHARED_CATALOGUES, loadMoment, loadDashboardView, loadQuorums] as const;
-  await Promise.all([
-    opened.load(),
-    closerPlates.load(),
-    notices.load(),
-    ...panels,
-    ...parts.map((load) => preload<unknown>(load, language)),
-  ]);
 }
 
 /** When the last panel closes, returns the focus to the element that opened the first panel. */

@@ -13,6 +13,8 @@ import type { ShellContext } from '../kit/context.ts';
 import { createScreen } from '../kit/screen.ts';
 import { sharePaths } from './shared-paths.ts';
 import { createWorkLibrary } from '../app/my-work/library.ts';
+import { installFeatures } from '../kit/registry.ts';
+import { FEATURES } from './features.ts';
 
 /**
  * The sizes at which the map is prerendered, for viewports of 1280x720, 1440x900, 390x844 and 360x640. shell.css shows
@@ -47,6 +49,7 @@ function stillShell(): ShellContext {
 export { outlines } from '../kit/icons/devanagari.ts';
 
 export function firstFrame(): string {
+  installFeatures(FEATURES);
   const shell = stillShell();
   const still = { label: en.app.mapOf, canDraw: false };
   const map = (

@@ -16,6 +16,10 @@ import type { ServePorts } from '../../src/worker/run/serve.ts';
 import { QueryRunner } from '../../src/worker/run/queries.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
+import { installFeatures } from '../../src/kit/registry.ts';
+import { FEATURES } from '../../src/shell/features.ts';
+
+installFeatures(FEATURES);
 
 export interface AppHarness {
   readonly app: App;

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
-import { en as says } from '../../src/features/compare/text/en.ts';
+import { en as says } from '../../src/i18n/compare/en.ts';
 import { personName } from '../../src/i18n/names.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';

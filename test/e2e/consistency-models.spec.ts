@@ -16,7 +16,7 @@ import {
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 import { inspect } from './steps/inspect.ts';
-import { loadInspect } from '../../src/features/inspect/text/load.ts';
+import { inspectNames } from './steps/features.ts';
 
 const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
   CONSISTENCY_MODELS.filter((model) => models.includes(model));
@@ -29,8 +29,7 @@ async function openModelsAtEnd(page: Page, run: Run, language: Language = 'en'):
 }
 
 async function openModels(page: Page, language: Language = 'en'): Promise<Locator> {
-  const { why } = await loadInspect(language);
-  const panel = await inspect(page, why.name, why.models);
+  const panel = await inspect(page, ...inspectNames('ladder', language));
   await expect(panel.locator('.ladder')).toBeVisible();
   return panel;
 }

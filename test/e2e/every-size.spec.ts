@@ -4,8 +4,7 @@ import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { pays, paytm } from '../../src/engine/systems/paytm/scenario.ts';
-import { PANELS } from '../../src/app/state/panels.ts';
-import type { PanelId } from '../../src/app/state/panels.ts';
+import { panelIds } from '../../src/app/state/panels.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
 import { fragmentOf, openFreePlay, openRun, partitionTimeline, runOf } from './run-by-link.ts';
 import { dashboard } from './steps/dashboard.ts';
@@ -290,7 +289,7 @@ test.describe('layout at every screen and font size', () => {
       }
       await page.goto('about:blank');
       await openRun(page, BROKEN, 6_000_000);
-      for (const panel of Object.keys(PANELS) as PanelId[]) {
+      for (const panel of panelIds()) {
         // These two open only in a lesson.
         if (panel === 'parts' || panel === 'cells') continue;
         await openPanel(page, panel);

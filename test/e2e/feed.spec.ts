@@ -1,7 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { en as inside } from '../../src/i18n/inspector/en/index.ts';
 import { en as words } from '../../src/i18n/en.ts';
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { openRun, runOf, readShareLink } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { openMenu } from './steps/page.ts';
@@ -100,13 +99,13 @@ test('the panel on modelling assumptions opens from About and describes the curr
 }) => {
   await openRun(page, runOf('tunable'), SETTLED);
   await openMenu({ page });
-  await dialog(page).getByRole('button', { name: PANEL_LABELS.about.en.title }).click();
-  await dialog(page).getByRole('button', { name: PANEL_LABELS.model.en.title }).click();
+  await dialog(page).getByRole('button', { name: 'About this run' }).click();
+  await dialog(page).getByRole('button', { name: 'Model and limits' }).click();
   await expect(dialog(page)).toHaveAccessibleName(words.rule.settings);
   await expect(dialog(page)).toContainText(inside.modelCard.dynamo.executed.quorum.strict);
   await expect(dialog(page).getByRole('row', { name: /^Election/ })).toHaveCount(0);
   await dialog(page).getByRole('button', { name: words.buttons.back }).click();
-  await expect(dialog(page)).toHaveAccessibleName(PANEL_LABELS.about.en.title);
+  await expect(dialog(page)).toHaveAccessibleName('About this run');
 });
 
 const PANELS: readonly (readonly [Kind, 'cp' | 'ap'])[] = [

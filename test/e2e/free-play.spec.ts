@@ -4,7 +4,6 @@ import { en as words } from '../../src/i18n/en.ts';
 import { factor, list } from '../../src/i18n/format.ts';
 import { fibreName, placeName, shortPlaceName } from '../../src/i18n/names.ts';
 import { replayed, readShareLink } from './run-by-link.ts';
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as panels } from '../../src/i18n/panels/en.ts';
 import { en as proof } from '../../src/i18n/proof/en.ts';
 import { consistency, finding, row, ROWS } from './steps/dashboard.ts';
@@ -57,7 +56,7 @@ async function expectRows(visit: Visit, rows: readonly (readonly string[])[]): P
 
 async function about(visit: Visit) {
   await on.openMenu(visit);
-  await on.button(visit, PANEL_LABELS.about.en.title).click();
+  await on.button(visit, 'About this run').click();
   const dialog = on.panel(visit);
   const values = await dialog.locator('dd').allInnerTexts();
   const acts = await dialog.locator('.acts li').allInnerTexts();
@@ -337,7 +336,7 @@ test('the About panel shows the seed, trace hash and user actions, and can rerun
   }
   expect(seven.acts[1]).toContain('₹300');
   await on.openMenu(visit);
-  await on.button(visit, PANEL_LABELS.about.en.title).click();
+  await on.button(visit, 'About this run').click();
   await on.button(visit, panels.about.another).click();
   await expect(page.locator('.run-hash')).not.toHaveAttribute('value', seven.hash);
   const eight = await about(visit);

@@ -1,9 +1,9 @@
-import { loadInspect } from '../../src/features/inspect/text/load.ts';
 import { ISLAND_CITY, openRun, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
 import { inspect } from './steps/inspect.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
+import { inspectNames } from './steps/features.ts';
 
 const RUN = runOf('ap', {
   settings: [{ path: 'traffic', value: 'light' }],
@@ -73,19 +73,19 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   }) => {
     test.slow();
     if (isMobile) await page.setViewportSize({ width: 360, height: 640 });
-    const { why, requests, replicas, messages, metrics, incident } = await loadInspect(language);
+    const names = (id: string) => inspectNames(id, language);
     await presetLanguage(page, language, true);
     await openRun(page, RUN, 12_000_000);
     const views = [
-      ['figure', why.name],
-      ['.ladder', why.name, why.models],
-      ['.request-table td', requests.name],
-      ['table', replicas.name],
-      ['li', messages.name],
-      ['.st-place svg', messages.name, messages.diagram],
-      ['figure', metrics.name],
-      ['.operate table', incident.name],
-      ['.operate table', incident.name, incident.report],
+      ['figure', ...names('why')],
+      ['.ladder', ...names('ladder')],
+      ['.request-table td', ...names('operations')],
+      ['table', ...names('inspector')],
+      ['li', ...names('feed')],
+      ['.st-place svg', ...names('space-time')],
+      ['figure', ...names('measures')],
+      ['.operate table', ...names('alerts')],
+      ['.operate table', ...names('incident')],
     ] as const;
     const found: string[] = [];
     for (const [content, tab, view] of views) {

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { en as editor } from '../../src/i18n/editor/en.ts';
-import { en as lanes } from '../../src/features/compare/text/en.ts';
+import { en as lanes } from '../../src/i18n/compare/en.ts';
 import { en as inspect } from '../../src/features/inspect/text/en.ts';
 import { openFreePlay, openRun, runOf, waitForFreePlay } from './run-by-link.ts';
 import { goTo, openMenu, unfoldBar } from './steps/page.ts';

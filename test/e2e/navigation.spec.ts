@@ -17,8 +17,10 @@ import { CATALOGUES, presetLanguage } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
 import { expect, test } from './steps/test.ts';
+import { pageTitles } from './steps/features.ts';
 
-const { navigation: nav, ...words } = CATALOGUES.en;
+const words = CATALOGUES.en;
+const nav = Object.assign(pageTitles('en'), words.navigation);
 const TRAINS = { en: trains, 'hi-Latn': trainsHiLatn, hi: trainsHi };
 
 const go = (page: Page, name: string): Promise<void> => on.destination({ page }, name).click();
@@ -40,7 +42,8 @@ for (const [language, width, height] of [
   ['hi', 360, 640],
   ['hi-Latn', 360, 640],
 ] as const) {
-  const { navigation: names, bar, buttons } = CATALOGUES[language];
+  const { navigation, bar, buttons } = CATALOGUES[language];
+  const names = Object.assign(pageTitles(language), navigation);
   /** How to reach each screen. All but the guided intro start from the playground. */
   const places: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
     'the guided intro': (page) => expect(on.button({ page }, buttons.skip)).toBeVisible(),

@@ -1,21 +1,22 @@
 import type { Page } from '@playwright/test';
-import { PAGES } from '../../src/app/state/destinations.ts';
-import type { PagePanel } from '../../src/app/state/destinations.ts';
+import { addressOf } from '../../src/app/state/destinations.ts';
 import { released } from '../released/fixture.ts';
 import { axeViolations } from './steps/axe.ts';
-import { CATALOGUES, presetLanguage } from './steps/languages.ts';
+import { presetLanguage } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { PAGE_RECORDS, pageTitles } from './steps/features.ts';
+import type { PanelId } from '../../src/app/state/panels.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 /** The tests start at `?tools`, to which only a phone's menu leads. */
-const OTHERS = (Object.keys(PAGES) as PagePanel[]).filter((id) => id !== 'tools');
+const OTHERS = PAGE_RECORDS.map(({ id }) => id).filter((id) => id !== 'tools');
 
-async function expectPage(page: Page, id: PagePanel): Promise<void> {
+async function expectPage(page: Page, id: PanelId): Promise<void> {
   await expect(on.fullPage({ page })).toHaveAttribute('data-page', id);
-  await expect(page).toHaveTitle(`${CATALOGUES.en.navigation[id]} · CAP Local`);
-  await expect(page).toHaveURL(new RegExp(`\\?${PAGES[id]}\\b`));
+  await expect(page).toHaveTitle(`${pageTitles('en')[id]} · CAP Local`);
+  await expect(page).toHaveURL(new RegExp(`\\?${addressOf(id)}\\b`));
   await expect(page.locator('.stage')).toBeHidden();
 }
 

@@ -46,11 +46,11 @@ test('in Chromium, the single-file build works without network requests @prove',
     '{"id":"a","model":"register","init":0,"events":[[0,"invoke","read",null],[0,"ok","read",1]]}',
   );
   await expect(panel.getByText(CHECKER_CATALOGUES.en.says.verdicts.violated)).toBeVisible();
-  await on.destination(visit, words.navigation.systems).click();
+  await on.destination(visit, 'Systems').click();
   await expect(page).toHaveURL(/\?systems#1\./);
   expect(asked.filter((url) => !/^(data|blob):/.test(url))).toEqual([address]);
   await page.reload();
-  await expect(page.getByRole('main', { name: words.navigation.systems })).toBeVisible();
+  await expect(page.getByRole('main', { name: 'Systems' })).toBeVisible();
 });
 
 async function throughFirefox(): Promise<void> {

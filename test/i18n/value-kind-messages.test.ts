@@ -3,7 +3,7 @@ import { valueNouns } from '../../src/i18n/datatypes/en.ts';
 import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
 import type { ValueKind } from '../../src/i18n/datatypes/record.ts';
 import { loadInside } from '../../src/i18n/inspector/load.ts';
-import { loadCompareMessages } from '../../src/features/compare/text/load.ts';
+import { loadCompareMessages } from '../../src/i18n/compare/load.ts';
 import { loadMeters } from '../../src/i18n/meters/load.ts';
 import { loadPanels } from '../../src/i18n/panels/load.ts';
 import { loadProof } from '../../src/i18n/proof/load.ts';

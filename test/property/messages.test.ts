@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadTexts } from '../../src/kit/load-system.ts';
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { count, duration, factor, list, moment, rupees } from '../../src/i18n/format.ts';
 import { loadBugMessages } from '../../src/i18n/bugs/load.ts';
 import { loadPanels } from '../../src/i18n/panels/load.ts';
@@ -14,6 +13,7 @@ import { groupName, personName, placeName } from '../../src/i18n/names.ts';
 import { problemText } from '../../src/i18n/problems.ts';
 import { isOnlyTerms } from './field-terms.ts';
 import { forAll } from '../for-all.ts';
+import { FEATURES } from '../../src/shell/features.ts';
 
 const MICROS = 4_200_000;
 
@@ -219,7 +219,11 @@ const all = await Promise.all(
           share: await loadShare(id),
           systems: await loadTexts(id),
           rows: Object.fromEntries(
-            Object.entries(PANEL_LABELS).map(([panel, label]) => [panel, label[id]]),
+            FEATURES.flatMap(({ pages = [], sheets = [], shortcuts = [] }) => [
+              ...[...pages, ...sheets].map(({ title }) => title),
+              ...pages.map(({ hint }) => hint),
+              ...shortcuts.map(({ description }) => description),
+            ]).flatMap((label) => (label ? [[label.en, label[id]]] : [])),
           ),
         }),
       ] as const,

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
-import { openPastedLink } from '../../src/features/my-work/open.ts';
+import { openPastedLink, loadForms } from '../../src/features/my-work/open.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { editorOf } from '../../src/features/editor/state/editing.ts';
 import { draft as decisionDraft } from '../../src/features/decide/jobs.ts';
@@ -8,6 +8,8 @@ import { demoOf, readDemo } from '../../src/features/learn/state/draft-storage.t
 import { Finished } from '../../src/app/lesson/finished.ts';
 import { isShown, openAppHarness } from '../app/app-harness.ts';
 import { released } from './fixture.ts';
+
+const forms = await loadForms();
 
 /** Opens the app in a browser whose local storage holds the entries of the file. */
 function returnTo(file: string) {
@@ -45,7 +47,7 @@ test('saving a preference keeps the other released fields', () => {
 
 test('a released link to a decision opens when it is pasted into My work', () => {
   const { app } = returnTo('storage.json');
-  openPastedLink(app, `https://example.org/${released('decision.link').trim()}`);
+  openPastedLink(app, forms, `https://example.org/${released('decision.link').trim()}`);
   expect(app.store.getState().panel).toBe('decide');
   expect(decisionDraft.store.getState().file.sites).toMatchObject(
     JSON.parse(released('decision.json')).sites,

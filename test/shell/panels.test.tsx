@@ -1,21 +1,18 @@
 import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { PANELS } from '../../src/app/state/panels.ts';
-import { PANEL_KEYS } from '../../src/kit/commands.ts';
-import { loadPanelComponent } from '../../src/shell/views.ts';
-import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
+import { panelIds, panelOf, registerPanels } from '../../src/app/state/panels.ts';
 import { renderApp } from './render-app.tsx';
+import { loadOf } from '../../src/screen/panels.tsx';
 
-const ids = Object.keys(PANELS) as (keyof typeof PANELS)[];
+const ids = panelIds();
 
 describe('the panel registry', () => {
   it.each(ids)('resolves %s to a component', async (id) => {
-    expect(await loadPanelComponent(id)).toBeTypeOf('function');
+    expect(await loadOf(panelOf(id))('en')).toBeTypeOf('function');
   });
 
-  it('every label has a panel, and every panel with a keyboard shortcut has a label', () => {
-    expect(ids).toEqual(expect.arrayContaining(Object.keys(PANEL_LABELS)));
-    for (const [, panel] of PANEL_KEYS) expect(PANEL_LABELS).toHaveProperty(panel);
+  it('refuses two panels with one id', () => {
+    expect(() => registerPanels([{ id: 'a' }, { id: 'b', tabIds: ['a'] }])).toThrow('"a"');
   });
 });
 

@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { expect, onTestFinished } from 'vitest';
 import { attachKeys } from '../../src/shell/keys/attach-keys.ts';
 import { enterPresenterOnPageDown } from '../../src/features/teach/presenter/presenter.ts';
-import { fetchPanels } from '../../src/screen/panels.tsx';
+import { fetchPanels } from '../../src/shell/preload.ts';
 import { AppShell } from '../../src/shell/app-shell.tsx';
 import { createScreen } from '../../src/kit/screen.ts';
 import type { Language } from '../../src/engine/internal.ts';

@@ -2,7 +2,11 @@ import '@testing-library/jest-dom/vitest';
 import { createRequire } from 'node:module';
 import { cleanup, configure } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, vi } from 'vitest';
-import { fetchPanels } from '../../src/screen/panels.tsx';
+import { fetchPanels } from '../../src/shell/preload.ts';
+import { installFeatures } from '../../src/kit/registry.ts';
+import { FEATURES } from '../../src/shell/features.ts';
+
+installFeatures(FEATURES);
 
 // A long timeout, because lazy chunks load slowly on a busy machine.
 configure({ asyncUtilTimeout: 60_000 });

@@ -1,23 +1,19 @@
 import type { App } from '../state/app.ts';
-import { PAGES, PLAYGROUNDS, pageIn } from '../state/destinations.ts';
-import type { PagePanel } from '../state/destinations.ts';
+import { pageIn, playgroundIn, addressOf } from '../state/destinations.ts';
 import type { AppPorts } from '../ports.ts';
 import { syncHistoryEntry, replaceEntryUrl, pushRunEntry, visitPage } from './browser-history.ts';
-
-const NAMES: ReadonlySet<string> = new Set([
-  ...Object.values(PAGES),
-  ...Object.values(PLAYGROUNDS),
-]);
+import type { PanelId } from '../state/panels.ts';
 
 const fragmentNow = (): string => location.hash.slice(1);
 
 /** The current URL with `page` in its query. Unrelated parameters are preserved verbatim. */
-function urlOf(page: PagePanel | null, fragment = fragmentNow()): string {
+function urlOf(page: PanelId | null, fragment = fragmentNow()): string {
   const address = new URL(location.href);
   const parts = address.search.slice(1).split('&');
-  const others = parts.filter((part) => part !== '' && !NAMES.has(part.replace(/=.*/s, '')));
+  const others = parts.filter((part) => part !== '' && !pageIn(part) && !playgroundIn(part));
   // If the URL already gives this page's parameter a value, as in `glossary=quorum`, keep that value.
-  const own = page && (parts.find((part) => part.startsWith(`${PAGES[page]}=`)) ?? PAGES[page]);
+  const own =
+    page && (parts.find((part) => part.startsWith(`${addressOf(page)}=`)) ?? addressOf(page));
   address.search = [...others, ...(own ? [own] : [])].join('&');
   address.hash = fragment;
   return address.href;
@@ -52,7 +48,7 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
     if (restoring || embedded || page === before.page) return;
     if (page !== pageIn(location.search)) visitPage(urlOf(page));
   });
-  const restore = (run: () => void, page: PagePanel | null): void => {
+  const restore = (run: () => void, page: PanelId | null): void => {
     restoring = true;
     run();
     actions.openPanel(page);

@@ -1,43 +1,24 @@
-import { descriptorOf } from './panels.ts';
+import { descriptorOf, panelIds } from './panels.ts';
 import type { PanelId, State } from './state.ts';
-
-/** The full pages, mapped to their query parameter. Each gets a browser history entry. */
-export const PAGES = {
-  systems: 'systems',
-  learn: 'learn',
-  operate: 'operate',
-  decide: 'decide',
-  laboratory: 'lab',
-  glossary: 'glossary',
-  cap: 'cap',
-  interview: 'interview',
-  teach: 'teach',
-  tools: 'tools',
-  editor: 'build',
-  histories: 'check',
-  work: 'work',
-} as const;
-export type PagePanel = keyof typeof PAGES;
 
 /** The maps available for free play, each with the URL query parameter that starts a fresh run on it. */
 export const PLAYGROUNDS = { mumbai: 'playground', india: 'india' } as const;
 export type Playground = keyof typeof PLAYGROUNDS;
 
-export const isPage = (panel: PanelId | null): panel is PagePanel =>
-  panel !== null && panel in PAGES;
+/** A page has an address, and gets an entry in the browser's history. */
+export const isPage = (panel: PanelId | null): boolean => descriptorOf(panel).address !== undefined;
 
-export const LEARN_PAGES = ['learn', 'cap', 'glossary', 'interview'] as const;
-export const TOOL_PAGES = [
-  'decide',
-  'operate',
-  'editor',
-  'histories',
-  'laboratory',
-  'work',
-] as const;
+export const addressOf = (page: PanelId): string => descriptorOf(page).address ?? '';
+
+const pageAddresses = (): Record<PanelId, string> =>
+  Object.fromEntries(
+    panelIds()
+      .filter(isPage)
+      .map((page) => [page, addressOf(page)]),
+  );
 
 /** The page that is on screen once `panel` has opened, if `page` was before. Null stands for the run. */
-export function pageBehind(panel: PanelId | null, page: PagePanel | null): PagePanel | null {
+export function pageBehind(panel: PanelId | null, page: PanelId | null): PanelId | null {
   if (panel === null || isPage(panel)) return panel;
   return descriptorOf(panel).overPage ? page : null;
 }
@@ -47,7 +28,7 @@ function namedIn<Id extends string>(search: string, all: Readonly<Record<Id, str
   return (Object.keys(all) as Id[]).find((id) => query.has(all[id])) ?? null;
 }
 
-export const pageIn = (search: string): PagePanel | null => namedIn(search, PAGES);
+export const pageIn = (search: string): PanelId | null => namedIn(search, pageAddresses());
 export const playgroundIn = (search: string): Playground | null => namedIn(search, PLAYGROUNDS);
 
 /** True if the run uses one of the built-in free-play scenarios (`PLAYGROUNDS`). */

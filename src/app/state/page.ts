@@ -2,7 +2,6 @@ import type { FoundViolation, Micros, OperationRecord } from '../../engine/index
 import type { RequestFilter } from '../../engine/internal.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Feed, ServiceInspection } from '../../worker/shared/slice-types.ts';
-import type { PagePanel } from './destinations.ts';
 import type { PanelId } from './panels.ts';
 
 export type { PanelId } from './panels.ts';
@@ -31,7 +30,7 @@ export interface PageState {
   /** The topmost page, sheet or tab. */
   readonly panel: PanelId | null;
   /** The page shown in place of the run, which waits meanwhile. It follows from `panel`. */
-  readonly page: PagePanel | null;
+  readonly page: PanelId | null;
   /** Data for the event log (`feed`) and the inspector (`inside`). Each is null while its panel is closed. */
   readonly feed: Feed | null;
   readonly inside: ServiceInspection | null;

@@ -1,103 +1,54 @@
+/** What the state and the routes know of the pages and sheets. Features bring them: see `kit/feature.ts`. */
+
+/** Browsers store these ids in their history. */
+export type PanelId = string;
+
 export interface PanelDescriptor {
+  /** The query parameter of a full page. A panel without one is a sheet. */
+  readonly address?: string;
   /** Set if the panel opens above a page. Any other panel is about the run, and returns to it. */
   readonly overPage?: true;
   /** Set if, in the side-by-side view, the panel describes only the run from which it was opened. */
   readonly ofOneRun?: true;
   /** Set if the panel covers only the side column, leaving the map and toolbar usable. */
   readonly modeless?: true;
-  /** Set if this panel is another view of the named panel. Switching views adds no browser history entry. */
-  readonly viewOf?: string;
-  readonly key?: string;
+  /** Further ids, which open the panel at one of its tabs. Switching between them adds no browser history entry. */
+  readonly tabIds?: readonly PanelId[];
+  /** Released ids of the panels that this one replaced. */
+  readonly formerIds?: readonly string[];
 }
 
-const INSPECT_VIEW = { ofOneRun: true, modeless: true, viewOf: 'inspect' } as const;
+type RegisteredPanel = PanelDescriptor & { readonly id: PanelId };
 
-/** Every page, sheet and tab. `shell/views.ts` gives each its component. */
-export const PANELS = {
-  // Pages, and the header's sheets
-  learn: {},
-  cap: {},
-  glossary: {},
-  interview: {},
-  systems: {},
-  teach: {},
-  tools: {},
-  decide: {},
-  operate: {},
-  editor: { key: 'o' },
-  histories: {},
-  laboratory: {},
-  share: { overPage: true },
-  settings: { overPage: true },
-  keys: { overPage: true, key: '?' },
-  manual: { overPage: true },
-  about: { overPage: true, ofOneRun: true },
+let panels: ReadonlyMap<PanelId, RegisteredPanel> = new Map();
 
-  // Inspect
-  inspect: { ofOneRun: true, modeless: true },
-  why: INSPECT_VIEW,
-  ladder: INSPECT_VIEW,
-  cases: INSPECT_VIEW,
-  bill: INSPECT_VIEW,
-  operations: INSPECT_VIEW,
-  payments: INSPECT_VIEW,
-  inspector: INSPECT_VIEW,
-  feed: INSPECT_VIEW,
-  'space-time': INSPECT_VIEW,
-  measures: INSPECT_VIEW,
-  series: INSPECT_VIEW,
-  alerts: INSPECT_VIEW,
-  incident: INSPECT_VIEW,
+export function registerPanels(all: readonly RegisteredPanel[]): void {
+  const byId = new Map<PanelId, RegisteredPanel>();
+  for (const panel of all) {
+    for (const id of [panel.id, ...(panel.tabIds ?? [])]) {
+      if (byId.has(id)) throw new Error(`two panels have the id "${id}"`);
+      byId.set(id, panel);
+    }
+  }
+  panels = byId;
+}
 
-  // Changing the run
-  break: { modeless: true },
-  tunable: { ofOneRun: true, modeless: true },
-  elections: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
-  crowd: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
-  switch: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
-  mistakes: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
-  model: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
-  sliders: { ofOneRun: true, modeless: true, viewOf: 'tunable' },
-  time: { key: 't', modeless: true },
-  speed: {},
-  work: {},
+export const panelIds = (): PanelId[] => [...panels.keys()];
 
-  // Parts of a system or lesson
-  system: { ofOneRun: true, modeless: true },
-  decisions: { ofOneRun: true, modeless: true },
-  grid: {},
-  maker: {},
-  intro: {},
-  recap: {},
-  parts: {},
-  cells: {},
-} as const satisfies Record<string, PanelDescriptor>;
+/** Ask before offering a way into another feature, which may have been removed. */
+export const hasPanel = (id: PanelId): boolean => panels.has(id);
 
-export type PanelId = keyof typeof PANELS;
+export const descriptorOf = (id: PanelId | null): PanelDescriptor =>
+  (id !== null && panels.get(id)) || {};
 
-/** Released ids whose view was merged into another. */
-const SUCCESSORS: Readonly<Record<string, PanelId>> = {
-  card: 'cap',
-  hall: 'teach',
-  more: 'settings',
-  open: 'work',
-};
-
-/** The view that a stored id opens today, or null if there never was one. */
+/** The panel that a stored id opens today, or null if there is none. */
 export function successorOf(id: string): PanelId | null {
-  if (Object.hasOwn(PANELS, id)) return id as PanelId;
-  return Object.hasOwn(SUCCESSORS, id) ? SUCCESSORS[id]! : null;
+  if (hasPanel(id)) return id;
+  return [...panels.values()].find(({ formerIds }) => formerIds?.includes(id))?.id ?? null;
 }
 
-export const descriptorOf = (panel: PanelId): PanelDescriptor => PANELS[panel];
+/** The panel that has the tab `id`, or else `id` itself. */
+export const panelOf = (id: PanelId): PanelId => panels.get(id)?.id ?? id;
 
-export function panelOf(panel: PanelId): PanelId {
-  return (descriptorOf(panel).viewOf as PanelId | undefined) ?? panel;
-}
-
-const is =
-  (what: 'ofOneRun' | 'modeless') =>
-  (panel: PanelId | null): boolean =>
-    panel !== null && what in PANELS[panel];
-export const isOfOneRun = is('ofOneRun');
-export const isModeless = is('modeless');
+export const isOfOneRun = (id: PanelId | null): boolean => descriptorOf(id).ofOneRun === true;
+export const isModeless = (id: PanelId | null): boolean => descriptorOf(id).modeless === true;

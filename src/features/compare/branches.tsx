@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/index.ts';
 import { divergenceTime } from '../../app/run/branch-tree.ts';
 import type { State } from '../../app/state/state.ts';
-import type { ComparedDifferences, CompareMessages } from './text/en.ts';
+import type { ComparedDifferences, CompareMessages } from '../../i18n/compare/en.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { loadCatalogues, useCreateTimelineText } from '../../wording/time-kit.ts';
 import type { Catalogues } from '../../wording/time-kit.ts';

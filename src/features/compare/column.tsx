@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { isAsShipped } from '../../engine/index.ts';
 import { overridden, currentMode } from '../../app/run/main-service.ts';
 import type { Phone } from '../../app/state/state.ts';
-import type { CompareMessages } from './text/en.ts';
+import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { personInitial, personName } from '../../i18n/names.ts';
 import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';
 import { LiveMap } from '../../screen/map/map-wiring.tsx';

@@ -2,7 +2,7 @@
 import { useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { App } from '../../app/state/app.ts';
-import type { CompareMessages } from './text/en.ts';
+import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { PanelHost } from '../../screen/panels.tsx';
 import { Shell, useApp, useShell } from '../../kit/context.ts';
 import { useChoiceKey, useComparedChoices } from '../../kit/controls.ts';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { optionInForce } from '../../app/run/choices.ts';
 import type { App } from '../../app/state/app.ts';
-import type { ComparedDifferences, CompareMessages } from './text/en.ts';
+import type { ComparedDifferences, CompareMessages } from '../../i18n/compare/en.ts';
 import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import { runUnder } from '../../kit/compare-modes.ts';
 import { useComparedChoices } from '../../kit/controls.ts';

@@ -1,5 +1,5 @@
-import { loadCompareMessages } from './text/load.ts';
-import type { CompareMessages } from './text/en.ts';
+import { loadCompareMessages } from '../../i18n/compare/load.ts';
+import type { CompareMessages } from '../../i18n/compare/en.ts';
 import type { Load } from '../../kit/lazy.ts';
 
 type Kit = { readonly says: CompareMessages } & typeof import('./comparison-view.tsx');

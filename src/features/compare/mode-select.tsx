@@ -1,4 +1,4 @@
-import type { CompareMessages } from './text/en.ts';
+import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { useComparedChoices } from '../../kit/controls.ts';
 import { OptionSelect } from '../../kit/option-select.tsx';
 

@@ -1,4 +1,4 @@
-import type { CompareMessages } from './text/en.ts';
+import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { useApp } from '../../kit/context.ts';
 import { useRunName } from '../../kit/controls.ts';
 import { Scoreboard } from '../../screen/scoreboard/scoreboard.tsx';

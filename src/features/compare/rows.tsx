@@ -7,7 +7,7 @@ import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import type { Metrics, ShownOutcomes } from '../../worker/shared/metrics.ts';
 import { availabilityNotes } from '../../formats/report/outcomes.ts';
 import { count, shortTime } from '../../i18n/format.ts';
-import type { CompareMessages } from './text/en.ts';
+import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { useEverySystem } from '../../kit/systems.ts';
 import { availabilityText, sideColour } from '../../wording/figures.ts';

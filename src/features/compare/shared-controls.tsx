@@ -4,7 +4,7 @@ import { PhoneButtons } from '../../screen/phones/phone-buttons.tsx';
 import { Owner } from '../../screen/phones/phone-row.tsx';
 import { hasFlows } from '../../screen/trail/trail-place.tsx';
 import { personInitial, personName } from '../../i18n/names.ts';
-import type { CompareMessages } from './text/en.ts';
+import type { CompareMessages } from '../../i18n/compare/en.ts';
 
 export function SharedPhoneControls({ says: text }: { readonly says: CompareMessages }) {
   const { words } = useShell();

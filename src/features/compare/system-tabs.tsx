@@ -1,5 +1,5 @@
 import type { App } from '../../app/state/app.ts';
-import type { CompareMessages } from './text/en.ts';
+import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { Shell, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { SettingsButton } from '../../screen/mode/mode.tsx';

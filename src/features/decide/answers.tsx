@@ -119,7 +119,7 @@ function Sites({ text, file: { sites } }: Props) {
           })}
         </tbody>
       </table>
-      <RemovedSites nameOf={(id) => siteName(text, id)} />
+      <RemovedSites text={text} />
       {sites.length < MOST.sites && (
         <form
           className="decide-add"

@@ -7,7 +7,7 @@ import { encodeDecision, resolveDecision } from './state/decision-draft.ts';
 import type { Draft } from './state/decision-draft.ts';
 import { decisionStorageOf } from './state/decision-storage.ts';
 import type { App } from '../../app/state/app.ts';
-import { PAGES } from '../../app/state/destinations.ts';
+import { addressOf } from '../../app/state/destinations.ts';
 import { useExtraSite } from './extra-site.tsx';
 import { draft, gridRuns } from './jobs.ts';
 
@@ -17,7 +17,7 @@ const TYPING_PAUSE = 400;
 /** Fills the decision form from the URL's query string, or else with the user's last decision. */
 export function openAddressed(app: App): void {
   decisionStorageOf(app, draft);
-  const value = new URLSearchParams(location.search).get(PAGES.decide);
+  const value = new URLSearchParams(location.search).get(addressOf('decide'));
   if (value && value !== encodeDecision(draft.store.getState().file)) draft.readLink(value);
 }
 
@@ -28,8 +28,8 @@ function useSettledFile(file: DecisionFile): DecisionFile {
     const timer = setTimeout(() => {
       setSettled(file);
       const address = new URL(location.href);
-      if (file === DEFAULT_DECISION || !address.searchParams.has(PAGES.decide)) return;
-      address.searchParams.set(PAGES.decide, encodeDecision(file));
+      if (file === DEFAULT_DECISION || !address.searchParams.has(addressOf('decide'))) return;
+      address.searchParams.set(addressOf('decide'), encodeDecision(file));
       history.replaceState(history.state, '', address);
     }, TYPING_PAUSE);
     return () => clearTimeout(timer);

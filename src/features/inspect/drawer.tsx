@@ -1,4 +1,4 @@
-import { createElement, useEffect, useId, useState } from 'react';
+import { useEffect, useId, useState } from 'react';
 import { Tabs } from '../../kit/tabs.tsx';
 import { loadInspect } from './text/load.ts';
 import { ToggleButton, ToolButton } from '../../kit/buttons.tsx';
@@ -8,8 +8,9 @@ import { usePanelChunk } from '../../kit/lazy.ts';
 import { useBack } from '../../kit/panel/use-back.ts';
 import { Headline } from './headline.tsx';
 import { inspectStoreOf } from './state.ts';
-import type { InspectView, ViewProps } from './tab.ts';
+import type { ViewProps } from './view-props.ts';
 import { useViews } from './use-views.ts';
+import { LazyPanel } from '../../kit/panel/lazy-panel.tsx';
 import '../../kit/panel/panel.css';
 import '../../kit/panel/inside.css';
 import './drawer.css';
@@ -20,7 +21,7 @@ export function InspectDrawer() {
 }
 
 function Drawer({ text }: ViewProps) {
-  const { app, words } = useShell();
+  const { app, language, words } = useShell();
   const id = useId();
   const { tabs, tab, views, view, viewKey, chooseTab, chooseView } = useViews();
   const at = tabs.indexOf(tab);
@@ -45,7 +46,7 @@ function Drawer({ text }: ViewProps) {
         className="inspect-tabs"
         label={words.bar.inspect}
         controls={id}
-        names={tabs.map((one) => one.name(text))}
+        names={tabs.map((one) => one.name[language])}
         selected={at}
         onSelect={(index) => chooseTab(tabs[index]!)}
       />
@@ -65,25 +66,20 @@ function Drawer({ text }: ViewProps) {
         id={id}
         className="panel-inside"
         role="tabpanel"
-        aria-label={tab.name(text)}
+        aria-label={tab.name[language]}
         tabIndex={0}
       >
         {views.length > 1 && (
           <fieldset className="panel-views" aria-label={text.views}>
             {views.map((one, index) => (
               <ToggleButton key={index} aria-pressed={one === view} onClick={() => chooseView(one)}>
-                {one.name?.(text)}
+                {one.name?.[language]}
               </ToggleButton>
             ))}
           </fieldset>
         )}
-        <LazyView key={viewKey} view={view} text={text} />
+        <LazyPanel key={viewKey} load={view.load} />
       </div>
     </dialog>
   );
-}
-
-function LazyView({ view, text }: ViewProps & { readonly view: InspectView }) {
-  const component = usePanelChunk(view.load);
-  return component && createElement(component, { text });
 }

@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Run } from '../../engine/index.ts';
 import type { JudgedRequest } from '../../engine/internal.ts';
 import { perApp } from '../../app/state/per-app.ts';
-import type { InspectView } from './tab.ts';
+import type { InspectView } from '../../kit/feature.ts';
 
 interface InspectState {
   /** The view last shown, with which the drawer opens again. */

@@ -3,24 +3,25 @@ import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import { useApp, useShell } from '../../kit/context.ts';
 import { inspectStoreOf } from './state.ts';
-import type { InspectTab, InspectView } from './tab.ts';
-import { TABS } from './tabs.ts';
-
-const VIEWS = TABS.flatMap(({ views }) => views);
+import type { InspectTab, InspectView } from '../../kit/feature.ts';
+import { inspectTabs } from '../../kit/registry.ts';
 
 /** The tabs and views on offer, and which of them the open panel's id stands for. */
 export function useViews() {
   const shell = useShell();
+  const allTabs = inspectTabs();
+  const allViews = allTabs.flatMap(({ views }) => views);
   const { openPanel } = shell.app.actions;
   const store = inspectStoreOf(shell.app);
   const panel = useApp((state) => state.panel);
   const isOpening = useApp((state) => state.openingStep !== null);
   const offered = useApp(
-    useShallow((state) => VIEWS.filter(({ applies }) => applies?.(state, shell) ?? true)),
+    useShallow((state) => allViews.filter(({ applies }) => applies?.(state, shell) ?? true)),
   );
   const last = useStore(store, (state) => state.view);
-  const wanted = VIEWS.find(({ panels }) => panel && panels?.includes(panel)) ?? last ?? VIEWS[0]!;
-  const tab = TABS.find(({ views }) => views.includes(wanted))!;
+  const wanted =
+    allViews.find(({ panels }) => panel && panels?.includes(panel)) ?? last ?? allViews[0]!;
+  const tab = allTabs.find(({ views }) => views.includes(wanted))!;
   const views = tab.views.filter((one) => offered.includes(one));
   const view = views.includes(wanted) ? wanted : views[0]!;
   useLayoutEffect(() => {
@@ -34,11 +35,11 @@ export function useViews() {
     openPanel(next.panels?.[0] ?? 'inspect');
   };
   return {
-    tabs: TABS.filter((one) => !isOpening || one.inOpening || one === tab),
+    tabs: allTabs.filter((one) => !isOpening || one.inOpening || one === tab),
     tab,
     views,
     view,
-    viewKey: VIEWS.indexOf(view),
+    viewKey: allViews.indexOf(view),
     chooseView,
     chooseTab: (next: InspectTab) => chooseView(next.views[0]),
   };

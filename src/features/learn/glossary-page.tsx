@@ -1,15 +1,16 @@
 /** All glossary entries, collapsible and filterable. `?glossary=quorum` expands that entry. */
 import { useEffect, useRef, useState } from 'react';
-import { PAGES } from '../../app/state/destinations.ts';
+import { addressOf } from '../../app/state/destinations.ts';
 import { GLOSSARY_TERMS, findTerms } from '../../i18n/glossary/terms.ts';
 import type { Term } from '../../i18n/glossary/terms.ts';
 import { loadGlossary } from '../../i18n/glossary/load.ts';
 import type { GlossaryMessages } from '../../i18n/glossary/en.ts';
-import { useMessages } from '../../kit/context.ts';
+import { useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { LearnPage } from './learn-page.tsx';
 import { ENTRIES } from './glossary/entries.ts';
 import { GlossaryEntry, Name } from './glossary/entry.tsx';
+import { panelTitle } from '../../kit/registry.ts';
 
 /** Normalises text for search: ignores case, hyphens and the Devanagari nukta dot, which many keyboards lack. */
 const plain = (text: string): string =>
@@ -38,9 +39,11 @@ export function GlossaryPage() {
 }
 
 function Glossary({ says: messages }: { readonly says: GlossaryMessages }) {
-  const { navigation } = useMessages();
+  const { language } = useShell();
   const [filter, setFilter] = useState('');
-  const [addressed] = useState(() => new URLSearchParams(location.search).get(PAGES.glossary));
+  const [addressed] = useState(() =>
+    new URLSearchParams(location.search).get(addressOf('glossary')),
+  );
   const start = useRef<HTMLElement>(null);
   useEffect(() => {
     start.current?.focus();
@@ -48,7 +51,7 @@ function Glossary({ says: messages }: { readonly says: GlossaryMessages }) {
   }, []);
   const terms = matching(messages, filter);
   return (
-    <LearnPage title={navigation.glossary}>
+    <LearnPage title={panelTitle('glossary', language)}>
       <label className="field glossary-filter">
         {messages.filter}
         <input

@@ -1,10 +1,13 @@
 import type { ReactNode } from 'react';
 import { Page } from '../../kit/page.tsx';
-import { LEARN_PAGES, PAGES } from '../../app/state/destinations.ts';
-import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { addressOf } from '../../app/state/destinations.ts';
+import { useActions, useApp, useShell } from '../../kit/context.ts';
 import { NavigationLink } from '../../screen/navigation/link.tsx';
+import { pagesUnder, panelTitle } from '../../kit/registry.ts';
 import '../../views/lessons/learn.css';
 import './learn-page.css';
+
+const LESSONS = { id: 'learn', title: { en: 'Lessons', 'hi-Latn': 'Lessons', hi: 'पाठ' } };
 
 /** The frame of Learn's pages, with the links between them. */
 export function LearnPage(props: {
@@ -12,19 +15,19 @@ export function LearnPage(props: {
   readonly lead?: string;
   readonly children: ReactNode;
 }) {
-  const { navigation } = useMessages();
+  const { language } = useShell();
   const { openPanel } = useActions();
   const current = useApp((state) => state.page);
   const links = (
-    <nav className="page-tabs" aria-label={navigation.learn}>
-      {LEARN_PAGES.map((page) => (
+    <nav className="page-tabs" aria-label={panelTitle('learn', language)}>
+      {[LESSONS, ...pagesUnder('learn')].map(({ id: page, title }) => (
         <NavigationLink
           key={page}
-          to={PAGES[page]}
+          to={addressOf(page)}
           current={page === current && 'page'}
           go={() => openPanel(page)}
         >
-          {navigation[page === 'learn' ? 'lessons' : page]}
+          {title[language]}
         </NavigationLink>
       ))}
     </nav>

@@ -6,15 +6,22 @@ import { useShell } from '../../kit/context.ts';
 import { FileButton } from '../../kit/inputs.tsx';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { openFile, openPastedLink } from './open.ts';
+import type { WorkForm } from '../../kit/feature.ts';
 
-export function OpenOther({ text }: { readonly text: WorkMessages }) {
+export function OpenOther({
+  text,
+  forms,
+}: {
+  readonly text: WorkMessages;
+  readonly forms: readonly WorkForm[];
+}) {
   const labels = usePanelChunk(loadPanels)?.system;
   const { app } = useShell();
   const [pasted, setPasted] = useState('');
   const [message, setMessage] = useState<string | null>(null);
   if (!labels) return null;
   const read = async (file: File) => {
-    const problem = await openFile(app, file);
+    const problem = await openFile(app, forms, file);
     setMessage(problem && text[problem](file));
   };
   return (
@@ -22,7 +29,7 @@ export function OpenOther({ text }: { readonly text: WorkMessages }) {
       className="work-other"
       onSubmit={(event) => {
         event.preventDefault();
-        openPastedLink(app, pasted.trim());
+        openPastedLink(app, forms, pasted.trim());
       }}
     >
       <h3>{text.openOther}</h3>

@@ -7,7 +7,7 @@ import { usePanelChunk } from '../../kit/lazy.ts';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { nameOf } from './export.ts';
 import { OpenOther } from './open-other.tsx';
-import { openNew } from './open.ts';
+import { formOf, loadForms } from './open.ts';
 import { WorkRow } from './row.tsx';
 import './my-work.css';
 
@@ -27,11 +27,12 @@ function useItems(work: WorkLibrary): readonly WorkItem[] {
 
 export function MyWork() {
   const text = usePanelChunk(loadWork);
+  const forms = usePanelChunk(loadForms);
   const { app, words } = useShell();
   const items = useItems(app.work);
   const [deleted, setDeleted] = useState<readonly WorkItem[]>([]);
   const status = useRef<HTMLOutputElement>(null);
-  if (!text) return null;
+  if (!text || !forms) return null;
   const last = deleted.at(-1);
   // The pressed button disappears in both cases, so the focus moves to the message.
   const remove = (item: WorkItem): void => {
@@ -62,19 +63,30 @@ export function MyWork() {
           ) : (
             <ul className="plain-list" aria-label={text.title}>
               {items.map((item) => (
-                <WorkRow key={item.id} text={text} item={item} onDelete={() => remove(item)} />
+                <WorkRow
+                  key={item.id}
+                  text={text}
+                  item={item}
+                  form={formOf(forms, item.kind)}
+                  onDelete={() => remove(item)}
+                />
               ))}
             </ul>
           )}
           <div className="work-new">
-            {(['topology', 'decision', 'targets'] as const).map((kind) => (
-              <QuietButton key={kind} onClick={() => openNew(app, kind)}>
-                {text.create[kind]}
-              </QuietButton>
-            ))}
+            {(['topology', 'decision', 'targets'] as const).map((kind) => {
+              const form = formOf(forms, kind);
+              return (
+                form && (
+                  <QuietButton key={kind} onClick={() => form.open(app)}>
+                    {text.create[kind]}
+                  </QuietButton>
+                )
+              );
+            })}
           </div>
         </div>
-        <OpenOther text={text} />
+        <OpenOther text={text} forms={forms} />
       </div>
     </Panel>
   );

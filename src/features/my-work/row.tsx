@@ -5,8 +5,7 @@ import type { WorkItem } from '../../app/state/work.ts';
 import { Button, LinkButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
 import { exportItem, nameOf } from './export.ts';
-import { openItem } from './open.ts';
-import type { OpenProblem } from './open.ts';
+import type { OpenProblem, WorkForm } from '../../kit/feature.ts';
 
 const NAME_LENGTH = 80;
 
@@ -18,9 +17,11 @@ function selectAll(input: HTMLInputElement | null): void {
 export function WorkRow(props: {
   readonly text: WorkMessages;
   readonly item: WorkItem;
+  /** Undefined if no feature edits this kind of item. */
+  readonly form: WorkForm | undefined;
   readonly onDelete: () => void;
 }) {
-  const { text, item } = props;
+  const { text, item, form } = props;
   const { app, language } = useShell();
   const isUnsaved = useStore(app.work.status, ({ unsaved }) =>
     unsaved.some(({ id }) => id === item.id),
@@ -47,7 +48,9 @@ export function WorkRow(props: {
         </small>
       </div>
       <div className="work-actions">
-        <Button {...labelled(text.open)} onClick={() => setProblem(openItem(app, item))} />
+        {form && (
+          <Button {...labelled(text.open)} onClick={() => setProblem(form.open(app, item))} />
+        )}
         <LinkButton {...labelled(text.rename)} ref={renameButton} onClick={() => setTyped(name)} />
         <LinkButton {...labelled(text.export)} onClick={() => exportItem(text, item)} />
         <LinkButton {...labelled(text.delete)} onClick={props.onDelete} />

@@ -11,13 +11,15 @@ import { usePanelChunk } from '../../kit/lazy.ts';
 import { BatteryView } from './battery-view.tsx';
 import { BreakView } from './break-view.tsx';
 import { useWording } from './use-wording.ts';
-import { usePanelWords } from '../../views/panel-words.tsx';
+import { usePanelWords, withPanelWords } from '../../views/panel-words.tsx';
 import '../../kit/panel/inside.css';
 import '../../views/grid/grid.css';
 import './operate.css';
 import './operate-page.css';
 
-export function OperatePage() {
+export const OperatePage = withPanelWords(OperateWithText);
+
+function OperateWithText() {
   const text = usePanelChunk(loadOperate);
   return text && <Operate text={text} />;
 }

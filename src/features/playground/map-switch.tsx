@@ -1,7 +1,7 @@
 import { PLAYGROUNDS, playgroundOf } from '../../app/state/destinations.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { NavigationLink } from '../../screen/navigation/link.tsx';
-import '../../screen/navigation/navigation.css';
+import './map-switch.css';
 
 export function MapSwitch() {
   const { navigation: text } = useMessages();

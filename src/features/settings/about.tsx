@@ -16,10 +16,16 @@ import { faultTextContext } from '../../wording/fault-text-context.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { HashAt } from '../../views/hash-at.tsx';
-import { PANEL_LABELS } from '../../i18n/panels/labels.ts';
 import { usePanelWords } from '../../views/panel-words.tsx';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { Button, QuietButton } from '../../kit/buttons.tsx';
+import type { Label } from '../../kit/feature.ts';
+
+const MODEL_TITLE: Label = {
+  en: 'Model and limits',
+  'hi-Latn': 'Model aur uski limits',
+  hi: 'मॉडल और उसकी सीमाएँ',
+};
 
 export function AboutPanel() {
   const words = useMessages();
@@ -77,9 +83,7 @@ export function AboutPanel() {
       >
         {text.about.another}
       </Button>
-      <QuietButton onClick={() => actions.openPanel('model')}>
-        {PANEL_LABELS.model[language].title}
-      </QuietButton>
+      <QuietButton onClick={() => actions.openPanel('model')}>{MODEL_TITLE[language]}</QuietButton>
       <p className="second">
         <a href="NOTICE.txt">{text.about.notice}</a>
       </p>

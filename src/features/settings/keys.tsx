@@ -1,12 +1,11 @@
 /** Lists the keyboard shortcuts. Single-key ones can be disabled, as they may clash with speech input or the browser. */
-import type { PanelId } from '../../app/state/state.ts';
 import { cutName } from '../../i18n/names.ts';
-import { KEY_COMMANDS, PANEL_KEYS } from '../../kit/commands.ts';
+import { KEY_COMMANDS } from '../../kit/commands.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
-import { panelLabel } from '../../i18n/panels/labels.ts';
 import { usePanelWords } from '../../views/panel-words.tsx';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { Checkbox } from '../../kit/inputs.tsx';
+import { featureShortcuts } from '../../kit/registry.ts';
 
 export function KeysPanel() {
   const words = useMessages();
@@ -21,19 +20,15 @@ export function KeysPanel() {
     .map(({ id }) => cutName(words, id))
     .join(', ');
   const own = names as Readonly<Record<string, string>>;
-  const panelRow = (panel: PanelId, key: string) => {
-    const { title, key: does = title } = panelLabel(panel, language);
-    return [key.toUpperCase(), does] as const;
-  };
   const rows = KEY_COMMANDS.flatMap(({ says: what, shown }) => {
     const does = list[what];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
     const row = text === '' ? [] : [[own[shown] ?? shown, text] as const];
-    // Insert the panel shortcuts before the A row, except the shortcut for this help panel, which goes before Escape.
-    const panels = PANEL_KEYS.filter(([, panel]) =>
-      what === 'a' ? panel !== 'keys' : what === 'escape' && panel === 'keys',
-    );
-    return [...panels.map(([key, panel]) => panelRow(panel, key)), ...row];
+    // The features' shortcuts go before the A row, except the one for this sheet, which goes before Escape.
+    const added = featureShortcuts()
+      .filter(({ key }) => what === (key === '?' ? 'escape' : 'a'))
+      .map(({ key, description }) => [key.toUpperCase(), description[language]] as const);
+    return [...added, ...row];
   });
   const clicker: readonly (readonly [string, string])[] = [
     ['PageDown', clicks.next],

@@ -7,7 +7,7 @@ import { Checkbox, Radio } from '../../kit/inputs.tsx';
 import { usePanelWords } from '../../views/panel-words.tsx';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { DestinationMenu } from '../../screen/navigation/destinations.tsx';
-import { PANEL_LABELS } from '../../i18n/panels/labels.ts';
+import { panelTitle } from '../../kit/registry.ts';
 import './settings.css';
 
 const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
@@ -58,7 +58,7 @@ export function SettingsPanel() {
         )}
         {(['keys', 'manual', 'about'] as const).map((panel) => (
           <RowButton key={panel} data-panel={panel} onClick={() => actions.openPanel(panel)}>
-            <b>{PANEL_LABELS[panel][language].title}</b>
+            <b>{panelTitle(panel, language)}</b>
           </RowButton>
         ))}
       </div>

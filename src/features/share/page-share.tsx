@@ -1,30 +1,43 @@
 import { useMemo } from 'react';
 import type { ShareMessages } from '../../i18n/share/en.ts';
-import type { PagePanel } from '../../app/state/destinations.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { saveFile } from '../../kit/save-file.ts';
 import { ShareLink } from '../../views/share/share-link.tsx';
-import { contentReaderOf } from './page-content.ts';
+import { findPage, panelTitle } from '../../kit/registry.ts';
+import { addressOf } from '../../app/state/destinations.ts';
+import type { App } from '../../app/state/app.ts';
+import type { PageContent } from '../../kit/feature.ts';
+import type { PanelId } from '../../app/state/panels.ts';
+
+function addressContent(app: App): PageContent {
+  const name = addressOf(app.store.getState().page ?? '');
+  // A value, as in `glossary=quorum`, is part of the page's address.
+  const value = new URLSearchParams(location.search).get(name);
+  const query = value ? `?${name}=${encodeURIComponent(value)}` : `?${name}`;
+  return { kind: 'plain', link: { query, fragment: '' } };
+}
+
+const loadAddressContent = async () => addressContent;
 
 export function PageShare({
   text,
   page,
 }: {
   readonly text: ShareMessages;
-  readonly page: PagePanel;
+  readonly page: PanelId;
 }) {
-  const { app, words } = useShell();
-  const read = usePanelChunk(contentReaderOf(page));
+  const { app, language } = useShell();
+  const read = usePanelChunk(findPage(page)?.loadShareContent ?? loadAddressContent);
   const content = useMemo(() => read?.(app), [read, app]);
   if (!content) return null;
   const { kind, link, file } = content;
   return (
     <Panel title={text.page.title}>
       <p>{link || kind === 'invalid' ? text.page[kind] : text.tooLarge}</p>
-      {link && <ShareLink says={text} title={words.navigation[page]} {...link} />}
+      {link && <ShareLink says={text} title={panelTitle(page, language)} {...link} />}
       {file && (
         <div className="panel-buttons">
           <QuietButton

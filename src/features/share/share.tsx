@@ -11,9 +11,12 @@ import { ReproduceSection } from './share-engineers.tsx';
 import { ShareForm } from './share-form.tsx';
 import type { ShareOptions } from './share-form.tsx';
 import { ShareEmbed, ShareLink } from '../../views/share/share-link.tsx';
+import { withPanelWords } from '../../views/panel-words.tsx';
 import '../../views/share/share.css';
 
-export function SharePanel() {
+export const SharePanel = withPanelWords(ShareWithText);
+
+function ShareWithText() {
   const text = usePanelChunk(loadShare);
   const { holdFor } = useActions();
   // Pause playback, so that the share link points to the moment on screen.

@@ -13,6 +13,7 @@ import { ReachNote } from '../../views/share/reach-note.tsx';
 import { titleOf } from '../../views/lessons/lesson-text.ts';
 import type { LessonTextContext } from '../../views/lessons/lesson-text.ts';
 import { Handout, Sheet } from './handout.tsx';
+import { panelTitle } from '../../kit/registry.ts';
 import '../../views/lessons/learn.css';
 import './teach.css';
 
@@ -65,7 +66,7 @@ export function TeachPage() {
   const handoutOf =
     typeof subject === 'number' ? subject : (subject === 'current' && lesson) || USUAL_TALK;
   return (
-    <Page title={shell.words.navigation.teach}>
+    <Page title={panelTitle('teach', shell.language)}>
       <PageSection title={text.present} hint={text.presentHint}>
         <fieldset className="teach-subjects">
           <legend className="sr-only">{text.subject}</legend>

@@ -1,16 +1,16 @@
 import { Page } from '../../kit/page.tsx';
-import { TOOL_PAGES } from '../../app/state/destinations.ts';
-import { useMessages } from '../../kit/context.ts';
+import { useShell } from '../../kit/context.ts';
 import { DescribedLink } from '../../screen/navigation/destinations.tsx';
+import { pagesUnder, panelTitle } from '../../kit/registry.ts';
 
 /** Lists the tools where the header has no space for their menu. */
 export function ToolsPage() {
-  const { navigation } = useMessages();
+  const title = panelTitle('tools', useShell().language);
   return (
-    <Page title={navigation.tools}>
-      <nav className="page-cards" aria-label={navigation.tools}>
-        {TOOL_PAGES.map((page) => (
-          <DescribedLink key={page} to={page} className="page-card" />
+    <Page title={title}>
+      <nav className="page-cards" aria-label={title}>
+        {pagesUnder('tools').map(({ id }) => (
+          <DescribedLink key={id} to={id} className="page-card" />
         ))}
       </nav>
     </Page>

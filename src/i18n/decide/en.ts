@@ -15,6 +15,7 @@ export const en = {
     rate: 'Requests a second',
     add: 'Add',
     addSite: 'Another data centre',
+    bringBack: (p: { name: string }) => `Bring back ${p.name}`,
     remove: (p: P<'name'>) => `Remove ${p.name}`,
     roundTrips: 'Round trips, ms',
     warnings: 'Warnings',

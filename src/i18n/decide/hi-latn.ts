@@ -12,6 +12,7 @@ export const hiLatn: DecideMessages = {
     rate: 'Requests har second',
     add: 'Jodiye',
     addSite: 'Ek aur data centre',
+    bringBack: (p) => `${p.name} ko wapas jodiye`,
     remove: (p) => `${p.name} ko hataiye`,
     roundTrips: 'Round trips, ms',
     warnings: 'Warnings',

@@ -12,6 +12,7 @@ export const hi: DecideMessages = {
     rate: 'रिक्वेस्ट हर सेकंड',
     add: 'जोड़िए',
     addSite: 'एक और डेटा सेंटर',
+    bringBack: (p) => `${p.name} को वापस लाइए`,
     remove: (p) => `${p.name} को हटाइए`,
     roundTrips: 'Round trip, ms',
     warnings: 'चेतावनियाँ',

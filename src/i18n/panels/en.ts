@@ -98,7 +98,6 @@ const written = (it: ValueNounsEn) => ({
       space: 'play or pause',
       step: 'one step back / forward',
       leap: 'to the answer, or new leader, before / after',
-      beside: 'side by side, and back',
       a: 'Auto speed',
       zoom: 'map closer / farther',
       pan: 'move a closer map; with the mouse: Shift and drag',

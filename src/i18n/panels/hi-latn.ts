@@ -99,7 +99,6 @@ const written = (it: ValueNounsHi): PanelMessages => ({
       space: 'play ya pause',
       step: 'ek step peeche / aage',
       leap: 'pichhle / agle jawab ya naye leader par',
-      beside: 'saath-saath, aur wapas',
       a: 'Auto speed',
       zoom: 'map bada / chhota',
       pan: 'bada kiya hua map khiskaiye; mouse se: Shift aur drag',

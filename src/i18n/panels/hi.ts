@@ -93,7 +93,6 @@ const written = (it: ValueNounsHi): PanelMessages => ({
       space: 'चलाना या रोकना',
       step: 'एक स्टेप पीछे / आगे',
       leap: 'पिछले / अगले जवाब या नए leader पर',
-      beside: 'साथ-साथ, और वापस',
       a: 'ऑटो स्पीड',
       zoom: 'मैप बड़ा / छोटा',
       pan: 'बड़ा किया हुआ मैप खिसकाइए; माउस से: Shift और ड्रैग',

@@ -1,7 +1,7 @@
 import { createContext, createElement, use, useEffect, useRef, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { isModeless, isOfOneRun, panelOf } from '../../app/state/panels.ts';
-import { loadCompareMessages } from '../../features/compare/text/load.ts';
+import { loadCompareMessages } from '../../i18n/compare/load.ts';
 import { ToolIcon } from '../icons/icons.tsx';
 import { Replaying } from '../replaying.tsx';
 import { useActions, useApp, useShell, useMessages } from '../context.ts';

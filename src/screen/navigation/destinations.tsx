@@ -1,65 +1,88 @@
-import { PAGES, PLAYGROUNDS, TOOL_PAGES, type PagePanel } from '../../app/state/destinations.ts';
-import type { Messages } from '../../i18n/en.ts';
+import { PLAYGROUNDS, addressOf } from '../../app/state/destinations.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { Dropdown } from '../../kit/popup/dropdown.tsx';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { NavigationLink } from './link.tsx';
-import { useDestination } from './use-destination.ts';
+import { useDestination, useDestinationText } from './use-destination.ts';
+import { pagesUnder } from '../../kit/registry.ts';
+import type { PanelId } from '../../app/state/panels.ts';
 
-const LINKED = ['playground', 'learn', 'systems', 'teach'] as const;
+/** The playground is the run itself, and so the only destination that is no page. */
+const PLAYGROUND = 'playground';
 
-type Target = PagePanel | 'playground';
-
-function useLinkTo(target: Target) {
+function useLinkTo(target: PanelId) {
   const { openPanel, openPlayground } = useActions();
   const destination = useDestination();
   const isOpen = useApp(({ page }) => page === target);
   const current = (isOpen || destination === target) && ('page' as const);
-  return target === 'playground'
+  return target === PLAYGROUND
     ? { current, to: PLAYGROUNDS.mumbai, go: () => openPlayground() }
-    : { current, to: PAGES[target], go: () => openPanel(target) };
+    : { current, to: addressOf(target), go: () => openPanel(target) };
 }
 
-function PlainLink({ to }: { readonly to: Target }) {
-  const { navigation } = useMessages();
+function PlainLink({ to }: { readonly to: PanelId }) {
+  const { title } = useDestinationText(to);
   return (
     <NavigationLink {...useLinkTo(to)} className="only-wide">
-      {navigation[to]}
+      {title}
     </NavigationLink>
   );
 }
 
 /** A link to a page, with a line about what one can do there. */
-export function DescribedLink(props: {
-  readonly to: Target & keyof Messages['navigation']['hints'];
+export function DescribedLink({
+  to,
+  className,
+}: {
+  readonly to: PanelId;
   readonly className?: string;
 }) {
-  const { to, className } = props;
-  const { navigation } = useMessages();
+  const { title, hint } = useDestinationText(to);
   return (
     <NavigationLink {...useLinkTo(to)} className={className}>
-      <b>{navigation[to]}</b> <small>{navigation.hints[to]}</small>
+      <b>{title}</b> <small>{hint}</small>
     </NavigationLink>
   );
 }
 
-/** The five destinations behind one button, for where a row of links does not fit. */
+function PageMenu({ parent }: { readonly parent: PanelId }) {
+  const { title } = useDestinationText(parent);
+  const isCurrent = useDestination() === parent;
+  return (
+    <Dropdown
+      className={`link-menu only-wide ${isCurrent ? 'current' : ''}`}
+      label={
+        <>
+          {title}
+          <ToolIcon kind="down" />
+        </>
+      }
+    >
+      {pagesUnder(parent).map(({ id }) => (
+        <DescribedLink key={id} to={id} />
+      ))}
+    </Dropdown>
+  );
+}
+
+/** The destinations behind one button, for where a row of links does not fit. */
 export function DestinationMenu({ className = '' }: { readonly className?: string }) {
   const { navigation } = useMessages();
-  const destination = useDestination();
+  const { title } = useDestinationText(useDestination());
   return (
     <Dropdown
       className={`link-menu destination-menu ${className}`}
       placement={{ sides: ['bottom-end'], margin: 12 }}
       label={
         <>
-          <span className="sr-only">{navigation.menu}:</span> {navigation[destination]}
+          <span className="sr-only">{navigation.menu}:</span> {title}
           <ToolIcon kind="down" />
         </>
       }
     >
-      {[...LINKED, 'tools' as const].map((to) => (
-        <DescribedLink key={to} to={to} />
+      <DescribedLink to={PLAYGROUND} />
+      {pagesUnder().map(({ id }) => (
+        <DescribedLink key={id} to={id} />
       ))}
     </Dropdown>
   );
@@ -68,25 +91,12 @@ export function DestinationMenu({ className = '' }: { readonly className?: strin
 /** Both layouts are rendered, because the first frame is prerendered without knowing the screen's size. */
 export function Destinations() {
   const { navigation } = useMessages();
-  const isTool = useDestination() === 'tools';
   return (
     <nav className="destinations" aria-label={navigation.label}>
-      {LINKED.map((to) => (
-        <PlainLink key={to} to={to} />
-      ))}
-      <Dropdown
-        className={`link-menu only-wide ${isTool ? 'current' : ''}`}
-        label={
-          <>
-            {navigation.tools}
-            <ToolIcon kind="down" />
-          </>
-        }
-      >
-        {TOOL_PAGES.map((to) => (
-          <DescribedLink key={to} to={to} />
-        ))}
-      </Dropdown>
+      <PlainLink to={PLAYGROUND} />
+      {pagesUnder().map(({ id, isMenu }) =>
+        isMenu ? <PageMenu key={id} parent={id} /> : <PlainLink key={id} to={id} />,
+      )}
       <DestinationMenu className="only-phone" />
     </nav>
   );

@@ -1,16 +1,21 @@
 import { useEffect } from 'react';
-import { LEARN_PAGES, playgroundOf } from '../../app/state/destinations.ts';
-import type { PagePanel } from '../../app/state/destinations.ts';
-import { useApp, useScreen, useMessages } from '../../kit/context.ts';
+import { playgroundOf } from '../../app/state/destinations.ts';
+import { useApp, useScreen, useMessages, useShell } from '../../kit/context.ts';
+import { findPage } from '../../kit/registry.ts';
+import type { PanelId } from '../../app/state/panels.ts';
 
-type Destination = 'playground' | 'learn' | 'systems' | 'teach' | 'tools';
-
-function destinationOf(page: PagePanel): Destination {
-  if (page === 'systems' || page === 'teach') return page;
-  return LEARN_PAGES.some((one) => one === page) ? 'learn' : 'tools';
+/** The title and hint of a page, or else of the playground. */
+export function useDestinationText(id: PanelId) {
+  const { navigation } = useMessages();
+  const { language } = useShell();
+  const page = findPage(id);
+  return page
+    ? { title: page.title[language], hint: page.hint?.[language] }
+    : { title: navigation.playground, hint: navigation.playgroundHint };
 }
 
-export function useDestination(): Destination {
+/** The entry of the header to which the screen belongs. */
+export function useDestination(): PanelId {
   const page = useApp((state) => state.page);
   const learning = useApp(({ lesson }) => lesson !== null);
   const system = useApp((state) => {
@@ -18,7 +23,7 @@ export function useDestination(): Destination {
     const isSystem = typeof scenario === 'string' || scenario.system !== undefined;
     return state.openingStep === null && isSystem && !playgroundOf(state);
   });
-  if (page) return destinationOf(page);
+  if (page) return findPage(page)?.parent ?? page;
   return learning ? 'learn' : system ? 'systems' : 'playground';
 }
 
@@ -30,11 +35,10 @@ export function useTitle(): void {
   const opening = useApp(({ openingStep }) => openingStep !== null);
   const map = useApp(playgroundOf);
   const subject = useScreen((state) => state.subject);
+  const section = useDestinationText(page ?? destination).title;
   const what = page ? null : map ? text[map] : subject;
   const title =
-    opening && !page
-      ? app.title
-      : [what, text[page ?? destination], app.name].filter(Boolean).join(' · ');
+    opening && !page ? app.title : [what, section, app.name].filter(Boolean).join(' · ');
   useEffect(() => {
     document.title = title;
   }, [title]);

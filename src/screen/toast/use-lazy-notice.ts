@@ -1,7 +1,7 @@
 import { useCallback, useState } from 'react';
 import type { Notice } from '../../app/state/state.ts';
 import { loadEditor } from '../../i18n/editor/load.ts';
-import { loadCompareMessages } from '../../features/compare/text/load.ts';
+import { loadCompareMessages } from '../../i18n/compare/load.ts';
 import { loadProblems } from '../../i18n/problems/load.ts';
 import { loadShare } from '../../i18n/share/load.ts';
 import { personName } from '../../i18n/names.ts';

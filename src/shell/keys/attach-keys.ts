@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
 import type { State } from '../../app/state/state.ts';
-import { PANEL_KEYS, runShortcut } from '../../kit/commands.ts';
+import { isPanelKey, runShortcut } from '../../kit/commands.ts';
 import type { Screen } from '../../kit/screen.ts';
 import { watchPointerFocus } from './pointer-focus.ts';
 
@@ -84,7 +84,7 @@ function handleKey(
   }
   if (!shortcutsActive(app, target)) return false;
   // On a page, no key may change the run that waits out of sight.
-  if (page !== null && !PANEL_KEYS.some(([key]) => key === event.key.toLowerCase())) return false;
+  if (page !== null && !isPanelKey(event.key)) return false;
   // If a control has keyboard focus, Space must activate that control, so do not treat it as a shortcut.
   if (event.key === ' ' && own('button, a, input, summary, [role=button]')) return false;
   return runShortcut(event, { app, screen, target });

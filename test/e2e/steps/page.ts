@@ -2,8 +2,6 @@ import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_FIBRES } from '../../../src/engine/scenario/library/mumbai.ts';
 import type { Mode } from '../../../src/engine/index.ts';
-import { LEARN_PAGES, TOOL_PAGES } from '../../../src/app/state/destinations.ts';
-import type { PagePanel } from '../../../src/app/state/destinations.ts';
 import { TRAFFIC_KEY } from '../../../src/app/persistence/saved.ts';
 import type { Messages } from '../../../src/i18n/en.ts';
 import { rupees } from '../../../src/i18n/format.ts';
@@ -18,6 +16,8 @@ import {
 } from '../../../src/i18n/names.ts';
 import { dialog } from './elements.ts';
 import { CATALOGUES } from './languages.ts';
+import { PAGE_RECORDS, pageTitles } from './features.ts';
+import type { PanelId } from '../../../src/app/state/panels.ts';
 
 export type Person = 'asha' | 'ravi';
 
@@ -150,11 +150,11 @@ export const destination = ({ page }: On, name: string): Locator =>
 export const fullPage = ({ page }: On): Locator => page.locator('main.page');
 
 /** Goes to a page as a user does: by the header's links, a phone's menu, or Settings where there is no header. */
-export async function goTo(on: On, target: PagePanel | 'playground'): Promise<Locator> {
+export async function goTo(on: On, target: PanelId): Promise<Locator> {
   const { page } = on;
   await expect(page.locator('.still, .returning')).toHaveCount(0);
   const language = (await page.locator('html').getAttribute('lang')) as Language;
-  const { navigation } = CATALOGUES[language];
+  const titles = pageTitles(language);
   const follow = (name: string) =>
     page.getByRole('link').getByText(name, { exact: true }).first().click();
   if ((await page.locator('.site-header').count()) === 0) {
@@ -164,10 +164,10 @@ export async function goTo(on: On, target: PagePanel | 'playground'): Promise<Lo
   const menu = page.locator('.destination-menu > button');
   const isFolded = await menu.isVisible();
   if (isFolded) await menu.click();
-  if (TOOL_PAGES.some((one) => one === target))
-    await (isFolded ? follow(navigation.tools) : button(on, navigation.tools).click());
-  if (LEARN_PAGES.slice(1).some((one) => one === target)) await follow(navigation.learn);
-  await follow(navigation[target]);
+  const parent = PAGE_RECORDS.find(({ id }) => id === target)?.parent;
+  if (parent === 'tools' && !isFolded) await button(on, titles[parent]!).click();
+  else if (parent) await follow(titles[parent]!);
+  await follow(titles[target] ?? CATALOGUES[language].navigation.playground);
   if (target !== 'playground') await expect(fullPage(on)).toHaveAttribute('data-page', target);
   return fullPage(on);
 }

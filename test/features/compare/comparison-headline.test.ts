@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Intervention, Mode, Run } from '../../../src/engine/index.ts';
 import { initialSummary } from '../../../src/app/run/initial.ts';
 import { headlineOf } from '../../../src/features/compare/headline.ts';
-import { loadCompareMessages } from '../../../src/features/compare/text/load.ts';
+import { loadCompareMessages } from '../../../src/i18n/compare/load.ts';
 import { loadWords } from '../../../src/i18n/load.ts';
 import { takeSlice } from '../../../src/worker/run/slice.ts';
 import { ISLAND, pay, simulated, SECOND } from '../../engine/runs.ts';

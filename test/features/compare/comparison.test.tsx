@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { en as says } from '../../../src/features/compare/text/en.ts';
+import { en as says } from '../../../src/i18n/compare/en.ts';
 import { en as mistakes } from '../../../src/i18n/bugs/en.ts';
 import { en as room } from '../../../src/features/teach/presenter/text/en.ts';
 import { shortTime } from '../../../src/i18n/format.ts';

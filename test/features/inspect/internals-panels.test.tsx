@@ -5,8 +5,8 @@ import { renderApp, renderFreePlay } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { change, click, find, get, press, textsByRole, textsOf } from '../../shell/user.ts';
 import { openSettings } from '../protocol-settings/protocol-settings.ts';
-import { loadInspect } from '../../../src/features/inspect/text/load.ts';
 import { inspect } from './inspect.ts';
+import { messages as messagesTab } from '../../../src/features/inspect/messages/tab.ts';
 
 const lines = (panel: HTMLElement): string[] => textsOf(within(panel).queryAllByRole('listitem'));
 
@@ -114,7 +114,7 @@ describe('the event log panel', () => {
   it.each(['hi-Latn', 'hi'] as const)('is translated into %s', async (language) => {
     const house = await renderApp({ free: true, language });
     crisis(house);
-    const panel = await inspect(house, (await loadInspect(language)).messages.name);
+    const panel = await inspect(house, messagesTab.name[language]);
     expect(lines(panel).length).toBeGreaterThan(10);
     for (const line of lines(panel)) expect(line).not.toMatch(/undefined| was lost | votes for /);
   });

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Intervention } from '../../../src/engine/index.ts';
 import { totals } from '../../../src/features/share/export/metrics.ts';
 import { below } from '../../../src/features/share/export/picture.ts';
-import { en as lanes } from '../../../src/features/compare/text/en.ts';
+import { en as lanes } from '../../../src/i18n/compare/en.ts';
 import { en as meters } from '../../../src/i18n/meters/en.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';

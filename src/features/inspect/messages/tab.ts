@@ -1,19 +1,22 @@
-import { focusDiagramOn } from './space-time/diagram-store.ts';
-import type { InspectTab } from '../tab.ts';
+import type { InspectTab } from '../../../kit/feature.ts';
 
 export const messages: InspectTab = {
-  name: (text) => text.messages.name,
+  name: { en: 'Messages', 'hi-Latn': 'Messages', hi: 'मैसेज' },
   views: [
     {
-      name: (text) => text.messages.log,
+      name: { en: 'Event log', 'hi-Latn': 'Event log', hi: 'Event log' },
       panels: ['feed'],
       load: async () => (await import('./log/feed-view.tsx')).LogView,
     },
     {
-      name: (text) => text.messages.diagram,
+      name: { en: 'Space-time diagram', 'hi-Latn': 'Space-time diagram', hi: 'Space-time diagram' },
       panels: ['space-time'],
       // The diagram follows the playhead again, in case it last showed a violation.
-      onChoose: ({ app }) => focusDiagramOn(app, null),
+      onChoose: ({ app }) =>
+        void import('./space-time/diagram-store.ts').then(
+          ({ focusDiagramOn }) => focusDiagramOn(app, null),
+          app.actions.cannotOpen,
+        ),
       load: async () => (await import('./space-time/space-time-view.tsx')).SpaceTimeView,
     },
   ],

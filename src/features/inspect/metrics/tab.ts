@@ -1,7 +1,7 @@
-import type { InspectTab } from '../tab.ts';
+import type { InspectTab } from '../../../kit/feature.ts';
 
 export const metrics: InspectTab = {
-  name: (text) => text.metrics.name,
+  name: { en: 'Metrics', 'hi-Latn': 'Metrics', hi: 'Metrics' },
   views: [
     {
       panels: ['measures', 'series'],

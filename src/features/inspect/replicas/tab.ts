@@ -1,7 +1,7 @@
-import type { InspectTab } from '../tab.ts';
+import type { InspectTab } from '../../../kit/feature.ts';
 
 export const replicas: InspectTab = {
-  name: (text) => text.replicas.name,
+  name: { en: 'Replicas', 'hi-Latn': 'Replicas', hi: 'Replicas' },
   views: [
     { panels: ['inspector'], load: async () => (await import('./replicas-view.tsx')).ReplicasView },
   ],

@@ -4,7 +4,7 @@ import type { RequestFilter, RequestList } from '../../../engine/internal.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useShell } from '../../../kit/context.ts';
 import { inspectStoreOf } from '../state.ts';
-import type { ViewProps } from '../tab.ts';
+import type { ViewProps } from '../view-props.ts';
 import { RequestChart } from './request-chart.tsx';
 import { RequestDetails, canExplain } from './request-row.tsx';
 import { RequestTable } from './request-table.tsx';

@@ -7,7 +7,7 @@ import { exactMoment } from '../../../i18n/format.ts';
 import { personName, shortPlaceName } from '../../../i18n/names.ts';
 import { useApp, useMessages, useShell } from '../../../kit/context.ts';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
-import type { ViewProps } from '../tab.ts';
+import type { ViewProps } from '../view-props.ts';
 import { lanesOf, linesOf } from './lanes.ts';
 import type { Lane } from './lanes.ts';
 import { RequestAxis } from './request-axis.tsx';

@@ -7,7 +7,7 @@ import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useApp, useMessages } from '../../../kit/context.ts';
 import { askedText } from '../../../views/operations/operations.tsx';
 import { answerText, briefText, requestFinding } from '../request-text.ts';
-import type { ViewProps } from '../tab.ts';
+import type { ViewProps } from '../view-props.ts';
 
 interface Props {
   readonly proofText: ProofMessages;

@@ -2,7 +2,7 @@ import { useId } from 'react';
 import type { KeyboardEvent, Ref } from 'react';
 import type { RequestList } from '../../../engine/internal.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
-import type { ViewProps } from '../tab.ts';
+import type { ViewProps } from '../view-props.ts';
 import { RequestCells } from './request-row.tsx';
 import { useSideColours } from './side-colours.ts';
 import type { ScrollPosition, VirtualRows } from './use-virtual-rows.ts';

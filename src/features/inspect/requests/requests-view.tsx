@@ -8,11 +8,12 @@ import { usePanelChunk } from '../../../kit/lazy.ts';
 import { windowName } from '../../../wording/outcomes.ts';
 import { sideName } from '../../../wording/sides.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
-import type { ViewProps } from '../tab.ts';
+import type { ViewProps } from '../view-props.ts';
 import { PaymentCalls } from './payment-calls.tsx';
 import { RequestBrowser } from './request-browser.tsx';
 import { useRequestList } from './use-request-list.ts';
 import type { ScrollPosition } from './use-virtual-rows.ts';
+import { loadInspect } from '../text/load.ts';
 import './requests.css';
 
 const TOTALS = ['requests', 'anomalies'] as const;
@@ -24,7 +25,12 @@ interface FilterProps extends ViewProps {
   readonly ids: readonly number[];
 }
 
-export function RequestsView({ text }: ViewProps) {
+export function RequestsView() {
+  const text = usePanelChunk(loadInspect);
+  return text && <RequestsWithText text={text} />;
+}
+
+function RequestsWithText({ text }: ViewProps) {
   const figure = useApp((state) => state.figure);
   const ids = useApp((state) => (state.figure ? NO_IDS : state.listed));
   const wholeRun = useApp((state) => state.showWholeRun);

@@ -1,7 +1,7 @@
-import type { InspectTab } from '../tab.ts';
+import type { InspectTab } from '../../../kit/feature.ts';
 
 export const requests: InspectTab = {
-  name: (text) => text.requests.name,
+  name: { en: 'Requests', 'hi-Latn': 'Requests', hi: 'रिक्वेस्ट' },
   inOpening: true,
   views: [
     {

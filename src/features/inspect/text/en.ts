@@ -4,10 +4,6 @@ export const en = {
   views: 'Views',
   expand: 'Use the whole screen',
   why: {
-    name: 'Why',
-    proof: 'Proof',
-    cases: 'Cases',
-    models: 'Consistency models',
     choose: 'Explain another:',
     related: 'The checker’s proof is about another answer that involves the same write:',
     diagram: 'Show its messages',
@@ -34,10 +30,6 @@ export const en = {
       `The value was ${p.age} out of date, and ${plural(p.n, 'write')} behind.`,
     latest: 'Go to the latest',
   },
-  replicas: { name: 'Replicas' },
-  messages: { name: 'Messages', log: 'Event log', diagram: 'Space-time diagram' },
-  metrics: { name: 'Metrics' },
-  incident: { name: 'Incident', alerts: 'Alerts', report: 'Report' },
 };
 
 export type InspectMessages = typeof en;

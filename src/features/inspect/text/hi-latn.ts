@@ -5,10 +5,6 @@ export const hiLatn: InspectMessages = {
   views: 'Kaise dekhna hai',
   expand: 'Poori screen par dekhiye',
   why: {
-    name: 'Kyun',
-    proof: 'Saboot',
-    cases: 'Cases',
-    models: 'Consistency models',
     choose: 'Kisi aur ki wajah dekhiye:',
     related: 'Checker ka saboot isi write se jude ek doosre jawab ka hai:',
     diagram: 'Iske messages dekhiye',
@@ -34,8 +30,4 @@ export const hiLatn: InspectMessages = {
     staleness: (p) => `Value ${p.age} purani thi, aur ${plural(p.n, 'write')} peeche.`,
     latest: 'Sabse nayi dekhiye',
   },
-  replicas: { name: 'Replicas' },
-  messages: { name: 'Messages', log: 'Event log', diagram: 'Space-time diagram' },
-  metrics: { name: 'Metrics' },
-  incident: { name: 'Incident', alerts: 'Alerts', report: 'Report' },
 };

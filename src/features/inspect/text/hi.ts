@@ -5,10 +5,6 @@ export const hi: InspectMessages = {
   views: 'कैसे देखना है',
   expand: 'पूरी स्क्रीन पर देखिए',
   why: {
-    name: 'क्यों',
-    proof: 'सबूत',
-    cases: 'मामले',
-    models: 'Consistency models',
     choose: 'किसी और की वजह देखिए:',
     related: 'जाँच का सबूत इसी write से जुड़े एक दूसरे जवाब का है:',
     diagram: 'इसके मैसेज देखिए',
@@ -28,8 +24,4 @@ export const hi: InspectMessages = {
     staleness: (p) => `वैल्यू ${p.age} पुरानी थी, और ${count(p.n)} write पीछे।`,
     latest: 'सबसे नई देखिए',
   },
-  replicas: { name: 'Replicas' },
-  messages: { name: 'मैसेज', log: 'Event log', diagram: 'Space-time diagram' },
-  metrics: { name: 'Metrics' },
-  incident: { name: 'घटना', alerts: 'अलर्ट', report: 'रिपोर्ट' },
 };

@@ -28,8 +28,9 @@ import { GoodRun } from './good-run.tsx';
 import { focusDiagramOn } from '../messages/space-time/diagram-store.ts';
 import { anomalyParts, anomalyText } from '../../../wording/outcomes.ts';
 import { requestFinding } from '../request-text.ts';
-import type { ViewProps } from '../tab.ts';
+import type { ViewProps } from '../view-props.ts';
 import { useExplained } from './use-explained.ts';
+import { loadInspect } from '../text/load.ts';
 import './proof-view.css';
 
 interface EvidenceProps {
@@ -38,7 +39,12 @@ interface EvidenceProps {
   readonly acts: readonly Intervention[];
 }
 
-export function ProofView({ text }: ViewProps) {
+export function ProofView() {
+  const text = usePanelChunk(loadInspect);
+  return text && <ProofWithText text={text} />;
+}
+
+function ProofWithText({ text }: ViewProps) {
   const strings = usePanelChunk(loadProof);
   const merges = useApp(({ scenario }) => focusOf(scenario).merges);
   return merges ? <MergedRun /> : strings && <Explanation text={text} strings={strings} />;

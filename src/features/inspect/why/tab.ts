@@ -1,6 +1,6 @@
 import { focusOf } from '../../../app/run/focus.ts';
 import type { State } from '../../../app/state/state.ts';
-import type { InspectTab } from '../tab.ts';
+import type { InspectTab } from '../../../kit/feature.ts';
 
 /** Only registers and CRDTs have a checker. For other data the evidence is the scoreboard's cases. */
 function hasProof({ scenario }: State): boolean {
@@ -9,24 +9,24 @@ function hasProof({ scenario }: State): boolean {
 }
 
 export const why: InspectTab = {
-  name: (text) => text.why.name,
+  name: { en: 'Why', 'hi-Latn': 'Kyun', hi: 'क्यों' },
   inOpening: true,
   views: [
     {
-      name: (text) => text.why.proof,
+      name: { en: 'Proof', 'hi-Latn': 'Saboot', hi: 'सबूत' },
       panels: ['why'],
       applies: hasProof,
       load: async () => (await import('./proof-view.tsx')).ProofView,
     },
     {
-      name: (text) => text.why.cases,
+      name: { en: 'Cases', 'hi-Latn': 'Cases', hi: 'मामले' },
       panels: ['cases', 'bill'],
       applies: (state, { system }) =>
         !hasProof(state) || Boolean(system ?? focusOf(state.scenario).audit),
       load: async () => (await import('./cases/cases-view.tsx')).CasesView,
     },
     {
-      name: (text) => text.why.models,
+      name: { en: 'Consistency models', 'hi-Latn': 'Consistency models', hi: 'Consistency models' },
       panels: ['ladder'],
       applies: ({ scenario }) => !focusOf(scenario).merges,
       load: async () => (await import('./models-view.tsx')).ModelsView,

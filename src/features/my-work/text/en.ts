@@ -20,7 +20,6 @@ export const en = {
   cancel: 'Cancel',
   copy: (p: { name: string }) => `${p.name} (copy)`,
   deleted: (p: { name: string }) => `Deleted “${p.name}”.`,
-  bringBack: (p: { name: string }) => `Bring back ${p.name}`,
   notSaved: 'Not saved',
   unreadable: (p: { name: string }) =>
     `“${p.name}” cannot be opened: it is damaged, too large, or from a newer version.`,

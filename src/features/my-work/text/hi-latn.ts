@@ -22,7 +22,6 @@ export const hiLatn: WorkMessages = {
   cancel: 'Rehne dijiye',
   copy: (p) => `${p.name} (copy)`,
   deleted: (p) => `“${p.name}” ko hata diya.`,
-  bringBack: (p) => `${p.name} ko wapas jodiye`,
   notSaved: 'Save nahi hua',
   unreadable: (p) =>
     `“${p.name}” nahi khul saka: file kharab hai, bahut badi hai, ya naye version ki hai.`,

@@ -21,7 +21,6 @@ export const hi: WorkMessages = {
   cancel: 'रहने दीजिए',
   copy: (p) => `${p.name} (कॉपी)`,
   deleted: (p) => `“${p.name}” को हटा दिया।`,
-  bringBack: (p) => `${p.name} को वापस लाइए`,
   notSaved: 'सेव नहीं हुआ',
   unreadable: (p) => `“${p.name}” नहीं खुल सका: फ़ाइल ख़राब है, बहुत बड़ी है, या नए वर्ज़न की है।`,
   noRun: (p) =>

@@ -1,15 +1,15 @@
-import type { InspectTab } from '../../inspect/tab.ts';
+import type { InspectTab } from '../../../kit/feature.ts';
 
 export const incident: InspectTab = {
-  name: (text) => text.incident.name,
+  name: { en: 'Incident', 'hi-Latn': 'Incident', hi: 'घटना' },
   views: [
     {
-      name: (text) => text.incident.alerts,
+      name: { en: 'Alerts', 'hi-Latn': 'Alerts', hi: 'अलर्ट' },
       panels: ['alerts'],
       load: async () => (await import('./views.tsx')).AlertsView,
     },
     {
-      name: (text) => text.incident.report,
+      name: { en: 'Report', 'hi-Latn': 'Report', hi: 'रिपोर्ट' },
       panels: ['incident'],
       load: async () => (await import('./views.tsx')).ReportView,
     },

@@ -11,10 +11,10 @@ import { Panel } from '../../../kit/panel/panel.tsx';
 import { useSystemText } from '../../../kit/system.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
-import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 import { enterPresenterView } from '../../teach/presenter/presenter.ts';
 import { tryTitle, useEnding } from '../../../views/systems/use-said.ts';
 import { playDemo } from '../../../views/systems/demo-script.ts';
+import { panelTitle } from '../../../kit/registry.ts';
 import './systems.css';
 
 interface Props {
@@ -76,7 +76,7 @@ export function SystemPanel() {
         </button>
         {system?.base?.record.grid && (
           <button type="button" className="link" onClick={() => openPanel('grid')}>
-            {PANEL_LABELS.grid[shell.language].title}
+            {panelTitle('grid', shell.language)}
           </button>
         )}
         {!isRoom && (

@@ -1,7 +1,7 @@
 import { useActions, useApp, useShell } from '../../../kit/context.ts';
 import { systemMessage } from '../../../kit/controls.ts';
 import { storyTime } from '../../../kit/story-clock.ts';
-import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
+import { panelTitle } from '../../../kit/registry.ts';
 
 /**
  * True if the scenario has scripted events that the user can turn off. Also checks the original scenario, because the
@@ -38,8 +38,8 @@ export function StoryLinks() {
   return (
     <div className="story-links">
       {time && <time className="story-clock">{time}</time>}
-      {hasDecisions && button('decisions', PANEL_LABELS.decisions[language].title)}
-      {hasGrid && button('grid', PANEL_LABELS.grid[language].title)}
+      {hasDecisions && button('decisions', panelTitle('decisions', language))}
+      {hasGrid && button('grid', panelTitle('grid', language))}
       {hasDecisions && system && <LatestDecision />}
     </div>
   );

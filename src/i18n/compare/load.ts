@@ -1,4 +1,4 @@
-import { catalogueLoader } from '../../../i18n/catalogue.ts';
+import { catalogueLoader } from '../catalogue.ts';
 
 export const loadCompareMessages = catalogueLoader({
   en: () => import('./en.ts'),

@@ -1,8 +1,8 @@
-import { list } from '../../../i18n/format.ts';
-import { en as rows } from '../../../i18n/dashboard/en.ts';
-import { valueNouns, money } from '../../../i18n/datatypes/en.ts';
-import type { ValueKind } from '../../../i18n/datatypes/record.ts';
-import type { ValueNounsEn } from '../../../i18n/datatypes/en.ts';
+import { list } from '../format.ts';
+import { en as rows } from '../dashboard/en.ts';
+import { valueNouns, money } from '../datatypes/en.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsEn } from '../datatypes/en.ts';
 
 export interface ComparedDifferences {
   readonly systems: boolean;

@@ -1,9 +1,9 @@
-import { list } from '../../../i18n/format.ts';
-import { hiLatn as rows } from '../../../i18n/dashboard/hi-latn.ts';
+import { list } from '../format.ts';
+import { hiLatn as rows } from '../dashboard/hi-latn.ts';
 import type { ComparedDifferences, CompareMessages } from './en.ts';
-import { valueNouns } from '../../../i18n/datatypes/hi-latn.ts';
-import type { ValueKind } from '../../../i18n/datatypes/record.ts';
-import type { ValueNounsHi } from '../../../i18n/datatypes/hi.ts';
+import { valueNouns } from '../datatypes/hi-latn.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 function differOf({ systems, hands: interventions, seeds }: ComparedDifferences): string {
   const what = [systems && 'system', interventions && 'interventions', seeds && 'seed'];

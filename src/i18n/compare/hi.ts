@@ -1,9 +1,9 @@
-import { list } from '../../../i18n/format.ts';
-import { hi as rows } from '../../../i18n/dashboard/hi.ts';
+import { list } from '../format.ts';
+import { hi as rows } from '../dashboard/hi.ts';
 import type { ComparedDifferences, CompareMessages } from './en.ts';
-import { valueNouns } from '../../../i18n/datatypes/hi.ts';
-import type { ValueKind } from '../../../i18n/datatypes/record.ts';
-import type { ValueNounsHi } from '../../../i18n/datatypes/hi.ts';
+import { valueNouns } from '../datatypes/hi.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 function differOf({ systems, hands: interventions, seeds }: ComparedDifferences): string {
   const what = [systems && 'सिस्टम', interventions && 'interventions', seeds && 'seed'];

@@ -5,14 +5,17 @@ import { createElement } from 'react';
 import type { ReactNode } from 'react';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { isPage, pageBehind } from '../../src/app/state/destinations.ts';
-import type { PagePanel } from '../../src/app/state/destinations.ts';
 import type { PanelId } from '../../src/app/state/panels.ts';
 import type { AppPorts } from '../../src/app/ports.ts';
 import type { ShellContext } from '../../src/kit/context.ts';
+import { installFeatures } from '../../src/kit/registry.ts';
+import { FEATURES } from '../../src/shell/features.ts';
+
+installFeatures(FEATURES);
 
 /** Fake app state. `shown` stands for the run and time that are saved in the URL. */
 const page = { shown: '', panel: null as string | null };
-const derived = { page: null as PagePanel | null };
+const derived = { page: null as PanelId | null };
 const stateNow = () => ({ ...page, ...derived });
 let listeners: ((now: object, before: object) => void)[] = [];
 
@@ -90,6 +93,7 @@ async function load() {
   for (const one of forget) one();
   [forget, listeners] = [[], []];
   vi.resetModules();
+  (await import('../../src/kit/registry.ts')).installFeatures(FEATURES);
   const { createBrowserApp } = await import('../../src/app/browser.ts');
   const { useBack } = await import('../../src/kit/panel/use-back.ts');
   const { Shell } = await import('../../src/kit/context.ts');

@@ -1,0 +1,28 @@
+import { addressOf } from '../../app/state/destinations.ts';
+import type { WorkForm } from '../../kit/feature.ts';
+import { draft } from './jobs.ts';
+import { decisionStorageOf, readDecisionContent } from './state/decision-storage.ts';
+
+export const workForm: WorkForm = {
+  kinds: ['decision'],
+  open(app, item) {
+    if (!decisionStorageOf(app, draft).open(item)) return 'unreadable';
+    app.actions.openPanel('decide');
+    return null;
+  },
+  readFile: readDecisionContent,
+  // The page names the faulty field and its line.
+  openInvalidFile(app, text) {
+    workForm.open(app);
+    draft.read(text);
+    return null;
+  },
+  openQuery(app, query) {
+    const decision = query.get(addressOf('decide'));
+    if (!decision) return false;
+    decisionStorageOf(app, draft);
+    draft.readLink(decision);
+    app.actions.openPanel('decide');
+    return true;
+  },
+};

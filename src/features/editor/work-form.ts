@@ -1,0 +1,18 @@
+import { smallDraft, unfinishedDraft } from '../../app/editor/draft.ts';
+import { scenarioContent } from '../../app/my-work/scenario-content.ts';
+import type { WorkForm } from '../../kit/feature.ts';
+import { editItem, editorOf } from './state/editing.ts';
+
+export const workForm: WorkForm = {
+  kinds: ['topology', 'system'],
+  open(app, item) {
+    if (!item) editorOf(app).replace(smallDraft());
+    else if (!editItem(app, item)) return 'unreadable';
+    app.actions.openPanel('editor');
+    return null;
+  },
+  readFile(text) {
+    const draft = unfinishedDraft(text);
+    return draft ? scenarioContent(draft) : null;
+  },
+};

@@ -1,0 +1,22 @@
+/** Every feature, by the name of its folder. Menus, tabs and lists of keys follow this order. */
+export const FEATURE_NAMES = [
+  'playground',
+  'learn',
+  'systems',
+  'teach',
+  'tools',
+  'compare',
+  'inspect',
+  'decide',
+  'operate',
+  'editor',
+  'histories',
+  'laboratory',
+  'my-work',
+  'faults',
+  'protocol-settings',
+  'timeline',
+  'share',
+  'settings',
+  'opening',
+];

@@ -1,0 +1,19 @@
+import type { Feature } from '../../kit/feature.ts';
+
+export const feature: Feature = {
+  pages: [
+    {
+      id: 'work',
+      address: 'work',
+      parent: 'tools',
+      title: { en: 'My work', 'hi-Latn': 'Mera kaam', hi: 'मेरा काम' },
+      hint: {
+        en: 'Saved topologies, decisions and demos; open a file',
+        'hi-Latn': 'Save ki hui topology, faisle aur demos; file kholiye',
+        hi: 'सेव की हुई topology, फ़ैसले और डेमो; फ़ाइल खोलिए',
+      },
+      load: async () => (await import('./page.tsx')).MyWork,
+      formerIds: ['open'],
+    },
+  ],
+};

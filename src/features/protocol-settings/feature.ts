@@ -1,0 +1,13 @@
+import type { Feature } from '../../kit/feature.ts';
+
+export const feature: Feature = {
+  sheets: [
+    {
+      id: 'tunable',
+      tabIds: ['elections', 'crowd', 'switch', 'mistakes', 'model', 'sliders'],
+      ofOneRun: true,
+      modeless: true,
+      load: async () => (await import('./sheet.tsx')).ProtocolSettings,
+    },
+  ],
+};

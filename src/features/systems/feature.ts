@@ -1,0 +1,37 @@
+import type { Feature } from '../../kit/feature.ts';
+
+export const feature: Feature = {
+  pages: [
+    {
+      id: 'systems',
+      address: 'systems',
+      title: { en: 'Systems', 'hi-Latn': 'Systems', hi: 'सिस्टम' },
+      hint: {
+        en: 'UPI, IRCTC, WhatsApp and others',
+        'hi-Latn': 'UPI, IRCTC, WhatsApp aur kai doosre',
+        hi: 'UPI, IRCTC, WhatsApp और कई दूसरे',
+      },
+      load: async () => (await import('./systems-page.tsx')).SystemsPage,
+    },
+  ],
+  sheets: [
+    {
+      id: 'system',
+      ofOneRun: true,
+      modeless: true,
+      load: async () => (await import('./sheet/system-panel.tsx')).SystemPanel,
+    },
+    {
+      id: 'decisions',
+      title: { en: 'Decisions', 'hi-Latn': 'Faisle', hi: 'फ़ैसले' },
+      ofOneRun: true,
+      modeless: true,
+      load: async () => (await import('./decisions/decisions-panel.tsx')).DecisionsPanel,
+    },
+    {
+      id: 'grid',
+      title: { en: 'Compare all', 'hi-Latn': 'Sabki tulna', hi: 'सबकी तुलना' },
+      load: async () => (await import('./grid/grid-panel.tsx')).GridPanel,
+    },
+  ],
+};

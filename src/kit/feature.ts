@@ -1,0 +1,95 @@
+/**
+ * The record by which a feature joins the page. Every record is part of the first load, so it holds only short
+ * labels, and reaches its components, state and text through `import()`.
+ */
+import type { ComponentType } from 'react';
+import type { App } from '../app/state/app.ts';
+import type { PanelDescriptor, PanelId } from '../app/state/panels.ts';
+import type { State } from '../app/state/state.ts';
+import type { WorkContent, WorkItem, WorkKind } from '../app/state/work.ts';
+import type { Language } from '../i18n/load.ts';
+import type { ShellContext } from './context.ts';
+import type { Load } from './lazy.ts';
+
+export interface Feature {
+  readonly pages?: readonly PageRecord[];
+  readonly sheets?: readonly PanelRecord[];
+  readonly inspectTabs?: readonly InspectTab[];
+  readonly shortcuts?: readonly Shortcut[];
+  /** The form in which My work opens this feature's items. */
+  readonly loadWorkForm?: () => Promise<WorkForm>;
+  /** Called once, when the page starts. */
+  readonly onStart?: (shell: Pick<ShellContext, 'app' | 'screen'>) => void;
+}
+
+export type Label = Readonly<Record<Language, string>>;
+
+export interface PanelRecord extends PanelDescriptor {
+  readonly id: PanelId;
+  /** Needed if something outside the panel names it. */
+  readonly title?: Label;
+  /** Set to fetch it at the user's first touch, so that it opens at once. */
+  readonly preload?: true;
+  readonly load: () => Promise<ComponentType>;
+}
+
+export interface PageRecord extends PanelRecord {
+  readonly address: string;
+  readonly title: Label;
+  /** The line below the title in a menu. */
+  readonly hint?: Label;
+  /** The page that links to this one. Without it, the header does. */
+  readonly parent?: PanelId;
+  /** Set if a wide header offers the page's children as a menu, in place of the page. */
+  readonly isMenu?: true;
+  /** Without it, Share gives the page's address. */
+  readonly loadShareContent?: Load<(app: App) => PageContent>;
+}
+
+/** What the user has put on a page, as a link and a file. */
+export interface PageContent {
+  readonly kind: 'plain' | 'decision' | 'topology' | 'tested' | 'invalid';
+  /** Null if the content is invalid, or too large for a link. */
+  readonly link: { readonly query: string; readonly fragment: string } | null;
+  readonly file?: { readonly name: string; readonly text: string };
+}
+
+export interface InspectTab {
+  readonly name: Label;
+  /** Set if the opening offers the tab too. */
+  readonly inOpening?: true;
+  readonly views: readonly [InspectView, ...InspectView[]];
+}
+
+export interface InspectView {
+  /** Needed only if the tab has several views. */
+  readonly name?: Label;
+  /** The ids by which `openPanel` leads here from elsewhere. Choosing the view opens the first. */
+  readonly panels?: readonly PanelId[];
+  /** A view that does not apply to the run gives way to the first of its tab that does. */
+  readonly applies?: (state: State, shell: ShellContext) => boolean;
+  /** Called when the user chooses the view in the drawer. */
+  readonly onChoose?: (shell: ShellContext) => void;
+  readonly load: Load<ComponentType>;
+}
+
+/** A single key, which either opens and closes a panel or acts on the run. */
+export type Shortcut = {
+  /** `KeyboardEvent.key`, in lower case. */
+  readonly key: string;
+  readonly description: Label;
+} & ({ readonly panel: PanelId } | { readonly onPress: (app: App) => void });
+
+export type OpenProblem = 'unreadable' | 'noRun';
+
+export interface WorkForm {
+  readonly kinds: readonly WorkKind[];
+  /** Without an item, it opens a new one. */
+  readonly open: (app: App, item?: WorkItem) => OpenProblem | null;
+  /** Null unless `text` is a file of one of `kinds`. */
+  readonly readFile: (text: string) => WorkContent | null;
+  /** Handles a file whose `kind` is one of `kinds`, but which `readFile` refused. */
+  readonly openInvalidFile?: (app: App, text: string) => OpenProblem | null;
+  /** Returns false if a pasted link's query is not for this form. */
+  readonly openQuery?: (app: App, query: URLSearchParams) => boolean;
+}

@@ -1,0 +1,42 @@
+/** The installed features. Code below `features/` finds their parts here, and never imports one. */
+import { registerPanels } from '../app/state/panels.ts';
+import type { PanelId } from '../app/state/panels.ts';
+import type { Language } from '../i18n/load.ts';
+import type { Feature, InspectTab, PageRecord, PanelRecord, Shortcut } from './feature.ts';
+
+let installed: readonly Feature[] = [];
+
+/** Call it before the app is created. Modules load earlier than that, so none may read the registry as it loads. */
+export function installFeatures(features: readonly Feature[]): void {
+  installed = features;
+  const tabIds = inspectTabs().flatMap(({ views }) => views.flatMap(({ panels = [] }) => panels));
+  registerPanels(
+    allPanels().map((panel) => (panel.id === 'inspect' ? { ...panel, tabIds } : panel)),
+  );
+}
+
+export const installedFeatures = (): readonly Feature[] => installed;
+
+export const allPages = (): PageRecord[] => installed.flatMap(({ pages = [] }) => pages);
+
+export const allPanels = (): PanelRecord[] =>
+  installed.flatMap(({ pages = [], sheets = [] }) => [...pages, ...sheets]);
+
+export const inspectTabs = (): InspectTab[] =>
+  installed.flatMap((feature) => feature.inspectTabs ?? []);
+
+export const featureShortcuts = (): Shortcut[] =>
+  installed.flatMap(({ shortcuts = [] }) => shortcuts);
+
+export const findPage = (id: PanelId): PageRecord | undefined =>
+  allPages().find((page) => page.id === id);
+
+export const findPanel = (id: PanelId): PanelRecord | undefined =>
+  allPanels().find((panel) => panel.id === id);
+
+/** Without a parent, the pages in the header. */
+export const pagesUnder = (parent?: PanelId): PageRecord[] =>
+  allPages().filter((page) => page.parent === parent);
+
+export const panelTitle = (id: PanelId, language: Language): string =>
+  findPanel(id)?.title?.[language] ?? '';

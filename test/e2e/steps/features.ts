@@ -1,0 +1,30 @@
+/** The features' records, for their names and addresses. Playwright has no `import.meta.glob`. */
+import { FEATURE_NAMES } from '../../../src/features/index.ts';
+import type { PanelId } from '../../../src/app/state/panels.ts';
+import type { Language } from '../../../src/i18n/load.ts';
+import { allPages, inspectTabs, installFeatures } from '../../../src/kit/registry.ts';
+
+installFeatures(
+  await Promise.all(
+    FEATURE_NAMES.map(
+      async (name) => (await import(`../../../src/features/${name}/feature.ts`)).feature,
+    ),
+  ),
+);
+
+export const PAGE_RECORDS = allPages();
+
+export const pageTitles = (language: Language): Record<PanelId, string> =>
+  Object.fromEntries(PAGE_RECORDS.map(({ id, title }) => [id, title[language]]));
+
+/** The names of the tab, and of its view if it has several, that the id opens in Inspect. */
+export function inspectNames(
+  id: PanelId,
+  language: Language,
+): [tab: string, view: string | undefined] {
+  for (const tab of inspectTabs()) {
+    const view = tab.views.find(({ panels }) => panels?.includes(id));
+    if (view) return [tab.name[language], view.name?.[language]];
+  }
+  throw new Error(`Inspect has no view "${id}"`);
+}
