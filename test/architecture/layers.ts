@@ -20,15 +20,15 @@ const ordered = (layer: string, folders: string[], others: string[]) =>
     ]),
   );
 
+const APP = [...ENGINE, 'formats/scenario/', 'formats/link/', 'worker/', 'zustand/vanilla'];
 const UI = [
   ...ENGINE,
-  'atlas/',
+  'map/atlas/',
   'i18n/',
-  'render/',
-  'report/',
-  'store/',
+  'map/render/',
+  'formats/report/',
+  'app/',
   'worker/shared/',
-  'ui/*.css',
   'react',
   'react-dom',
   'zustand',
@@ -36,9 +36,9 @@ const UI = [
   '@floating-ui/dom',
   'uqr',
 ];
-const SHARED_UI = ['text', 'protocols', 'map', 'proof', 'panels', 'page'];
-const FEATURE = [...UI, 'kit/', 'ui/base/', ...SHARED_UI.map((folder) => `ui/${folder}/`)];
-const CLI = [...ENGINE, 'history-io/', 'scenario-io/', 'share/', 'i18n/', 'report/', 'node:'];
+const VIEWS = [...UI, 'kit/', 'wording/', 'map/'];
+const FEATURE = [...VIEWS, 'views/', 'screen/'];
+const CLI = [...ENGINE, 'formats/', 'i18n/', 'node:'];
 
 export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/model.ts': [],
@@ -113,63 +113,42 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'engine/swarm/*.ts',
   ],
 
-  'atlas/': ['topojson-client'],
+  'map/atlas/': ['topojson-client'],
   'i18n/': ENGINE,
-  'report/': [...ENGINE, 'i18n/'],
-  'share/': [...ENGINE, 'fflate'],
-  'history-io/': [...ENGINE, 'jsonc-parser'],
-  'scenario-io/': [...ENGINE, 'jsonc-parser', 'd3-dsv'],
-  'render/': ['atlas/', 'd3', 'topojson-client'],
+  'formats/report/': [...ENGINE, 'i18n/'],
+  'formats/link/': [...ENGINE, 'fflate'],
+  'formats/history/': [...ENGINE, 'jsonc-parser'],
+  'formats/scenario/': [...ENGINE, 'jsonc-parser', 'd3-dsv'],
+  'map/render/': ['map/atlas/', 'd3', 'topojson-client'],
   ...ordered(
     'worker',
     ['base', 'shared', 'run', 'check', 'tasks', 'space-time'],
-    [...ENGINE, 'history-io/', 'scenario-io/'],
+    [...ENGINE, 'formats/history/', 'formats/scenario/'],
   ),
   // The main thread's client never imports the code that runs in the worker.
   'worker/client/': [...ENGINE, 'worker/base/', 'worker/shared/'],
   ...ordered(
-    'store',
-    [
-      'state',
-      'run',
-      'opening',
-      'compare',
-      'persistence',
-      'my-work',
-      'jobs',
-      'lesson',
-      'editor',
-      'app',
-    ],
-    [...ENGINE, 'scenario-io/', 'share/', 'worker/', 'zustand/vanilla'],
+    'app',
+    ['state', 'run', 'player', 'compare', 'persistence', 'my-work', 'jobs', 'lesson', 'editor'],
+    APP,
   ),
-  'ui/base/': UI,
-  'kit/': [...UI, 'ui/base/'],
-  ...ordered('ui', SHARED_UI, [...UI, 'ui/base/', 'kit/']),
-  'ui/page/panels.tsx': [...FEATURE, 'app/views.ts'],
+  'app/': APP,
+  'kit/': [...UI, '@floating-ui/dom'],
+  'wording/': [...UI, 'kit/'],
+  'map/components/': VIEWS,
+  'views/': VIEWS,
+  'views/protocols/*/': [...VIEWS, 'views/protocols/*.ts'],
+  'screen/': FEATURE,
   // Features never import each other. What two of them need moves down.
-  'features/*/': FEATURE,
-  'app/': [...FEATURE, 'features/'],
-  'ui/shell/': [...FEATURE, 'features/', 'app/'],
-  'ui/protocols/*/': [...UI, 'ui/base/', 'ui/text/', 'ui/protocols/*.ts', 'ui/protocols/*.tsx'],
-  '*.tsx': [...UI, 'app/', 'features/', 'ui/', 'worker/'],
+  'features/*/': [...FEATURE, ...APP],
+  'features/index.ts': [],
+  'shell/': [...FEATURE, 'features/'],
+  '*.tsx': [...FEATURE, 'shell/', 'worker/base/'],
 
   'build/': ['node:', 'vite', '@vitejs/plugin-react'],
   'cli/': [...CLI, '@valibot/to-json-schema', 'd3-dsv'],
   'cli/*.mjs': ['node:', 'vite'],
   'cli/page-server.ts': ['node:', 'build/content-policy.ts', 'build/network-file.ts'],
-  // Benchmarks may import internals, because they time the kernel, the worker and the checker directly.
-  'cli/bench/': [
-    ...CLI,
-    'cli/*.ts',
-    'engine/kernel/',
-    'engine/history/',
-    'worker/shared/',
-    'worker/run/',
-    '../test/',
-    'playwright',
-    'vite',
-    'flatqueue',
-    'tinyqueue',
-  ],
+  // Only the repository's own entry point has the `bench` command.
+  'cli/main.ts': ['cli/', '../test/bench/index.ts'],
 };

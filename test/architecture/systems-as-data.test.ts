@@ -1,12 +1,12 @@
 import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
-import { SOURCE_FILES } from './texts.ts';
+import { SOURCE_FILES, isCatalogue } from './texts.ts';
 
 const SYSTEMS = new Set<unknown>(BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name));
 
 /** Strings that equal a case study's name by coincidence, so the test allows them. Format: "<file> <string>". */
-const HOMONYMS = new Set(['ui/panels/consistency/model-choice.tsx merging']);
+const HOMONYMS = new Set(['features/histories/model-choice.tsx merging']);
 
 interface Node {
   readonly type?: string;
@@ -58,7 +58,11 @@ function offencesIn(file: string, code: string): string[] {
 }
 
 test('no UI, store or worker file has code specific to one case study', () => {
-  const files = SOURCE_FILES.filter(([file]) => /^(app|features|kit|ui|store|worker)\//.test(file));
+  const files = SOURCE_FILES.filter(
+    ([file]) =>
+      /^(app|features|kit|map\/components|screen|shell|views|wording|worker)\//.test(file) &&
+      !isCatalogue(file),
+  );
   expect(files.length).toBeGreaterThan(100);
   expect(
     files.flatMap(([file, code]) => offencesIn(file, code).map((one) => `${file} ${one}`)),
@@ -79,7 +83,7 @@ test.each([
   'const PAGES = { trains: Boards };',
   "const PAGES = { 'upi-evening': Payments };",
 ])('the check that forbids code specific to one case study rejects this line: %s', (code) => {
-  expect(offencesIn('ui/planted.ts', code)).not.toEqual([]);
+  expect(offencesIn('screen/planted.ts', code)).not.toEqual([]);
 });
 
 test.each([
@@ -88,5 +92,5 @@ test.each([
   "const isBuiltIn = typeof run.scenario === 'string';",
   "const example = { system: 'upi', try: 'pending' };",
 ])('the check that forbids code specific to one case study accepts this line: %s', (code) => {
-  expect(offencesIn('ui/planted.ts', code)).toEqual([]);
+  expect(offencesIn('screen/planted.ts', code)).toEqual([]);
 });

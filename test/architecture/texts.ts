@@ -8,6 +8,9 @@ export const SOURCE_FILES = readdirSync(SOURCES, { recursive: true, encoding: 'u
   .filter((file) => /\.tsx?$/.test(file))
   .map((file) => [file.replaceAll('\\', '/'), readFileSync(join(SOURCES, file), 'utf8')] as const);
 
+/** True for the shared catalogues, and for those that lie beside their components. */
+export const isCatalogue = (file: string): boolean => /^i18n\/|^(?!engine).*\/text\//.test(file);
+
 interface Node {
   readonly type?: string;
   readonly [key: string]: unknown;
@@ -75,6 +78,6 @@ export function textsOf(code: string, file: string): [Language, string][] {
     Object.values(node).forEach((child) => visit(child, language));
   };
   const named = file.split(/[/.]/).map(languageOf).find(Boolean);
-  visit(program.body, named ?? (file.startsWith('i18n/') ? 'en' : undefined));
+  visit(program.body, named ?? (isCatalogue(file) ? 'en' : undefined));
   return found;
 }

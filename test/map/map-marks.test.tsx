@@ -17,7 +17,7 @@ import { mapModel } from '../../src/screen/map/map-model.ts';
 import { LiveMap } from '../../src/screen/map/map-wiring.tsx';
 import { en } from '../../src/i18n/en.ts';
 import { rupees } from '../../src/i18n/format.ts';
-import { loadLegendWords } from '../../src/screen/map/legend-text/load.ts';
+import { loadLegendWords } from '../../src/screen/map/text/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';

@@ -1,5 +1,5 @@
 /** Chooses the legend's entries by what the map has drawn, whichever of its layers drew it. */
-import type { LegendMessages } from './legend-text/en.ts';
+import type { LegendMessages } from './text/en.ts';
 
 type Mark = keyof LegendMessages['marks'];
 type Group = keyof LegendMessages['groups'];

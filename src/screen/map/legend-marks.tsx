@@ -14,7 +14,7 @@ import { signMeasures, placeSign, signSize } from '../../map/render/sign-box.ts'
 import { chevron, straightCurve, wavePath } from '../../map/render/fault-marks.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';
-import type { LegendMessages } from './legend-text/en.ts';
+import type { LegendMessages } from './text/en.ts';
 import { personInitial, placeName } from '../../i18n/names.ts';
 import { useMessages } from '../../kit/context.ts';
 import { MapCables } from '../../map/components/map-cables.tsx';

@@ -1,6 +1,6 @@
 import { useId, useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
-import type { LegendMessages } from './legend-text/en.ts';
+import type { LegendMessages } from './text/en.ts';
 import { useMessages } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { usePopup } from '../../kit/popup/use-popup.ts';

@@ -1,6 +1,6 @@
 import { useCallback, useRef, useState } from 'react';
 import { focusOf } from '../../app/run/focus.ts';
-import { loadLegendWords } from './legend-text/load.ts';
+import { loadLegendWords } from './text/load.ts';
 import type { Language } from '../../i18n/load.ts';
 import { useActions, useApp, useMessages, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
