@@ -117,6 +117,7 @@ function staticChecks() {
   const sources = ['src', 'test', 'vite.config.ts'];
   return checkAll([
     ['lint', bin('oxlint'), '--type-aware', '--deny-warnings', ...sources],
+    ['lint: dead code', bin('knip'), '--no-progress'],
     ['format', bin('oxfmt'), '--check', ...sources],
     ...['.', 'src/engine', 'src/worker', 'src/cli', 'src/build'].map((project) => [
       `types: ${project}`,

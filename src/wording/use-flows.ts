@@ -9,8 +9,11 @@ import { useLazy } from '../kit/lazy.ts';
 import type { Screen } from '../kit/screen.ts';
 
 export async function loadFlows(language: Language) {
-  const [format, says] = await Promise.all([import('./flow-text.ts'), loadFlowWords(language)]);
-  return { format, says };
+  const [{ flightLabel, flowCaption }, says] = await Promise.all([
+    import('./flow-text.ts'),
+    loadFlowWords(language),
+  ]);
+  return { format: { flightLabel, flowCaption }, says };
 }
 
 function isWanted({ scenario, slice }: State): boolean {

@@ -8,7 +8,10 @@ import { tendermint } from './tendermint/record.ts';
 
 export const PROTOCOLS = { raft, dynamo, nakamoto, tendermint };
 
-/** The same protocols, for looking one up by the name in a mode's preset. */
+/**
+ * The same protocols, for looking one up by the name in a mode's preset.
+ * @alias
+ */
 export const PROTOCOL_RECORDS: Readonly<Record<string, ProtocolRecord>> = PROTOCOLS;
 
 type Protocols = typeof PROTOCOLS;

@@ -234,6 +234,10 @@ export const interventions = v.variant('kind', [
   v.strictObject({ kind: v.literal('answer'), at, client: id, tells: v.exactOptional(rupees) }),
 ]);
 
+/**
+ * The same schema, checked against the type that it must produce.
+ * @alias
+ */
 export const intervention: v.GenericSchema<unknown, Intervention> = interventions;
 
 const decision = {

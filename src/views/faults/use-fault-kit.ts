@@ -11,8 +11,11 @@ export interface FaultKit {
 }
 
 const loadKit: Load<FaultKit> = async (language) => {
-  const [text, tools] = await Promise.all([loadFaultMessages(language), import('./kit.ts')]);
-  return { says: text, tools };
+  const [text, { faultMapLayers, faultNoticeText, faultTextContext }] = await Promise.all([
+    loadFaultMessages(language),
+    import('./kit.ts'),
+  ]);
+  return { says: text, tools: { faultMapLayers, faultNoticeText, faultTextContext } };
 };
 
 /** Loads the fault UI once `wanted` is true. Returns null until then, or 'missing' if loading failed. */
