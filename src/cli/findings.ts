@@ -44,7 +44,7 @@ export interface Findings {
   readonly notAsShipped?: readonly string[];
 }
 
-export interface SkippedRequest {
+interface SkippedRequest {
   readonly client: string;
   readonly atMs: number;
   /** The request's name in the scenario: `check`, `pay`, `add`, `set`, or an action such as `pay-to`. */
@@ -52,7 +52,7 @@ export interface SkippedRequest {
   readonly key: string;
 }
 
-export interface FullKey {
+interface FullKey {
   readonly service: string;
   readonly key: string;
   readonly limit: number;

@@ -2,7 +2,7 @@
 import { vi } from 'vitest';
 import { holdLifeline } from '../../src/worker/base/lifeline.ts';
 
-export interface FakeWorkerHandle {
+interface FakeWorkerHandle {
   readonly asked: readonly unknown[];
   readonly alive: () => boolean;
   readonly say: (message: unknown) => void;

@@ -17,7 +17,7 @@ const TINY_MAX = 0.6;
 const DELAYS = 4096;
 
 /** Exponentially distributed delays with a mean of 20 ms, in whole microseconds. */
-export const HOLD_DELAYS = Float64Array.from({ length: DELAYS }, (_, index) =>
+const HOLD_DELAYS = Float64Array.from({ length: DELAYS }, (_, index) =>
   Math.max(1, Math.round(-20_000 * Math.log(1 - (index + 0.5) / DELAYS))),
 );
 shuffle(HOLD_DELAYS);

@@ -22,7 +22,7 @@ import { RICH } from '../links/rich.ts';
 import { NOTATIONS, historyArbitrary, read } from '../formats/history/history-files.ts';
 import { corruptData, corruptText } from './corrupt.ts';
 
-export interface Reader {
+interface Reader {
   readonly damaged: (dice: Dice) => string;
   /** Parses the input and returns a short label for the result. Throws if the result is unexpected. */
   readonly answer: (text: string, dice: Dice) => string;

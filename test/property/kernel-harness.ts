@@ -13,7 +13,7 @@ import type {
 } from '../../src/engine/model.ts';
 import { FibreNetwork } from '../../src/engine/network/fibre-network.ts';
 
-export interface ScriptedState {
+interface ScriptedState {
   readonly self: number;
   readonly booted: readonly { readonly kind: string }[];
   steps: number;

@@ -33,9 +33,7 @@ export type PlainModel = Exclude<
   'unordered-queue' | 'unchecked' | 'merging' | 'eventual-set' | 'eventual-counter'
 >;
 
-export const OBJECTS: Readonly<
-  Record<PlainModel, (state: never, f: string, asked: never) => Reaction>
-> = {
+const OBJECTS: Readonly<Record<PlainModel, (state: never, f: string, asked: never) => Reaction>> = {
   register,
   'update-register': register,
   'cas-register': register,

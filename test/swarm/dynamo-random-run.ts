@@ -2,15 +2,14 @@
 import { SECOND, simulated } from '../engine/runs.ts';
 import { mix32 } from '../../src/engine/causality/hash.ts';
 import type { DynamoScenarioSettings } from '../../src/engine/index.ts';
-import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
 import { mumbaiIslandCut } from '../../src/engine/scenario/library/mumbai-island-cut.ts';
 import type { Simulation } from '../../src/engine/simulation/simulation.ts';
 import type { Intervention, Scenario } from '../../src/engine/scenario/types.ts';
 import type { ReplicaView } from '../../src/engine/kernel/ports.ts';
 
 const MS = 1000;
-export const REPAIRED_AT = 8 * SECOND;
-export const END = 16 * SECOND;
+const REPAIRED_AT = 8 * SECOND;
+const END = 16 * SECOND;
 
 export interface Knobs {
   readonly dynamo: DynamoScenarioSettings;
@@ -78,10 +77,6 @@ export function runRandomDynamo(seed: number, knobs: Knobs): Simulation {
     timeline: faults(random, knobs),
   };
   return simulated({ scenario, seed }, END);
-}
-
-export function states(simulation: Simulation): DynamoState[] {
-  return simulation.replicas.map(({ state }) => state as DynamoState);
 }
 
 export function unconverged(run: { replicas: readonly Pick<ReplicaView, 'protocol' | 'state'>[] }) {

@@ -16,7 +16,7 @@ import { dice } from './raft-adversary.ts';
 
 const MS = 1000;
 export const REPAIRED_AT = 5000 * MS;
-export const END = 9000 * MS;
+const END = 9000 * MS;
 const CLIENTS = 6;
 const KEYS = ['x', 'y'];
 

@@ -26,7 +26,7 @@ const earliest = (a: Micros | null, b: Micros | null): Micros | null =>
   a !== null && b !== null ? Math.min(a, b) : (a ?? b);
 
 /** Merges two runs' upcoming activity, so that automatic playback speed suits the busier run. */
-export const combineOutlooks = (a: Outlook, b: Outlook): Outlook => ({
+const combineOutlooks = (a: Outlook, b: Outlook): Outlook => ({
   until: Math.min(a.until, b.until),
   userOperationOpen: a.userOperationOpen || b.userOperationOpen,
   userMessageInFlight: a.userMessageInFlight || b.userMessageInFlight,

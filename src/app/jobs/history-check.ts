@@ -26,7 +26,7 @@ export type {
 } from '../../worker/check/messages.ts';
 
 /** How far the check has got with reading the file and with explaining a result, each from 0 to 1. */
-export interface HistoryCheckProgress {
+interface HistoryCheckProgress {
   readonly read: number;
   readonly explained: number;
 }

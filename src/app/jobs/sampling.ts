@@ -4,9 +4,9 @@ import type { StoreApi } from 'zustand/vanilla';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import type { Sample, Sampled } from '../../worker/tasks/sample.ts';
 
-export type { Sample, Sampled };
+export type { Sample };
 
-export interface SamplingState {
+interface SamplingState {
   /** Results of the runs measured so far, in sample order. */
   readonly results: readonly Sampled[];
   readonly status: 'stopped' | 'running' | 'done' | 'failed';

@@ -13,8 +13,6 @@ import { enabledBugs } from './fault-status.ts';
 import { mainServiceOf } from './main-service.ts';
 import type { SettingChange } from '../state/state.ts';
 
-export { enabledBugs } from './fault-status.ts';
-
 export type InjectedBugName = Bug['name'];
 export type BugProtocol = Bug['protocol'];
 

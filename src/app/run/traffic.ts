@@ -49,10 +49,6 @@ export const levelOfSize = (size: number): TrafficLevel | undefined =>
     ? 'light'
     : TRAFFIC_LEVELS.find((level) => CLIENTS[level] === size);
 
-/** The number of background clients that choosing `level` gives the run. */
-export const clientsAt = (run: Run, level: TrafficLevel): number =>
-  isPlayground(run) && level !== 'off' ? TRAFFIC_CROWDS[level].size : CLIENTS[level];
-
 /** True if some clients have their own workload, and so send requests even with background traffic off. */
 export const hasScriptedClients = ({ clients, crowd }: Scenario): boolean =>
   clients.filter(({ workload }) => workload !== undefined).length > (crowd?.size ?? 0);

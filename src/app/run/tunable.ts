@@ -34,7 +34,7 @@ export interface ModeValues {
  * Where a setting's value comes from: the selected mode (`rule`), the default of the real database being modelled
  * (`shipped`), the scenario (`service`) or the user (`hand`).
  */
-export type SettingOrigin = 'rule' | 'shipped' | 'service' | 'hand';
+type SettingOrigin = 'rule' | 'shipped' | 'service' | 'hand';
 
 export interface Tunable {
   readonly service: string;
@@ -58,7 +58,7 @@ export interface Tunable {
 }
 
 /** The deadline and retry count of the user-controlled clients. Each is null if the clients differ on it. */
-export interface ClientTimeouts {
+interface ClientTimeouts {
   readonly clients: readonly string[];
   readonly deadline: Micros | null;
   readonly retries: number | null;

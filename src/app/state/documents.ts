@@ -2,7 +2,7 @@ import type { Micros, Run } from '../../engine/index.ts';
 import type { LessonPlace, Lock } from '../../formats/link/link.ts';
 import type { PanelId } from './panels.ts';
 
-export type { LessonPlace, Lock } from '../../formats/link/link.ts';
+export type { LessonPlace } from '../../formats/link/link.ts';
 
 /** The subset of the browser's `File` that the app uses. `size` is in bytes. */
 export interface TextFile {

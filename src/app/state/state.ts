@@ -24,7 +24,7 @@ export type {
   ComparedOutcome,
   StepKind,
 } from '../../worker/shared/messages.ts';
-export type { Metrics, ShownPeriod, ShownSide } from '../../worker/shared/metrics.ts';
+export type { Metrics, ShownSide } from '../../worker/shared/metrics.ts';
 
 export interface State
   extends Preferences, RunState, TimeState, OpeningState, PlayerState, PageState, DocumentState {}

@@ -55,7 +55,7 @@ export interface CutAbility {
   readonly sides: readonly SideAbility[];
 }
 
-export interface ReplicationFactor {
+interface ReplicationFactor {
   readonly count: number;
   /** The maximum replication factor: the host count or, if the factor is per region, the smallest region's host count. */
   readonly most: number;

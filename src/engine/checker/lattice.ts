@@ -74,7 +74,7 @@ export const UNDER_CUT: Readonly<Record<ConsistencyModel, 'total' | 'sticky' | '
 };
 
 /** `model` followed by all the models it implies. */
-export function impliedBy(model: ConsistencyModel): readonly ConsistencyModel[] {
+function impliedBy(model: ConsistencyModel): readonly ConsistencyModel[] {
   const all = new Set([model]);
   for (const each of all) for (const weaker of WEAKER[each]) all.add(weaker);
   return [...all];

@@ -18,7 +18,7 @@ export interface Floor {
  * How one version's age compares with another's. There are two results for "older": `values` if the values that clients
  * saw prove it, and `versions` if only the servers' version order does.
  */
-export type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
+type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
 
 export const SESSION_GUARANTEES = [

@@ -62,7 +62,7 @@ export interface ReachablePeers {
   readonly heard: readonly ReplicaId[];
 }
 
-export interface KindOptions {
+interface KindOptions {
   readonly join?: string;
   readonly limit?: number | 'share';
   readonly every?: Micros;
@@ -223,7 +223,7 @@ export const countOf = (counts: Counts, replica: ReplicaId): number =>
 
 export const sumOf = (counts: Counts): number => counts.reduce((sum, [, count]) => sum + count, 0);
 
-export function combined(a: Counts, b: Counts, combine: (a: number, b: number) => number): Counts {
+function combined(a: Counts, b: Counts, combine: (a: number, b: number) => number): Counts {
   const counts = new Map(a);
   for (const [replica, count] of b) counts.set(replica, combine(counts.get(replica) ?? 0, count));
   return [...counts].sort(([one], [other]) => one - other);

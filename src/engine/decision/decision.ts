@@ -28,7 +28,7 @@ export type TroubleKind = Exclude<FailureKind, 'none'>;
  * reach each other) total 5 hours, or two to three 10-minute outages a month. A data centre that is `lost` for good
  * is too rare to have usual hours.
  */
-export const DEFAULT_HOURS = { off: 3, apart: 2, slow: 10, storm: 5, lost: 0 };
+const DEFAULT_HOURS = { off: 3, apart: 2, slow: 10, storm: 5, lost: 0 };
 export const HOURS_A_YEAR = 8760;
 
 /**

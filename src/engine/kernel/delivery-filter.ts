@@ -11,7 +11,7 @@ import type { Replica } from './replica.ts';
 import { Transit } from './transit.ts';
 
 /** Maximum inputs queued for a paused host. A minute of heartbeats among five replicas needs 2,400. */
-export const BACKLOG_MAX = 4096;
+const BACKLOG_MAX = 4096;
 
 /** A timer that expired while its host was paused: its index and the deadline it had. */
 export interface DueTimer {

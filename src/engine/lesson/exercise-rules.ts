@@ -4,7 +4,7 @@ import type { Run, Setting } from '../scenario/types.ts';
 import type { Dimension, Exercise, LessonIntervention } from './types.ts';
 
 /** How a learner broke an exercise's rules: by a forbidden change (`not-free`) or by too many actions. */
-export type Foul = 'not-free' | 'too-many';
+type Foul = 'not-free' | 'too-many';
 
 export interface ExerciseConduct {
   /** Number of the learner's interventions. Simultaneous ones count as one. */

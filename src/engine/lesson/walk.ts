@@ -16,7 +16,7 @@ import { checkAllProofReplies } from './cap-proof.ts';
 import type { ProofAttempt, ProofSetup } from './cap-proof.ts';
 
 /** Simulates lesson runs, continuing the last simulation if the requested run only extends it. */
-export class LessonRunner {
+class LessonRunner {
   private last: { readonly run: Run; readonly simulation: Simulation } | null = null;
 
   /** Simulates `run` up to `until`. The result is valid until the next call. Throws if the run is invalid. */

@@ -5,7 +5,7 @@ import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
 import type { Micros, VersionId } from '../model.ts';
 
 /** What became of a message. `beaten` means that it arrived, but the replica kept another version. */
-export type CarrierFate = 'flying' | 'arrived' | 'beaten' | LossReason;
+type CarrierFate = 'flying' | 'arrived' | 'beaten' | LossReason;
 
 /** A message's wait at its destination, caused by a `hold` fault or a paused host. */
 export interface Wait {

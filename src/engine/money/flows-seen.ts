@@ -45,7 +45,7 @@ export interface Trail {
 }
 
 /** The status of the calls that one service makes to another during multi-step payments. */
-export interface Link {
+interface Link {
   readonly caller: string;
   readonly callee: string;
   /** Number of calls unanswered for a second or more. */

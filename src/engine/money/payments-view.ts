@@ -36,7 +36,7 @@ export interface PaymentTally {
     | null;
 }
 
-export interface PendingPaymentStatus {
+interface PendingPaymentStatus {
   readonly checks: number;
   readonly nextAt: Micros | null;
   /** The latest reply to a status check, and its time. `stage` is null if the service did not know the payment. */
@@ -105,7 +105,7 @@ const lastAnswerAt = (hops: readonly ServiceCallHop[]): Micros =>
 const isPending = (flows: FlowQueries, id: OperationId): boolean =>
   flows.inquiry(id)?.told === null;
 
-export const needsBank = (record: OperationRecord, bank: string): boolean =>
+const needsBank = (record: OperationRecord, bank: string): boolean =>
   [record.op.key, String(paymentFieldsOf(record)?.['to'])].some(
     (address) => bankOf(address) === bank,
   );

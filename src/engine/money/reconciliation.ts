@@ -6,7 +6,7 @@ import type { Key, Micros, OperationId } from '../model.ts';
 import { booksIn } from './balances.ts';
 import type { AccountBook, LedgerSource, PaymentMethod } from './balances.ts';
 
-export const CONFLICT_KINDS = [
+const CONFLICT_KINDS = [
   'below-zero', // Several payments spent the same money.
   'forgotten', // The payment was acknowledged, but another write overwrote it, so the account was never debited.
   'declined', // Acknowledged, then declined by the bank.
@@ -14,9 +14,9 @@ export const CONFLICT_KINDS = [
   'untold', // The payment was debited, but the client never received an acknowledgement.
   'late', // The payment was settled, but in a later settlement batch than the one in which it was due.
 ] as const;
-export type ConflictKind = (typeof CONFLICT_KINDS)[number];
+type ConflictKind = (typeof CONFLICT_KINDS)[number];
 
-export interface Paid {
+interface Paid {
   readonly id: OperationId;
   readonly client: string;
   readonly site: string;

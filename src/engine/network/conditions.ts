@@ -18,7 +18,7 @@ export const STORM_BANDWIDTH = 0.6;
  * The length of the time slots in which a flapping link is up or down. Fixed slots give all protocols the same outages.
  */
 export const FLAP_WINDOW: Micros = 200_000;
-export const FLAP_SHARE = 0.1;
+const FLAP_SHARE = 0.1;
 
 const FLAP = purpose('flap');
 

@@ -9,12 +9,7 @@ import { distances } from './routing.ts';
 import type { FibreSpec } from './routing.ts';
 
 /** The message classes that can each have their own link latency, including separate classes for replies. */
-export type LinkLatencyClass =
-  | MessageClass
-  | 'vote-reply'
-  | 'beat-reply'
-  | 'repair-reply'
-  | 'copy-reply';
+type LinkLatencyClass = MessageClass | 'vote-reply' | 'beat-reply' | 'repair-reply' | 'copy-reply';
 export type ClassDelays = Partial<Readonly<Record<LinkLatencyClass, Delay>>>;
 
 /** End-to-end latency between two sites. Overrides the latencies of the links on the route. */

@@ -13,7 +13,7 @@ export interface Rerun {
   readonly run: Run;
 }
 
-export type Harm = 'unanswered' | 'inconsistent';
+type Harm = 'unanswered' | 'inconsistent';
 
 export interface Advice extends Rerun, Readonly<Record<Harm, number>> {
   readonly helps: Harm;

@@ -26,7 +26,7 @@ export interface Cause {
   readonly sites: string[];
 }
 
-export interface SiteImpact {
+interface SiteImpact {
   readonly site: string;
   readonly requests: number;
   readonly unanswered: readonly OperationId[];

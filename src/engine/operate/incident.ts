@@ -36,7 +36,7 @@ export interface HostSuspicion {
 }
 
 /** What a run put to the test. */
-export interface Coverage {
+interface Coverage {
   /** The hosts that were asked while the latest fault lasted, or at any time if there was none. */
   readonly askedHosts: readonly string[];
   readonly hasConfirmedWrite: boolean;

@@ -13,7 +13,7 @@ export const BATTERY_TESTS = [
   'cascade',
   'monsoon',
 ] as const;
-export type BatteryTest = (typeof BATTERY_TESTS)[number];
+type BatteryTest = (typeof BATTERY_TESTS)[number];
 
 export interface BatteryCase extends TimedRun {
   /** The failure that this test run injects, such as a one-way partition or a leader crash. */

@@ -131,14 +131,14 @@ export interface RunningRecord {
 }
 
 /** Builds the replicas of a service that switches to this protocol during a run. */
-export interface Entering {
+interface Entering {
   /** The new setup for a replica that already runs this protocol and so keeps its state. Null if nothing changes. */
   readonly again: Successor | null;
   /** Builds the setup for a replica that switches from another protocol. `versions` is the replica's data. */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
 }
 
-export interface ProtocolTraffic {
+interface ProtocolTraffic {
   readonly perHeartbeat: number;
   readonly perRequest: number;
 }

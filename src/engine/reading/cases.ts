@@ -16,7 +16,7 @@ import type { DiscrepancyFilter, Reading } from './types.ts';
  */
 export const CASES_MAX = 50;
 
-export interface CaseOperation {
+interface CaseOperation {
   readonly id: number;
   readonly client: string;
   readonly site: string;

@@ -9,7 +9,7 @@ import type { ClientSettings, Crowd, Scenario } from './types.ts';
 /** The Zipf weight of the most popular wallet. It is large so that the other weights can be rounded to integers. */
 const WEIGHT_FIRST = 1_000_000;
 
-export const crowdClient = (index: number): string => `crowd-${index + 1}`;
+const crowdClient = (index: number): string => `crowd-${index + 1}`;
 
 const crowdWallet = (index: number): Key => `family-${index + 1}`;
 
@@ -35,7 +35,7 @@ export const crowdService = ({ services }: Pick<Scenario, 'services'>, crowd: Cr
   crowd.service ?? Object.keys(services)[0]!;
 
 /** The sites and hosts that background clients are assigned to in turn. Defaults to each host of the service. */
-export function crowdPlaces(scenario: Scenario, crowd: Crowd): { site: string; host: string }[] {
+function crowdPlaces(scenario: Scenario, crowd: Crowd): { site: string; host: string }[] {
   if (crowd.at !== undefined) return crowd.at;
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
   const hosts = scenario.services[crowdService(scenario, crowd)]?.hosts ?? [];

@@ -33,7 +33,7 @@ function scenarioUnder(base: Scenario, { only, settings, timeline }: Variant): S
   };
 }
 
-export const variantOf = ({ variants }: SystemRecord, { variant }: Setup): Variant =>
+const variantOf = ({ variants }: SystemRecord, { variant }: Setup): Variant =>
   variant === undefined ? {} : variants[variant]!;
 
 export const runOf = (system: SystemRecord, setup: Setup, seed: number): Run => ({

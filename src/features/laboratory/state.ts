@@ -19,7 +19,7 @@ export interface ExperimentProgress {
   readonly measured: readonly Measured[];
 }
 
-export interface Measuring {
+interface Measuring {
   /** Id of the running experiment, or null. */
   readonly now: string | null;
   /** Partial or final results, by experiment id. */

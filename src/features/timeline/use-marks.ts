@@ -1,6 +1,5 @@
 import { useEffect } from 'react';
-import { useShallow } from 'zustand/shallow';
-import type { TimelineCounts, State, StepKind } from '../../app/state/state.ts';
+import type { TimelineCounts, State } from '../../app/state/state.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 import type { Scale } from '../../views/timeline/scale.ts';
 
@@ -10,12 +9,6 @@ type Counts = TimelineCounts['counts'];
 export function useMarks({ edges }: Scale): Counts | null {
   useMarking(edges);
   return useApp((state) => countsBy(state, edges));
-}
-
-/** Returns one event kind's counts per column. Re-renders only when one of those counts changes. */
-export function useMarksOf(kind: StepKind, { edges }: Scale): readonly number[] | null {
-  useMarking(edges);
-  return useApp(useShallow((state) => countsBy(state, edges)?.[kind] ?? null));
 }
 
 function useMarking(edges: Scale['edges']): void {

@@ -49,7 +49,7 @@ import type { RecordWarning } from './warnings.ts';
 
 /** Read committed, read atomic and causal consistency, from weakest to strongest. */
 export const TRANSACTION_LEVELS = ['rc', 'ra', 'cc'] as const;
-export type TransactionLevel = (typeof TRANSACTION_LEVELS)[number];
+type TransactionLevel = (typeof TRANSACTION_LEVELS)[number];
 
 export type JudgedRecord = { readonly id: string; readonly line: number } & (
   | {
@@ -100,7 +100,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
   | { readonly kind: 'broken'; readonly problem: RecordProblem }
 );
 
-export type FirstBreach = NonNullable<NonNullable<DomainJudged[keyof DomainJudged]>['first']>;
+type FirstBreach = NonNullable<NonNullable<DomainJudged[keyof DomainJudged]>['first']>;
 
 export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): JudgedRecord {
   if (record.kind === 'broken') return record;

@@ -77,7 +77,7 @@ const JSON_BEGINS = /^\s*(?:\{\s*["}]|\[[\s[]*(?:\{\s*"|(?:[-\d.]+|"[^"]*")\s*,\
 const LOGGED =
   /^(?:[^\r\n]*\s:(?:invoke|info)\s|(?:[\d\s:.,T+-]{10,}\S*\s+)?(?:TRACE|DEBUG|INFO|WARN|ERROR)\b)/;
 
-export function formatOf(text: string): RecordFormat | null {
+function formatOf(text: string): RecordFormat | null {
   if (JSON_BEGINS.test(text)) return 'jsonl';
   if (/^[\s,]*[{[(;#]/.test(text)) return 'edn';
   return LOGGED.test(text) ? 'log' : null;

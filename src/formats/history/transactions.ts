@@ -1,11 +1,7 @@
 /** Transactional histories: the reads and writes of each session's transactions, in session order. */
 import { wrongType } from './problem.ts';
 
-export type TransactionStep = readonly [
-  f: 'w' | 'r',
-  key: string | number,
-  value: string | number | null,
-];
+type TransactionStep = readonly [f: 'w' | 'r', key: string | number, value: string | number | null];
 export type SessionTransaction = readonly TransactionStep[];
 
 export function sessionsOf(

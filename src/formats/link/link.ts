@@ -23,7 +23,7 @@ export type { LinkProblem } from './problem.ts';
 export const LINK_LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
 
 /** Restrictions on a share link's recipient: `none`, or `play` (may only play and compare runs). */
-export const LOCKS = ['none', 'play'] as const;
+const LOCKS = ['none', 'play'] as const;
 export type Lock = (typeof LOCKS)[number];
 
 export interface LinkContent {

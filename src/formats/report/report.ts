@@ -23,7 +23,7 @@ export function el(selector: string, ...children: readonly Child[]): ReportEleme
   return { tag, attributes, children: flat(children) };
 }
 
-export const withAttributes = (
+const withAttributes = (
   element: ReportElement,
   attributes: ReportElement['attributes'],
 ): ReportElement => ({ ...element, attributes: { ...element.attributes, ...attributes } });

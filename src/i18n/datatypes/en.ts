@@ -11,12 +11,8 @@ export interface ValueNounsEn extends ValueNouns {
   readonly a: string;
   /** Names a change, e.g. "payment of ₹400", or just "like" where the amount is always one. */
   readonly named: ChangePhrase;
-  /** A phrase for acknowledged writes that were lost, e.g. "a confirmed ₹400" or "2 confirmed likes". */
-  readonly lost: (n: number, amount: number) => string;
   /** The text on a client's phone screen after a successful change. */
   readonly done: string;
-  /** Collective noun for the background clients. */
-  readonly people: string;
   /** `state` names what a read returns, e.g. "the balance". `crowd` is the verb for a write, e.g. "pay". */
   readonly state: string;
   readonly crowd: string;
@@ -58,9 +54,7 @@ export const money: ValueNounsEn = {
   nouns: { pay: 'payment', add: 'addition', write: 'write', check: 'check' },
   a: 'a payment',
   named: (f, n) => `${{ pay: 'payment', add: 'deposit', write: 'entry' }[f]} of ${rupees(n)}`,
-  lost: (_, amount) => `a confirmed ${rupees(amount)}`,
   done: 'Paid',
-  people: 'Customers',
   state: 'the balance',
   crowd: 'pay',
   usual: 'pay',
@@ -84,9 +78,7 @@ function other(
     nouns: { pay: one, add: one, write: one, check: 'read' },
     a: `${/^[aeiou]/.test(one) ? 'an' : 'a'} ${one}`,
     named: (_, n) => (one === 'like' && n === 1 ? one : `${one} of ${sum(n)}`),
-    lost: (n) => (n === 1 ? `a confirmed ${one}` : `${count(n)} confirmed ${many}`),
     done: 'Done',
-    people: 'People',
     state: 'the latest',
     crowd: tryIt.toLowerCase(),
     usual: of.write ? 'write' : of.pay ? 'pay' : 'add',

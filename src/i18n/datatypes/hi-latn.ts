@@ -21,8 +21,6 @@ export const money: ValueNounsHi = {
   state: 'balance',
   looked: 'balance check',
   done: 'Paid',
-  people: 'Customers',
-  lost: (_, amount) => `confirm ho chuke ${rupees(amount)} kho diye`,
   act: 'pay',
 };
 
@@ -47,8 +45,6 @@ function other(
     state,
     looked: 'dekha',
     done: 'Ho gaya',
-    people: 'Logon',
-    lost: (n) => `confirm ho chuke ${plural(n, one, many)} kho diye`,
     act: one,
   };
 }

@@ -22,9 +22,6 @@ export interface ValueNounsHi extends ValueNouns {
   readonly looked: string;
   /** The text on a client's phone screen after a successful change. */
   readonly done: string;
-  /** Hindi collective noun for the background clients, in the form used before का ("of") and को ("to"). */
-  readonly people: string;
-  readonly lost: (n: number, amount: number) => string;
   /** Hindi noun for the user's action, in the form that fits before कीजिए ("please do") and करके ("having done"). */
   readonly act: string;
 }
@@ -46,8 +43,6 @@ export const money: ValueNounsHi = {
   state: 'बैलेंस',
   looked: 'बैलेंस देखा',
   done: 'पेमेंट हुआ',
-  people: 'ग्राहकों',
-  lost: (_, amount) => `कन्फ़र्म हो चुके ${rupees(amount)} खो दिए`,
   act: 'पेमेंट',
 };
 
@@ -73,8 +68,6 @@ function other(
     state,
     looked: 'देखा',
     done: 'हो गया',
-    people: 'लोगों',
-    lost: (n) => `कन्फ़र्म हो चुके ${count(n)} ${one} खो दिए`,
     act: one,
   };
 }

@@ -10,7 +10,6 @@ const written = (it: ValueNounsEn) => ({
   slider: 'Moment on screen',
   value: (p: { at: number; of: number }) => `${exactMoment(p.at)} of ${moment(p.of)}`,
   returnTo: (p: { at: number }) => `Return to ${exactMoment(p.at)}`,
-  at: (p: { at: number }) => `You are looking at the past: ${exactMoment(p.at)}.`,
   toNow: 'Return to now',
   /** Says that the timeline belongs to the first of several side-by-side runs. */
   ofFirst: (p: { rule: string }) => `First system: ${p.rule}`,

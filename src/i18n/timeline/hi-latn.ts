@@ -9,7 +9,6 @@ const written = (it: ValueNounsHi): TimeMessages => ({
   slider: 'Screen par kaun sa pal',
   value: (p) => `${moment(p.of)} mein se ${exactMoment(p.at)}`,
   returnTo: (p) => `${exactMoment(p.at)} par lautiye`,
-  at: (p) => `Screen par purana moment hai: ${exactMoment(p.at)}.`,
   toNow: 'Live par lautiye',
   ofFirst: (p) => `Pehla system: ${p.rule}`,
   fold: 'Khaali time sametiye',

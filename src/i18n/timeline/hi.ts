@@ -9,7 +9,6 @@ const written = (it: ValueNounsHi): TimeMessages => ({
   slider: 'स्क्रीन पर कौन-सा पल',
   value: (p) => `${moment(p.of)} में से ${exactMoment(p.at)}`,
   returnTo: (p) => `${exactMoment(p.at)} पर लौटिए`,
-  at: (p) => `स्क्रीन पर पुराना पल है: ${exactMoment(p.at)}।`,
   toNow: 'लाइव पर लौटिए',
   ofFirst: (p) => `पहला सिस्टम: ${p.rule}`,
   fold: 'ख़ाली समय समेटिए',

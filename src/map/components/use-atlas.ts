@@ -49,10 +49,6 @@ const atlasKeyOf = ({ services, clients, ...rest }: Scenario): string =>
     clients.filter(({ workload }) => workload === undefined),
   ]);
 
-/** Preloads the map code for this scenario, so that `useAtlas` has a result on the first render. */
-export const fetchAtlas = (scenario: Scenario): Promise<unknown> =>
-  mapFor(scenario).load().catch(bare.load);
-
 export function useAtlas(scenario: Scenario): SignedAtlas {
   const map = isDrawnTopology(scenario) ? home : mapFor(scenario);
   const whole = map.now();

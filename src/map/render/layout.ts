@@ -65,7 +65,7 @@ export interface Outline {
   readonly fine: readonly Point[];
 }
 
-export interface LandShape extends Outline {
+interface LandShape extends Outline {
   readonly id: string;
   readonly kind: LandRing['kind'];
 }

@@ -61,9 +61,6 @@ export function runProof(
   };
 }
 
-export const runHeadline = (evidence: EvidenceContext, violation: FoundViolation): string =>
-  violationText(evidence, simplify(evidence, violation).told).headline;
-
 interface SimplifiedViolation {
   /** The violation to show. A generic `kind` is replaced by a specific one, such as a stale read, if the proof allows. */
   readonly told: FoundViolation;

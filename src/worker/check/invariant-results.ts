@@ -3,7 +3,7 @@ import type { DomainJudged, RecordedHistory, Simulation, Verdict } from '../../e
 import { operationDescriber } from '../../formats/history/explain.ts';
 import type { ExplainedRecordOperation } from '../../formats/history/explain.ts';
 
-export type DomainInvariantKey = keyof DomainJudged;
+type DomainInvariantKey = keyof DomainJudged;
 type First = NonNullable<NonNullable<DomainJudged[DomainInvariantKey]>['first']>;
 
 export interface InvariantReport {

@@ -22,7 +22,7 @@ export interface HistoryPrefix {
 const askedFor = ({ client, invokedAt, service, op }: OperationRecord): string =>
   JSON.stringify([client, invokedAt, service, op]);
 
-export function comparedOutcomeOf(
+function comparedOutcomeOf(
   record: OperationRecord | null,
   { lost }: HistoryPrefix,
 ): ComparedOutcome {

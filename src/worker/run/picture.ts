@@ -16,7 +16,7 @@ import { focusOf } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
 /** How long a cross on the map marks a dropped message. Uses simulated time, so seeks are reproducible. */
-export const CROSS_STAYS: Micros = 1_500_000;
+const CROSS_STAYS: Micros = 1_500_000;
 /** How long a cross marks a dropped background message, such as a heartbeat. Short, so that crosses do not pile up. */
 const BACKGROUND_CROSS_STAYS: Micros = 300_000;
 

@@ -5,7 +5,7 @@ import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 export type Steps = Readonly<Record<Stride, readonly Micros[]>>;
 
 /** The times at which an intervention starts or ends a fault. A storm (timed message loss) does both. */
-export function faultTimes(intervention: Intervention): readonly Micros[] {
+function faultTimes(intervention: Intervention): readonly Micros[] {
   if ('client' in intervention || intervention.kind === 'members') return [];
   return intervention.kind === 'storm'
     ? [intervention.at, intervention.at + intervention.duration]

@@ -62,7 +62,7 @@ export const missedBy = (
  * True if `version` is `ancestor` or derives from it. A blind write derives from everything acknowledged before it
  * began.
  */
-export function descends(simulation: Simulation, version: VersionId, ancestor: VersionId): boolean {
+function descends(simulation: Simulation, version: VersionId, ancestor: VersionId): boolean {
   const wanted = simulation.operation(ancestor);
   let at = version;
   while (at !== INITIAL) {

@@ -19,7 +19,7 @@ import type { HealthCheck, NakamotoMessage, TendermintMessage } from '../../engi
 import type { TraceNames } from '../../formats/history/chrome-trace.ts';
 import type { DiagramStretch } from './time.ts';
 
-export type { DiagramStretch, TraceNames };
+export type { TraceNames };
 
 export type DiagramSelection =
   | { readonly kind: 'message'; readonly id: number }

@@ -4,7 +4,7 @@ import { hiLatn } from '../../../src/i18n/dashboard/hi-latn.ts';
 import { hi } from '../../../src/i18n/dashboard/hi.ts';
 import type { Visit } from './page.ts';
 
-export const DASHBOARDS = { en, 'hi-Latn': hiLatn, hi } as const;
+const DASHBOARDS = { en, 'hi-Latn': hiLatn, hi } as const;
 
 export const ROWS = ['availability', 'consistency', 'latency'] as const;
 

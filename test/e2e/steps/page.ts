@@ -194,7 +194,7 @@ export async function openFromMenu(on: On, title: string): Promise<void> {
 export const operationRows = (on: On): Locator => panel(on).locator('tbody tr');
 
 /** Turns off the background traffic that would start in this tab once the guided intro ends. */
-export const withoutTraffic = ({ page }: On): Promise<void> =>
+const withoutTraffic = ({ page }: On): Promise<void> =>
   page.evaluate((key) => sessionStorage.setItem(key, 'off'), TRAFFIC_KEY);
 
 export const traffic = ({ page, words }: Visit): Locator =>

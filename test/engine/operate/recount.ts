@@ -12,7 +12,7 @@ const TICK = SECOND / 10;
 /** stalls.test.ts checks the other two alerts. */
 export const RECOUNTED = ['suspicion', 'lag', 'violation', 'refusedWrites', 'errors'] as const;
 
-export interface RecountedAlert {
+interface RecountedAlert {
   readonly name: AlertName;
   readonly raised: number;
   cleared: number | null;

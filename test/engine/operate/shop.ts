@@ -59,7 +59,7 @@ export function shop(
   return { ...runOf({ interventions }), scenario };
 }
 
-export const PUNE_OFF = ['pune-nagpur', 'pune-nashik'];
+const PUNE_OFF = ['pune-nagpur', 'pune-nashik'];
 
 export const cutBetween = (from: number, to: number, fibres = PUNE_OFF): Intervention[] => [
   { kind: 'cut', at: from * SECOND, fibres },

@@ -16,7 +16,7 @@ const CABLES = ['ab', 'bc', 'ac'];
 export const BALANCE = 600;
 /** The time at which clients stop paying and all faults are repaired. */
 export const CALM = ms(7000);
-export const BATCH = ms(2000);
+const BATCH = ms(2000);
 
 type Timeless<Each> = Each extends Intervention ? Omit<Each, 'at'> : never;
 export type UntimedAction = Timeless<Intervention>;
@@ -54,7 +54,7 @@ const trouble: fc.Arbitrary<readonly [UntimedAction, UntimedAction]> = fc.oneof(
 /** A uniformly distributed integer; by default fast-check favours the ends of a range. */
 const between = (min: number, max: number) => fc.noBias(fc.integer({ min, max }));
 
-export const faultPlans = fc.record({
+const faultPlans = fc.record({
   seed: between(1, 1_000_000),
   loss: fc.constantFrom(0, 0.05, 0.3),
   transport: fc.constantFrom('tcp', 'datagram'),

@@ -6,7 +6,7 @@ import type { RecordedOperation } from '../../history/recorded.ts';
 import { successfulOperations, invariant } from './invariant.ts';
 import type { Breach, InvariantJudgement } from './invariant.ts';
 
-export type SetBreach = 'lost' | 'duplicate';
+type SetBreach = 'lost' | 'duplicate';
 
 export interface SetJudged extends InvariantJudgement<SetBreach> {
   /** The number of elements that had been acknowledged or read, but were temporarily missing from later reads. */

@@ -28,7 +28,7 @@ export type ReadAnomaly =
   | 'duplicate-elements'
   | 'incompatible-order';
 
-export type CycleName = 'G0' | 'G1c' | 'lost-update' | 'G-single' | 'G-nonadjacent' | 'G2-item';
+type CycleName = 'G0' | 'G1c' | 'lost-update' | 'G-single' | 'G-nonadjacent' | 'G2-item';
 
 /** Suffix of an anomaly's name if its cycle includes a process-order or real-time edge. */
 export type Counted = '' | '-process' | '-realtime';

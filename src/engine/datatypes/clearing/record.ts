@@ -7,7 +7,7 @@ import type { Content, Json, Micros, OperationId } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
 import type { Kind } from '../record.ts';
 
-export interface Cleared {
+interface Cleared {
   readonly id: OperationId;
   /** Change to the balance in rupees; always negative. */
   readonly amount: number;

@@ -28,7 +28,7 @@ const joinedBy =
   };
 
 /** Measures lost updates: how far the counter is below the lowest value that `requests` could produce. */
-export function missingFromCounter(
+function missingFromCounter(
   content: Content,
   requests: readonly RequestedChange[],
   first: Content,

@@ -6,7 +6,7 @@ import type { Content, Json, OperationId, ReplicaId } from '../../model.ts';
 import { actionFieldsOf, sizeLimit, takenBy } from '../record.ts';
 import type { ChangeContext, Kind, Limited } from '../record.ts';
 
-export interface LedgerEntry {
+interface LedgerEntry {
   readonly id: OperationId;
   /** Change to the balance in rupees; negative for a payment. */
   readonly amount: number;

@@ -3,7 +3,7 @@ import { actionFieldsOf } from '../record.ts';
 import type { RequestedChange } from '../record.ts';
 
 /** The items that the set must contain: their add was acknowledged, and no remove could have followed it. */
-export function requiredItems(requests: readonly RequestedChange[]): ReadonlySet<string> {
+function requiredItems(requests: readonly RequestedChange[]): ReadonlySet<string> {
   const removedAt = new Map<string, Micros>();
   for (const { change, outcome, to } of requests) {
     const item = actionFieldsOf(change, 'remove')?.['item'];

@@ -41,7 +41,7 @@ const timesWritten = (letters: TextCharacters, textKind: string): number =>
  * Counts the characters that were inserted by acknowledged writes and then lost (not deleted). Returns the larger of
  * two estimates: one compares single characters, the other whole inserted strings.
  */
-export function missing(content: Content, requests: readonly RequestedChange[]): number {
+function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);
   const [graphemes, texts] = [new Map<string, number>(), new Map<string, number>()];
   const count = (all: Map<string, number>, one: string, more: number) =>

@@ -8,7 +8,7 @@ import type { PaxosState, PaxosRound } from './paxos/types.ts';
 import { isOwner } from './store.ts';
 import type { DynamoState } from './types.ts';
 
-export const ROWS_SHOWN = 48;
+const ROWS_SHOWN = 48;
 
 export interface InspectedVersion {
   readonly key: Key;
@@ -17,7 +17,7 @@ export interface InspectedVersion {
   readonly stamp: Stamp;
 }
 
-export interface InspectedAcceptor {
+interface InspectedAcceptor {
   readonly key: Key;
   readonly promised: Ballot;
   /** The highest accepted proposal. `version` is null if the proposal writes nothing. */
@@ -26,7 +26,7 @@ export interface InspectedAcceptor {
 }
 
 /** An operation for which this replica is running Paxos. */
-export interface InspectedProposer {
+interface InspectedProposer {
   readonly operation: OperationId;
   readonly ballot: Ballot;
   readonly round: PaxosRound['name'];

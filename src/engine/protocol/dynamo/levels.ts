@@ -8,7 +8,7 @@ import type { ReplicaId } from '../../model.ts';
 export type ConsistencyLevel = LevelName | number;
 
 /** A quorum within one region (null means any region): `need` replicas must respond, out of a total `of`. */
-export interface RegionQuorum {
+interface RegionQuorum {
   readonly region: string | null;
   readonly need: number;
   readonly of: number;

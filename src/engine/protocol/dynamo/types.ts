@@ -25,7 +25,7 @@ import type { Ring } from './ring.ts';
 export type Percentile = `${number}p`;
 
 /** Which replicas to contact: all live ones, the nearest quorum, or a random quorum. */
-export type Fanout = 'all' | 'quorum' | 'random-quorum';
+type Fanout = 'all' | 'quorum' | 'random-quorum';
 
 export interface DynamoConfig {
   readonly members: readonly ReplicaId[];
@@ -229,7 +229,7 @@ export interface ReadAnswer {
   readonly age: Micros;
 }
 
-export interface Declined {
+interface Declined {
   readonly id: OperationId;
   readonly reply: Reply;
 }

@@ -14,7 +14,7 @@ import { LIMITS } from '../../validation/limits.ts';
 import type { Same } from '../../validation/same-type.ts';
 
 /** The condition under which a policy rule matches. Each field is a minimum, and all must be met. */
-export interface RuleCondition {
+interface RuleCondition {
   /** Client requests per second that reach this replica. */
   load?: number;
   /** The fraction of this replica's requests to its peers that were not answered within `lateAfter`. */

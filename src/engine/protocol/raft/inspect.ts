@@ -4,7 +4,7 @@ import type { ReplicaInspection } from '../record.ts';
 import { entryAt, lastIndex } from './log.ts';
 import type { RaftState } from './state.ts';
 
-export const ENTRIES_SHOWN = 48;
+const ENTRIES_SHOWN = 48;
 
 export interface InspectedEntry {
   readonly index: number;

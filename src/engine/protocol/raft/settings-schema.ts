@@ -69,7 +69,7 @@ export interface RaftScenarioSettings {
   bug?: RaftBug | LedgerBug;
 }
 
-export interface RaftStart {
+interface RaftStart {
   /** The replica's initial term. Defaults to the last log entry's term, and must not be lower. */
   term?: number;
   /** The term of each entry in the replica's initial log, from index 1. All are no-ops, and terms must not decrease. */

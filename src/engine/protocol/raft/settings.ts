@@ -5,10 +5,10 @@ import type { BreakerSettings } from './breakers.ts';
 import type { LedgerBug, RaftBug } from './bugs.ts';
 
 /** How reads are served (dissertation 6.4, 6.4.1). `local` skips the leadership check, so it may be stale. */
-export type Reads = 'read-index' | 'lease' | 'follower' | 'local';
+type Reads = 'read-index' | 'lease' | 'follower' | 'local';
 
 /** How voters are changed: all at once by joint consensus (§6), or one at a time (dissertation 4.1). */
-export type Membership = 'joint' | 'single-server';
+type Membership = 'joint' | 'single-server';
 
 /** A Raft service's optional settings. Times are in microseconds. */
 export interface RaftSettings {

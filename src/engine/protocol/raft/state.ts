@@ -92,12 +92,12 @@ export type RaftRole =
   | { readonly kind: 'candidate'; readonly votes: Set<ReplicaId> }
   | LeaderState;
 
-export interface HeldRequest {
+interface HeldRequest {
   readonly request: Request;
   readonly until: Micros;
 }
 
-export interface ForwardedRequest {
+interface ForwardedRequest {
   readonly request: Request;
   readonly to: ReplicaId;
   /** For a follower read: the log index that must be applied before the read is served (dissertation 6.4). */

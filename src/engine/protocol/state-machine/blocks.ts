@@ -54,7 +54,7 @@ export const REQUEST_BYTES = 64;
 export const bytesOfBlocks = (blocks: readonly LedgerBlock[]): number =>
   blocks.reduce((sum, { requests }) => sum + HEADER_BYTES + REQUEST_BYTES * requests.length, 0);
 
-export interface InspectedBlock extends Omit<LedgerBlock, 'requests'> {
+interface InspectedBlock extends Omit<LedgerBlock, 'requests'> {
   readonly requests: readonly OperationId[];
 }
 

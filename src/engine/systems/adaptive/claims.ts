@@ -7,7 +7,7 @@ import type { Variant } from '../system.ts';
 import { CLOSING, FROM_DELHI, LONG_CABLES, PEAK, REGULARS, SHOPPERS, policy } from './scenario.ts';
 
 /** Faults start at this time: after a second of normal traffic, and between two evaluations of the adaptive policy. */
-export const FAULT = ms(1500);
+const FAULT = ms(1500);
 const [ONE_WAY_ENDS, HALF_MINUTE] = [ms(10_000), ms(30_000)];
 
 const answered = { measure: 'availability', unit: 'share' } as const;

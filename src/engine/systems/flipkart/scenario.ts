@@ -10,7 +10,7 @@ import type { ClientSettings, Scenario, ServiceSettings, Workload } from '../../
 
 export const CITIES = ['chennai', 'hyderabad', 'mumbai'];
 export const HYDERABAD_OFF = ['hyderabad-chennai', 'mumbai-hyderabad'];
-export const SALE = { from: 10 * SECOND, to: 40 * SECOND };
+const SALE = { from: 10 * SECOND, to: 40 * SECOND };
 export const CUT = { from: 12 * SECOND, to: 50 * SECOND };
 export const PRICE = 15_000;
 
@@ -148,7 +148,7 @@ const checkout = (city: string): ServiceSettings => ({
   raft: { ...raft, checkQuorum: false },
 });
 
-export const asks = (client: string, change: Change | Replacement) =>
+const asks = (client: string, change: Change | Replacement) =>
   ({
     kind: 'invoke',
     client,

@@ -32,7 +32,7 @@ export const walletOf = (person: string): string => `wallet-${person}`;
 const CUSTOMERS = Array.from({ length: 120 }, (_, i) => `${i + 1}`);
 const wallets = (amount: number) =>
   Object.fromEntries(['asha', ...CUSTOMERS].map((id) => [walletOf(id), amount]));
-export const BALANCE = 10_000;
+const BALANCE = 10_000;
 
 const person = (id: string): ClientSettings => ({
   id,

@@ -51,7 +51,7 @@ export const CUT = { from: 20 * SECOND, to: 50 * SECOND };
 /** The limit, in rupees, on one city's payments from a wallet that other cities have not yet acknowledged. */
 export const LIMIT = 300;
 /** The batch interval, a scaled-down version of the half hour used by NEFT (Indian bank transfers). */
-export const BATCH = 10 * SECOND;
+const BATCH = 10 * SECOND;
 const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) };
 
 /**

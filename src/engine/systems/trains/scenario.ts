@@ -5,7 +5,7 @@
 import type { ClientSettings, NamedCut, Scenario, Site, Workload } from '../../scenario/types.ts';
 import { cable, ms } from '../../scenario/common.ts';
 
-export const STATIONS: readonly Site[] = [
+const STATIONS: readonly Site[] = [
   { id: 'churchgate', lon: 72.8272, lat: 18.9352 },
   { id: 'mumbai-central', lon: 72.8194, lat: 18.9696 },
   { id: 'dadar', lon: 72.843, lat: 19.0186 },

@@ -23,7 +23,7 @@ import { resumedItem, setResumed } from '../../../app/my-work/resume.ts';
 
 const UNDO_MAX = 200;
 
-export type RemovedCounts = Partial<Record<Listed, number>>;
+type RemovedCounts = Partial<Record<Listed, number>>;
 
 export interface Editing extends DraftRevision, Unfolded {
   /** Undo stack, newest last. */

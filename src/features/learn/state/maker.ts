@@ -40,7 +40,7 @@ export interface InterventionGroup {
   readonly acts: readonly Intervention[];
 }
 
-export interface PredictionOption {
+interface PredictionOption {
   readonly id: string;
   readonly condition: Condition;
   readonly isRight: boolean;

@@ -9,9 +9,7 @@ import type { InjectedBugName } from '../../../app/run/bugs.ts';
 import { perApp } from '../../../app/state/per-app.ts';
 import { createTaskRunner } from '../../../worker/tasks/client.ts';
 
-export type { BugSearchResult } from '../../../worker/tasks/bug-search.ts';
-
-export interface BugSearchState {
+interface BugSearchState {
   /** The injected bug being searched for, or null if idle. */
   readonly mistake: InjectedBugName | null;
   readonly runs: number;
@@ -22,7 +20,7 @@ export interface BugSearchState {
 }
 
 /** Notices shown when a failing run is found (`coming`) and when playback reaches the violation (`now`). */
-export interface BugSearchText {
+interface BugSearchText {
   readonly coming: (runs: number, promise: string) => string;
   readonly now: (caught: BugSearchResult) => string;
 }

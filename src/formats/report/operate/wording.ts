@@ -23,8 +23,7 @@ export interface Wording {
 }
 
 /** Formats a fraction as a percentage, rounding down so that only exactly 1 shows as 100 %. */
-export const percent = (share: number): string =>
-  `${Math.floor(share * 10_000 + 1e-7) / 100}\u00a0%`;
+const percent = (share: number): string => `${Math.floor(share * 10_000 + 1e-7) / 100}\u00a0%`;
 
 const FORMATS = { share: percent, time: duration, count };
 export const kpiText = (name: KpiName, value: number): string => FORMATS[KPIS[name]](value);

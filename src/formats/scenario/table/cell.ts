@@ -38,7 +38,7 @@ const LIKE_A_TIME = /^(?:[>≥]=? ?\d|\d[\d.,]* ?(?:ms)? ?(?:[(/+?]|[-–] ?[\d.
 /** A date, or a numbered name such as `1 (Mumbai)`. */
 const NOT_A_TIME = /^(?:\d\d?\/\d\d?\/20\d\d\b|20\d\d[-/]\d\d?\b|\d+ \(\p{Lu}\p{Ll})/u;
 
-export const plain = (text: string): string =>
+const plain = (text: string): string =>
   text
     // NFKC would turn the footnote's mark of 28¹ into a third digit.
     .replace(/[⁰¹²³⁴-⁹]/g, '*')

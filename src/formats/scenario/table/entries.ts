@@ -3,7 +3,7 @@ import { foldedName } from '../../../engine/internal.ts';
 import type { DecisionNote } from '../decision-notes.ts';
 import type { Scale } from './cell.ts';
 
-export interface Position {
+interface Position {
   /** In JSON, finding the line takes a pass over the text, so read this only for a message. */
   readonly line: number;
 }

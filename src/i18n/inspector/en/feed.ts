@@ -284,4 +284,3 @@ const written = (it: ValueNounsEn) => ({
 
 export type FeedWords = ReturnType<typeof written>;
 export const about = (name: ValueKind): FeedWords => written(valueNouns[name]);
-export const feed = about('rupees');

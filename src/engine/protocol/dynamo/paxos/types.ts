@@ -122,7 +122,7 @@ export interface Proposer {
 }
 
 /** A committed version, and the replicas that have yet to acknowledge it. */
-export interface Delivery {
+interface Delivery {
   readonly version: DynamoVersion;
   readonly waiting: readonly ReplicaId[];
 }

@@ -53,14 +53,12 @@ export interface DiagramStore {
   readonly store: StoreApi<DiagramStoreState>;
   readonly open: () => () => void;
   readonly set: (settings: Partial<DiagramSettings>) => void;
-  /** Restores the default settings, but keeps the selection. */
-  readonly reset: () => void;
 }
 
 /** Message classes shown by default: all except heartbeats, which would clutter the diagram. */
 const KINDS: readonly MessageClass[] = ['request', 'copy', 'answer', 'vote', 'repair'];
 /** The diagram's default time span, enough for a few payments of about 100 ms each. */
-export const SPAN: Micros = 400_000;
+const SPAN: Micros = 400_000;
 export const SPAN_MIN: Micros = 50_000;
 export const SPAN_MAX: Micros = 12_800_000;
 /** Maximum number of lifelines (replicas and clients), so that names are legible on a projector. */
@@ -298,10 +296,6 @@ function createDiagramStore(
     },
     set: (settings) => {
       store.setState(settings);
-      requester?.ask();
-    },
-    reset: () => {
-      store.setState({ ...FRESH, chosen: store.getState().chosen });
       requester?.ask();
     },
   };
