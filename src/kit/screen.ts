@@ -3,7 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { View } from '../engine/internal.ts';
 import { WHOLE } from '../map/render/view.ts';
 import type { MapViewTransform } from '../map/render/view.ts';
-import type { Term } from '../i18n/glossary/terms.ts';
+import type { Term } from '../i18n/glossary-terms.ts';
 
 export interface FaultSelection {
   readonly part: 'copy' | 'cable' | 'pair' | 'weather' | 'phone' | 'message';

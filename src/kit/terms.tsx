@@ -3,8 +3,8 @@ import { Fragment, cloneElement, createElement, isValidElement, useEffect, useMe
 import type { ReactNode } from 'react';
 import { addressOf } from '../app/state/destinations.ts';
 import type { State } from '../app/state/state.ts';
-import { findTerms } from '../i18n/glossary/terms.ts';
-import type { Term } from '../i18n/glossary/terms.ts';
+import { findTerms } from '../i18n/glossary-terms.ts';
+import type { Term } from '../i18n/glossary-terms.ts';
 import { useApp, useShell } from './context.ts';
 import './terms.css';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { GLOSSARY_TERMS, findTerms } from '../../src/i18n/glossary/terms.ts';
+import { GLOSSARY_TERMS, findTerms } from '../../src/i18n/glossary-terms.ts';
 import { SOURCE_FILES, textsOf, isCatalogue } from './texts.ts';
 
 const found = (text: string): string[] =>
@@ -39,7 +39,7 @@ describe('glossary term detection', () => {
 });
 
 test('every glossary term except RPO and RTO appears in UI text outside the glossary', () => {
-  const used = SOURCE_FILES.filter(([file]) => !/glossary\/|^i18n\/cli\//.test(file))
+  const used = SOURCE_FILES.filter(([file]) => !/glossary[/-]|^i18n\/cli\//.test(file))
     .filter(([file, code]) => isCatalogue(file) || code.includes("'hi-Latn'"))
     .flatMap(([file, code]) => textsOf(code, file))
     // Skips single lowercase words, which may be identifiers.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Mode, OperationRecord, Run } from '../../src/engine/index.ts';
-import { linearizationOf } from '../../src/views/proof/linearization.ts';
+import { linearizationOf } from '../../src/features/inspect/why/proof/linearization.ts';
 import { ISLAND, check, ms, pay, runOf, simulated } from '../engine/runs.ts';
 
 const answered = ({ outcome }: OperationRecord): boolean =>

@@ -6,7 +6,7 @@ import { DYNAMO_NOTES } from '../../src/engine/protocol/dynamo/notes.ts';
 import { CALL_NOTES, RAFT_NOTES } from '../../src/engine/protocol/raft/messages.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { compareDefaults } from '../../src/app/run/as-shipped.ts';
-import { FEED_KINDS, feedKindOf } from '../../src/wording/kinds.ts';
+import { FEED_KINDS, feedKindOf } from '../../src/features/inspect/messages/kinds.ts';
 import type { TextContext } from '../../src/wording/parts.ts';
 import { placesOf } from '../../src/wording/places.ts';
 import { sentenceOf } from '../../src/wording/sentence.ts';

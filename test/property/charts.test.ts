@@ -5,7 +5,7 @@ import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { bandsOf } from '../../src/views/charts/bands.ts';
 import { closedByColumn, columnAt, columnsOf } from '../../src/views/charts/buckets.ts';
-import { faultStripRows, plotOf } from '../../src/views/charts/plot.ts';
+import { faultStripRows, plotOf } from '../../src/features/inspect/metrics/charts/plot.ts';
 import {
   divergenceSeries,
   latencySeries,

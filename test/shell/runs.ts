@@ -1,6 +1,6 @@
 import type { Simulation } from '../../src/engine/index.ts';
-import { runProof } from '../../src/views/proof/run-proof.ts';
-import type { RunProof } from '../../src/views/proof/run-proof.ts';
+import { runProof } from '../../src/features/inspect/why/proof/run-proof.ts';
+import type { RunProof } from '../../src/features/inspect/why/proof/run-proof.ts';
 import { evidenceContext } from '../../src/wording/evidence.ts';
 import { en } from '../../src/i18n/en.ts';
 import type { Messages } from '../../src/i18n/en.ts';

@@ -5,12 +5,12 @@ import type { FoundViolation, OperationRecord, Simulation } from '../../src/engi
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { judgeRecord } from '../../src/formats/history/check.ts';
 import { runHistories } from '../../src/formats/history/run-histories.ts';
-import { validVersion } from '../../src/views/proof/valid-reply-text.ts';
+import { validVersion } from '../../src/features/inspect/why/proof/valid-reply-text.ts';
 import { buildProofDiagram } from '../../src/views/proof/picture.ts';
 import type { ProofDiagramModel } from '../../src/views/proof/picture.ts';
 import { ProofPicture } from '../../src/views/proof/proof-picture.tsx';
-import { recordPicture } from '../../src/views/proof/record-picture.tsx';
-import { runProof } from '../../src/views/proof/run-proof.ts';
+import { recordPicture } from '../../src/features/histories/record-picture.tsx';
+import { runProof } from '../../src/features/inspect/why/proof/run-proof.ts';
 import { evidenceContext } from '../../src/wording/evidence.ts';
 import { layOutProof } from '../../src/map/render/proof-layout.ts';
 import { textWidth } from '../../src/map/render/text-width.ts';

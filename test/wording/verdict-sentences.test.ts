@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { INITIAL } from '../../src/engine/index.ts';
 import type { LossReason, Run, Value } from '../../src/engine/index.ts';
-import { runProof } from '../../src/views/proof/run-proof.ts';
+import { runProof } from '../../src/features/inspect/why/proof/run-proof.ts';
 import { evidenceContext, violationText } from '../../src/wording/evidence.ts';
 import { MeasureHarness } from '../property/measure-harness.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';

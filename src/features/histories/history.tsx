@@ -9,7 +9,7 @@ import {
   verdictText,
 } from '../../i18n/history-io/judged-text.ts';
 import { noteSentences, recordProblemText } from '../../i18n/history-io/problem-text.ts';
-import { RecordPicture } from '../../views/proof/record-picture.tsx';
+import { RecordPicture } from './record-picture.tsx';
 import { CheckOptions } from './check-options.tsx';
 import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
 import type { HistoryCheckContextValue } from '../../views/consistency/history-check-context.ts';

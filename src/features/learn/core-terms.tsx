@@ -1,4 +1,4 @@
-import type { Term } from '../../i18n/glossary/terms.ts';
+import type { Term } from '../../i18n/glossary-terms.ts';
 import { useShell } from '../../kit/context.ts';
 import { ENTRIES } from './glossary/entries.ts';
 

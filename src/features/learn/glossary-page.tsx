@@ -1,10 +1,10 @@
 /** All glossary entries, collapsible and filterable. `?glossary=quorum` expands that entry. */
 import { useEffect, useRef, useState } from 'react';
 import { addressOf } from '../../app/state/destinations.ts';
-import { GLOSSARY_TERMS, findTerms } from '../../i18n/glossary/terms.ts';
-import type { Term } from '../../i18n/glossary/terms.ts';
-import { loadGlossary } from '../../i18n/glossary/load.ts';
-import type { GlossaryMessages } from '../../i18n/glossary/en.ts';
+import { GLOSSARY_TERMS, findTerms } from '../../i18n/glossary-terms.ts';
+import type { Term } from '../../i18n/glossary-terms.ts';
+import { loadGlossary } from './glossary/text/load.ts';
+import type { GlossaryMessages } from './glossary/text/en.ts';
 import { useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { LearnPage } from './learn-page.tsx';

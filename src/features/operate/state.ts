@@ -7,7 +7,7 @@ import { BREAK_RUNS, GOALS, TARGETS, THRESHOLDS, alternativesTo } from '../../en
 import type { Rerun, BatteryPlan, BreakProgress, Incident } from '../../engine/internal.ts';
 import type { Targets, Thresholds, TimedRun } from '../../engine/internal.ts';
 import type { App } from '../../app/state/app.ts';
-import { autosaveTargets } from '../../app/my-work/targets.ts';
+import { autosaveTargets } from './targets.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 
 export { linkTo } from '../../formats/link/link-to.ts';

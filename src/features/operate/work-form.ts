@@ -1,4 +1,4 @@
-import { readTargets } from '../../app/my-work/targets.ts';
+import { readTargets } from './targets.ts';
 import type { WorkForm } from '../../kit/feature.ts';
 import { operateOf } from './state.ts';
 

@@ -6,7 +6,7 @@ import { exactMoment, moment, wholeSeconds } from '../../i18n/format.ts';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
-import { PolicyChanges } from '../../views/policy/policy-changes.tsx';
+import { PolicyChanges } from './policy-changes.tsx';
 import { PolicyChart } from '../../views/policy/policy-chart.tsx';
 import { BranchComparison } from './comparison.tsx';
 import { BranchTree } from './branch-tree.tsx';

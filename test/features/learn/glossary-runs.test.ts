@@ -10,12 +10,12 @@ import {
 } from '../../../src/engine/index.ts';
 import { playerOf } from '../../../src/app/lesson/player.ts';
 import { enabledBugs } from '../../../src/app/run/fault-status.ts';
-import { secondsToMicros } from '../../../src/app/run/small-runs.ts';
+import { secondsToMicros } from '../../../src/features/learn/glossary/small-runs.ts';
 import { createScreen } from '../../../src/kit/screen.ts';
 import { ENTRIES } from '../../../src/features/learn/glossary/entries.ts';
 import { openExample } from '../../../src/features/learn/glossary/examples.ts';
 import { en } from '../../../src/i18n/en.ts';
-import { GLOSSARY_TERMS, type Term } from '../../../src/i18n/glossary/terms.ts';
+import { GLOSSARY_TERMS, type Term } from '../../../src/i18n/glossary-terms.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { simulated } from '../../shell/runs.ts';
 import { fakeLessonWorkers } from '../../worker/task-workers.ts';

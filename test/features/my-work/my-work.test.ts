@@ -10,7 +10,7 @@ import { NO_STORAGE } from '../../../src/app/persistence/saved.ts';
 import type { WorkLibrary } from '../../../src/app/state/work.ts';
 import { createWorkLibrary } from '../../../src/app/my-work/library.ts';
 import { importReleasedDrafts } from '../../../src/app/my-work/released-drafts.ts';
-import { readTargets } from '../../../src/app/my-work/targets.ts';
+import { readTargets } from '../../../src/features/operate/targets.ts';
 import { released } from '../../released/fixture.ts';
 import { SECOND, pay, runOf } from '../../shell/runs.ts';
 import { openAppHarness, storageIn } from '../../app/app-harness.ts';

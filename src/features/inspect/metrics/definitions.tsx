@@ -1,6 +1,6 @@
 import { Fragment } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
-import { markedIds } from '../../../app/run/marked.ts';
+import { markedIds } from '../marked.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
@@ -9,7 +9,7 @@ import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { RowButton } from '../../../kit/buttons.tsx';
 import { OperationsLink } from '../../../views/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
-import { idsOf } from '../../../views/meters/ids.ts';
+import { idsOf } from './ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
 
 /** The availability definitions, from strongest to weakest. */

@@ -10,8 +10,8 @@ import { operationsWithReplies } from '../../../wording/evidence.ts';
 import { AllServices } from '../focus-notes.tsx';
 import { OperationsLink } from '../../../views/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
-import { markedIds } from '../../../app/run/marked.ts';
-import { idsOf } from '../../../views/meters/ids.ts';
+import { markedIds } from '../marked.ts';
+import { idsOf } from './ids.ts';
 
 export interface MetricsSectionProps {
   readonly meters: MeterMessages;

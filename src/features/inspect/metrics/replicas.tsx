@@ -8,7 +8,7 @@ import { AllServices } from '../focus-notes.tsx';
 import { OperationsLink } from '../../../views/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
 import { convergenceAfterRepair } from '../../../views/meters/convergence.ts';
-import { idsOf } from '../../../views/meters/ids.ts';
+import { idsOf } from './ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
 import { hostsOf, shownReplicaCount } from '../../../views/meters/displayed.ts';
 

@@ -1,7 +1,7 @@
 import { loadProof } from '../../../i18n/proof/load.ts';
 import { useApp } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
-import { Stock } from '../../../views/proof/merged-run.tsx';
+import { Stock } from '../why/proof/merged-run.tsx';
 import { Heading } from '../heading.tsx';
 
 export function OversoldSection() {

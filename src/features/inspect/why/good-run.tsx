@@ -5,12 +5,12 @@ import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useApp, useMessages } from '../../../kit/context.ts';
 import { OutcomeMark } from '../../../kit/icons/icons.tsx';
 import { linkTerms } from '../../../kit/terms.tsx';
-import { linearizationOf } from '../../../views/proof/linearization.ts';
+import { linearizationOf } from './proof/linearization.ts';
 import { operationMarkKind } from '../../../wording/counts.ts';
 import { operationsWithReplies, evidenceContext, clientName } from '../../../wording/evidence.ts';
 import type { EvidenceContext } from '../../../wording/evidence.ts';
 import { amountAsked, balanceInReply } from '../../../wording/phone-text.ts';
-import '../../../views/proof/good-run.css';
+import './proof/good-run.css';
 
 /** Number of operations listed as a sample of a linearizable run's order. */
 const LISTED = 8;

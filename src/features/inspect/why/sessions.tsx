@@ -11,7 +11,7 @@ import { evidenceContext, clientName } from '../../../wording/evidence.ts';
 import type { EvidenceContext } from '../../../wording/evidence.ts';
 import { OperationsLink } from '../../../views/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
-import { useThrottledRun } from '../../../views/meters/use-throttled-run.ts';
+import { useThrottledRun } from '../use-throttled-run.ts';
 import { DISPLAYED_GUARANTEES } from '../../../views/meters/displayed.ts';
 import './sessions.css';
 

@@ -1,7 +1,7 @@
 /** Language-independent glossary data: each term's name, source and example run. */
 import type { Intervention } from '../../../engine/index.ts';
-import { mumbaiRun, pay, read, secondsToMicros } from '../../../app/run/small-runs.ts';
-import type { Term } from '../../../i18n/glossary/terms.ts';
+import { mumbaiRun, pay, read, secondsToMicros } from './small-runs.ts';
+import type { Term } from '../../../i18n/glossary-terms.ts';
 import type { Example } from './examples.ts';
 
 type Source = readonly [authors: string, title: string, year: number];

@@ -1,5 +1,5 @@
-import type { Term } from '../../../i18n/glossary/terms.ts';
-import type { GlossaryMessages } from '../../../i18n/glossary/en.ts';
+import type { Term } from '../../../i18n/glossary-terms.ts';
+import type { GlossaryMessages } from './text/en.ts';
 import { useShell } from '../../../kit/context.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { Button } from '../../../kit/buttons.tsx';

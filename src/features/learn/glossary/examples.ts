@@ -1,7 +1,7 @@
 import { builtInSystem } from '../../../engine/internal.ts';
 import { playerOf } from '../../../app/lesson/player.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
-import { openSmallRun, type SmallRun } from '../../../app/run/small-runs.ts';
+import { openSmallRun, type SmallRun } from './small-runs.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { playDemo } from '../../../views/systems/demo-script.ts';
 

@@ -1,6 +1,6 @@
 /** The dialog for a clicked glossary term. It opens over the page and any panel, and pauses simulated time. */
 import { useEffect, useRef, useEffectEvent } from 'react';
-import { loadGlossary } from '../../../i18n/glossary/load.ts';
+import { loadGlossary } from './text/load.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { enterOverlay, leaveOverlay } from '../../../kit/back.ts';
 import { useShell } from '../../../kit/context.ts';

@@ -7,7 +7,7 @@ import { wasCut } from '../../../app/run/fault-status.ts';
 import { isTuned, isVoted, currentMode } from '../../../app/run/main-service.ts';
 import type { Micros } from '../../../engine/index.ts';
 import type { State } from '../../../app/state/state.ts';
-import type { DailyPrice } from '../../../i18n/price/en.ts';
+import type { DailyPrice } from './text/price/en.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import type { Screen } from '../../../kit/screen.ts';
 import { performDemoStep, remainingDemoSteps } from './demo-steps.ts';

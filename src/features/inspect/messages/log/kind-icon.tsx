@@ -1,6 +1,6 @@
 /** Icons for the event categories. They match the map's message shapes, such as a diamond for a vote. */
 import type { ReactNode } from 'react';
-import type { FeedKind } from '../../../../wording/kinds.ts';
+import type { FeedKind } from '../kinds.ts';
 
 const line = {
   fill: 'none',

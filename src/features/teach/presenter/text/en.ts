@@ -1,4 +1,4 @@
-import { dailyPriceOf } from '../../../../i18n/price/en.ts';
+import { dailyPriceOf } from './price/en.ts';
 import { valueNouns } from '../../../../i18n/datatypes/en.ts';
 import type { ValueKind } from '../../../../i18n/datatypes/record.ts';
 import type { ValueNounsEn } from '../../../../i18n/datatypes/en.ts';

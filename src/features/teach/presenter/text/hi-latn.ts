@@ -1,4 +1,4 @@
-import { dailyPriceOf } from '../../../../i18n/price/hi-latn.ts';
+import { dailyPriceOf } from './price/hi-latn.ts';
 import type { PresenterMessages } from './en.ts';
 import { valueNouns, money } from '../../../../i18n/datatypes/hi-latn.ts';
 import type { ValueKind } from '../../../../i18n/datatypes/record.ts';

@@ -1,4 +1,4 @@
-import { dailyPriceOf } from '../../../../i18n/price/hi.ts';
+import { dailyPriceOf } from './price/hi.ts';
 import type { PresenterMessages } from './en.ts';
 import { valueNouns } from '../../../../i18n/datatypes/hi.ts';
 import type { ValueKind } from '../../../../i18n/datatypes/record.ts';

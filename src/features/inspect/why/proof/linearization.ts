@@ -2,8 +2,8 @@
  * Finds a valid sequential order for a linearizable history. Operations that depend on each other are linked into
  * chains, and the chains are then sorted by time.
  */
-import type { OperationRecord } from '../../engine/index.ts';
-import { operationsWithReplies } from '../../wording/evidence.ts';
+import type { OperationRecord } from '../../../../engine/index.ts';
+import { operationsWithReplies } from '../../../../wording/evidence.ts';
 
 interface Chain {
   readonly operations: readonly OperationRecord[];

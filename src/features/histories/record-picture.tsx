@@ -5,9 +5,9 @@ import type { RecordMessages } from '../../i18n/history-io/en.ts';
 import { letter, operationNotation } from '../../i18n/history-io/explanation-text.ts';
 import type { ExplanationLike } from '../../i18n/history-io/explanation-text.ts';
 import { useLazy } from '../../kit/lazy.ts';
-import { noteOf, proofRoles, buildProofDiagram } from './picture.ts';
-import type { ProofDiagramModel } from './picture.ts';
-import { ProofPicture } from './proof-picture.tsx';
+import { noteOf, proofRoles, buildProofDiagram } from '../../views/proof/picture.ts';
+import type { ProofDiagramModel } from '../../views/proof/picture.ts';
+import { ProofPicture } from '../../views/proof/proof-picture.tsx';
 
 /** Draws a violation in a recorded history. `firstBad` is the index of the first invalid event, or null if unknown. */
 export function RecordPicture(props: {

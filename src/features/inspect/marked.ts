@@ -1,6 +1,6 @@
 /** Finds the operations counted by a metric, using the flag bits (`MARK`) that the engine set on them. */
 import { MARK } from '../../engine/index.ts';
-import type { State } from '../state/state.ts';
+import type { State } from '../../app/state/state.ts';
 
 type Slice = Pick<State['slice'], 'operations' | 'meters'>;
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
-import type { Scenario } from '../../src/engine/index.ts';
-import { MERGING } from '../../src/engine/systems/merging/index.ts';
-import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
-import { diagramClients } from '../../src/features/inspect/messages/space-time/diagram-store.ts';
-import { lifelinesOf } from '../../src/features/inspect/messages/space-time/lifelines.ts';
-import { logFocusFilter } from '../../src/wording/focus-filter.ts';
-import { slotsOf } from '../../src/wording/slots.ts';
-import { DiagramBuilder } from '../../src/worker/space-time/diagram-builder.ts';
-import { runOf, SECOND, simulated } from '../engine/runs.ts';
+import { createSimulation } from '../../../src/engine/index.ts';
+import type { Scenario } from '../../../src/engine/index.ts';
+import { MERGING } from '../../../src/engine/systems/merging/index.ts';
+import { SYSTEMS } from '../../../src/engine/systems/deprecated.ts';
+import { diagramClients } from '../../../src/features/inspect/messages/space-time/diagram-store.ts';
+import { lifelinesOf } from '../../../src/features/inspect/messages/space-time/lifelines.ts';
+import { logFocusFilter } from '../../../src/features/inspect/messages/focus-filter.ts';
+import { slotsOf } from '../../../src/wording/slots.ts';
+import { DiagramBuilder } from '../../../src/worker/space-time/diagram-builder.ts';
+import { runOf, SECOND, simulated } from '../../engine/runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 const { scenario } = MERGING;

@@ -1,11 +1,11 @@
 /** Short scripted example runs for the glossary. The helpers take times in seconds. */
-import { ENGINE_REVISION } from '../../engine/index.ts';
-import type { Intervention, Micros, Mode, Run } from '../../engine/index.ts';
-import { encodeLink } from '../../formats/link/link.ts';
-import type { LinkBranch } from '../../formats/link/link.ts';
-import type { App } from '../state/app.ts';
-import type { PanelId } from '../state/state.ts';
-import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from './first-run.ts';
+import { ENGINE_REVISION } from '../../../engine/index.ts';
+import type { Intervention, Micros, Mode, Run } from '../../../engine/index.ts';
+import { encodeLink } from '../../../formats/link/link.ts';
+import type { LinkBranch } from '../../../formats/link/link.ts';
+import type { App } from '../../../app/state/app.ts';
+import type { PanelId } from '../../../app/state/state.ts';
+import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from '../../../app/run/first-run.ts';
 
 export interface SmallRun {
   readonly run: Run;

@@ -1,4 +1,4 @@
-import type { Term } from './terms.ts';
+import type { Term } from '../../../../i18n/glossary-terms.ts';
 
 type Entry = readonly [gloss: string, definition: string, whatToWatch?: string];
 

@@ -1,8 +1,8 @@
-import { SECOND } from '../../engine/internal.ts';
-import { linearLayout, widthOf } from '../../kit/chart/layout.ts';
-import type { LinearLayoutOptions } from '../../kit/chart/layout.ts';
-import type { Band } from './bands.ts';
-import type { Columns } from './buckets.ts';
+import { SECOND } from '../../../../engine/internal.ts';
+import { linearLayout, widthOf } from '../../../../kit/chart/layout.ts';
+import type { LinearLayoutOptions } from '../../../../kit/chart/layout.ts';
+import type { Band } from '../../../../views/charts/bands.ts';
+import type { Columns } from '../../../../views/charts/buckets.ts';
 
 const ROW_HEIGHT = 18;
 

@@ -1,7 +1,7 @@
-import type { Measures } from '../../engine/index.ts';
+import type { Measures } from '../../../../engine/index.ts';
 import { ChartFrame } from './frame.tsx';
 import type { SharedChartState } from './frame.tsx';
-import { divergenceSeries, messagesOf } from './series.ts';
+import { divergenceSeries, messagesOf } from '../../../../views/charts/series.ts';
 
 interface ChartProps {
   readonly shared: SharedChartState;

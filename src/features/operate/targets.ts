@@ -1,10 +1,10 @@
 /** Keeps KPI targets and alert thresholds in the user's work. */
 import { KPIS, TARGETS, THRESHOLDS } from '../../engine/internal.ts';
 import type { KpiName, Targets, Thresholds } from '../../engine/internal.ts';
-import type { App } from '../state/app.ts';
-import type { WorkItem } from '../state/work.ts';
-import { orNull } from './library.ts';
-import { resumedItem, setResumed } from './resume.ts';
+import type { App } from '../../app/state/app.ts';
+import type { WorkItem } from '../../app/state/work.ts';
+import { orNull } from '../../app/my-work/library.ts';
+import { resumedItem, setResumed } from '../../app/my-work/resume.ts';
 
 interface Limits {
   readonly targets: Targets;

@@ -1,8 +1,8 @@
 /** Says which reply would have kept the history linearizable, if that is certain. */
-import type { FoundViolation, OperationRecord } from '../../engine/index.ts';
-import type { ProofMessages } from '../../i18n/proof/en.ts';
-import { clientName, dataOf } from '../../wording/evidence.ts';
-import type { EvidenceContext } from '../../wording/evidence.ts';
+import type { FoundViolation, OperationRecord } from '../../../../engine/index.ts';
+import type { ProofMessages } from '../../../../i18n/proof/en.ts';
+import { clientName, dataOf } from '../../../../wording/evidence.ts';
+import type { EvidenceContext } from '../../../../wording/evidence.ts';
 
 export function validReplyText(
   text: ProofMessages,

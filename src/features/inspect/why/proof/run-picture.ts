@@ -3,14 +3,14 @@ import type {
   FoundViolation,
   Intervention,
   OperationRecord,
-} from '../../engine/index.ts';
-import type { ProofMessages } from '../../i18n/proof/en.ts';
-import { amountAsked, balanceInReply, changeVerb } from '../../wording/phone-text.ts';
-import { clientName } from '../../wording/evidence.ts';
-import type { EvidenceContext } from '../../wording/evidence.ts';
-import { causeLinks } from './cause-text.ts';
-import { noteOf, proofRoles, buildProofDiagram } from './picture.ts';
-import type { ProofDiagramModel } from './picture.ts';
+} from '../../../../engine/index.ts';
+import type { ProofMessages } from '../../../../i18n/proof/en.ts';
+import { amountAsked, balanceInReply, changeVerb } from '../../../../wording/phone-text.ts';
+import { clientName } from '../../../../wording/evidence.ts';
+import type { EvidenceContext } from '../../../../wording/evidence.ts';
+import { causeLinks } from '../../../../views/proof/cause-text.ts';
+import { noteOf, proofRoles, buildProofDiagram } from '../../../../views/proof/picture.ts';
+import type { ProofDiagramModel } from '../../../../views/proof/picture.ts';
 
 export function runPicture(drawn: {
   readonly says: ProofMessages;

@@ -1,5 +1,5 @@
-import type { LogEvent, Happening, Scenario } from '../engine/index.ts';
-import type { Places } from './places.ts';
+import type { LogEvent, Happening, Scenario } from '../../../engine/index.ts';
+import type { Places } from '../../../wording/places.ts';
 
 export const FEED_KINDS = ['votes', 'copies', 'answers', 'repairs', 'faults', 'verdicts'] as const;
 export type FeedKind = (typeof FEED_KINDS)[number];

@@ -6,7 +6,7 @@ import { useActions, useApp } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { sentenceOf } from '../../wording/sentence.ts';
 import { useTimelineText } from '../../wording/time-kit.ts';
-import './policy-chart.css';
+import '../../views/policy/policy-chart.css';
 
 /** Number of latest policy changes listed. Seeking back reveals earlier ones. */
 const LISTED = 6;

@@ -1,6 +1,6 @@
 /** Describes the latency that CP costs when there is no partition. */
-import { duration } from '../format.ts';
-import type { ValueNouns } from '../datatypes/record.ts';
+import { duration } from '../../../../../i18n/format.ts';
+import type { ValueNouns } from '../../../../../i18n/datatypes/record.ts';
 
 /** Payment latency in microseconds under CP (`right`) and under AP (`quick`). */
 export interface DailyPrice {

@@ -1,4 +1,4 @@
-import { catalogueLoader } from '../catalogue.ts';
+import { catalogueLoader } from '../../../../i18n/catalogue.ts';
 
 export const loadGlossary = catalogueLoader({
   en: () => import('./en.ts'),

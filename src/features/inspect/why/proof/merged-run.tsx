@@ -1,16 +1,20 @@
 /** Shown for CRDT data instead of a linearizability verdict: convergence, lost writes and recent operations. */
 import { useMemo } from 'react';
-import type { OperationRecord } from '../../engine/index.ts';
-import { loadProof } from '../../i18n/proof/load.ts';
-import type { ProofMessages } from '../../i18n/proof/en.ts';
-import { useApp, useMessages } from '../../kit/context.ts';
-import { OutcomeMark } from '../../kit/icons/icons.tsx';
-import { usePanelChunk } from '../../kit/lazy.ts';
-import { operationMarkKind } from '../../wording/counts.ts';
-import { operationsWithReplies, evidenceContext, clientName } from '../../wording/evidence.ts';
-import type { EvidenceContext } from '../../wording/evidence.ts';
-import { contentEditOf } from '../../wording/content-edit.ts';
-import { amountAsked, balanceInReply } from '../../wording/phone-text.ts';
+import type { OperationRecord } from '../../../../engine/index.ts';
+import { loadProof } from '../../../../i18n/proof/load.ts';
+import type { ProofMessages } from '../../../../i18n/proof/en.ts';
+import { useApp, useMessages } from '../../../../kit/context.ts';
+import { OutcomeMark } from '../../../../kit/icons/icons.tsx';
+import { usePanelChunk } from '../../../../kit/lazy.ts';
+import { operationMarkKind } from '../../../../wording/counts.ts';
+import {
+  operationsWithReplies,
+  evidenceContext,
+  clientName,
+} from '../../../../wording/evidence.ts';
+import type { EvidenceContext } from '../../../../wording/evidence.ts';
+import { contentEditOf } from '../../../../wording/content-edit.ts';
+import { amountAsked, balanceInReply } from '../../../../wording/phone-text.ts';
 import './good-run.css';
 
 const LISTED = 8;

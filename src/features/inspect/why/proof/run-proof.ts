@@ -5,16 +5,16 @@ import type {
   FoundViolation,
   Intervention,
   OperationRecord,
-} from '../../engine/index.ts';
-import { explainAmong, explainViolation } from '../../engine/index.ts';
-import type { ProofMessages } from '../../i18n/proof/en.ts';
-import { rivalsAmong, violationText } from '../../wording/evidence.ts';
-import type { EvidenceContext } from '../../wording/evidence.ts';
-import { causeText } from './cause-text.ts';
+} from '../../../../engine/index.ts';
+import { explainAmong, explainViolation } from '../../../../engine/index.ts';
+import type { ProofMessages } from '../../../../i18n/proof/en.ts';
+import { rivalsAmong, violationText } from '../../../../wording/evidence.ts';
+import type { EvidenceContext } from '../../../../wording/evidence.ts';
+import { causeText } from '../../../../views/proof/cause-text.ts';
 import { operationLabeler } from './operation-labels.ts';
 import type { OperationLabeler } from './operation-labels.ts';
 import { validReplyText } from './valid-reply-text.ts';
-import type { ProofDiagramModel } from './picture.ts';
+import type { ProofDiagramModel } from '../../../../views/proof/picture.ts';
 import { runPicture } from './run-picture.ts';
 
 export interface RunProof {

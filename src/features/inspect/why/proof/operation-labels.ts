@@ -1,9 +1,9 @@
 /** Labels a proof's operations by client, adding the amount or time where needed to tell them apart. */
-import type { OperationRecord } from '../../engine/index.ts';
-import type { OperationLabel } from '../../i18n/proof/en.ts';
-import { amountAsked, changeVerb } from '../../wording/phone-text.ts';
-import { clientName } from '../../wording/evidence.ts';
-import type { EvidenceContext } from '../../wording/evidence.ts';
+import type { OperationRecord } from '../../../../engine/index.ts';
+import type { OperationLabel } from '../../../../i18n/proof/en.ts';
+import { amountAsked, changeVerb } from '../../../../wording/phone-text.ts';
+import { clientName } from '../../../../wording/evidence.ts';
+import type { EvidenceContext } from '../../../../wording/evidence.ts';
 
 export type OperationLabeler = (operation: OperationRecord) => OperationLabel;
 

@@ -1,5 +1,5 @@
-import { duration } from '../format.ts';
-import type { ValueNouns } from '../datatypes/record.ts';
+import { duration } from '../../../../../i18n/format.ts';
+import type { ValueNouns } from '../../../../../i18n/datatypes/record.ts';
 import type { DailyPrice } from './en.ts';
 
 export const dailyPriceOf =
