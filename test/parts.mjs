@@ -20,6 +20,7 @@ const VITEST = {
   'swarm-shipping': { paths: ['test/swarm/shipping.'] },
   'swarm-protocols': { paths: ['test/swarm/'] },
   engine: { paths: ['test/engine/'] },
+  'operate-and-lessons': { paths: ['test/engine/operate/', 'test/engine/lesson/'] },
   payments: { paths: ['test/engine/paytm/', 'test/engine/systems.'] },
   ...byTitle(['test/paper/'], 'pbs-', 'papers-staleness', 'papers'),
   properties: { paths: ['test/property/', 'test/formats/history/', 'test/links/'] },
@@ -38,6 +39,7 @@ const BROWSERS = {
     paths: ['test/e2e/engines.', 'test/e2e/single-file.', 'test/e2e/worker-recovery.'],
     shards: 1,
   },
+  'feature-list': { paths: ['test/e2e/feature-list.'], shards: 1 },
   browsers: { paths: ['test/e2e/'], shards: 8 },
 };
 

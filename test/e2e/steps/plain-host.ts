@@ -17,11 +17,11 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Serves only the built files, under a sub-path, with no header but Content-Type. */
-export async function serveUnderSubPath(): Promise<{ server: Server; url: string }> {
+export async function serveUnderSubPath(folder = DIST): Promise<{ server: Server; url: string }> {
   const server = createServer((request, response) => {
     const path = new URL(request.url ?? '/', 'http://localhost').pathname;
     const name = path.startsWith(SUB_PATH) ? path.slice(SUB_PATH.length) || 'index.html' : null;
-    const file = name === null ? null : join(DIST, normalize(`/${name}`));
+    const file = name === null ? null : join(folder, normalize(`/${name}`));
     if (file === null || !existsSync(file) || !statSync(file).isFile()) {
       response.writeHead(404).end();
       return;
