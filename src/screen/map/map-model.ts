@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
 import type { ReplicaFrame } from '../../app/state/app.ts';
-import { focusOf, shardsOf } from '../../app/run/focus.ts';
+import { focusOf } from '../../app/run/focus.ts';
 import { groupsOf, mainService } from '../../worker/shared/groups.ts';
 import { OPENING_LEADER } from '../../features/opening/state/opening.ts';
 import type { OpeningStepId, State } from '../../app/state/state.ts';
@@ -96,16 +96,13 @@ export function mapModel(
   };
 }
 
-/** Leaves out the shards that no client uses under the current strategy. */
+/** Leaves out the shards that hold nothing and that no client uses under the current strategy. */
 function withoutIdleShards(all: readonly SignModel[], scenario: Scenario): readonly SignModel[] {
-  const shards = shardsOf(scenario);
-  if (shards.length === 0) return all;
-  const busy = Object.entries(scenario.services)
-    .filter(
-      ([id, service]) =>
-        !shards.includes(service) || scenario.clients.some((client) => client.service === id),
-    )
-    .flatMap(([, { hosts }]) => hosts);
+  const { service, key, addsUp } = focusOf(scenario);
+  const services = Object.entries(scenario.services);
+  const used = services.filter(([id, { initial }]) => id === service || initial[key] !== 0 || scenario.clients.some((client) => client.service === id));
+  if (!addsUp || used.length === services.length) return all;
+  const busy = used.flatMap(([, { hosts }]) => hosts);
   return all.filter((sign) => (sign.copies ?? [sign]).some(({ host }) => busy.includes(host)));
 }
 

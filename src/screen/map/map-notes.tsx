@@ -1,5 +1,5 @@
 import { useCallback, useRef, useState } from 'react';
-import { loadLegendWords } from './legend-text/load.ts';
+import { loadLegendWords } from './text/load.ts';
 import type { Language } from '../../i18n/load.ts';
 import { useActions, useApp, useMessages, useScreen, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';

@@ -14,22 +14,23 @@ import { usePanelChunk } from '../../../kit/lazy.ts';
 import { amountAsked, changeVerb } from '../../../wording/phone-text.ts';
 import { isSplitBrain } from '../../../views/proof/cause-text.ts';
 import { HalfMark, ProofPicture } from '../../../views/proof/proof-picture.tsx';
-import { runProof } from '../../../views/proof/run-proof.ts';
-import type { RunProof } from '../../../views/proof/run-proof.ts';
-import { showMoment } from '../../../views/proof/show-moment.ts';
+import { runProof } from './proof/run-proof.ts';
+import type { RunProof } from './proof/run-proof.ts';
+import { showMoment } from './proof/show-moment.ts';
 import { evidenceContext, clientName } from '../../../wording/evidence.ts';
 import type { EvidenceContext } from '../../../wording/evidence.ts';
 import { OperationTable } from '../../../views/operations/operations.tsx';
 import type { OperationProofRole } from '../../../views/operations/operations.tsx';
 import { linkTerms } from '../../../kit/terms.tsx';
-import { MergedRun } from '../../../views/proof/merged-run.tsx';
+import { MergedRun } from './proof/merged-run.tsx';
 import { Button, QuietButton } from '../../../kit/buttons.tsx';
 import { GoodRun } from './good-run.tsx';
 import { focusDiagramOn } from '../messages/space-time/diagram-store.ts';
 import { anomalyParts, anomalyText } from '../../../wording/outcomes.ts';
 import { requestFinding } from '../request-text.ts';
-import type { ViewProps } from '../tab.ts';
+import type { ViewProps } from '../view-props.ts';
 import { useExplained } from './use-explained.ts';
+import { loadInspect } from '../text/load.ts';
 import './proof-view.css';
 
 interface EvidenceProps {
@@ -38,7 +39,12 @@ interface EvidenceProps {
   readonly acts: readonly Intervention[];
 }
 
-export function ProofView({ text }: ViewProps) {
+export function ProofView() {
+  const text = usePanelChunk(loadInspect);
+  return text && <ProofWithText text={text} />;
+}
+
+function ProofWithText({ text }: ViewProps) {
   const strings = usePanelChunk(loadProof);
   const merges = useApp(({ scenario }) => focusOf(scenario).merges);
   return merges ? <MergedRun /> : strings && <Explanation text={text} strings={strings} />;

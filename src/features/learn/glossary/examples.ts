@@ -1,6 +1,6 @@
 import { playerOf } from '../../../app/lesson/player.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
-import { openSmallRun, type SmallRun } from '../../../app/run/small-runs.ts';
+import { openSmallRun, type SmallRun } from './small-runs.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { storyOf } from '../../../views/systems/story.ts';
 

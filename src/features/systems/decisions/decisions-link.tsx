@@ -1,4 +1,4 @@
-import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
+import { panelTitle } from '../../../kit/registry.ts';
 import { useActions, useApp, useShell } from '../../../kit/context.ts';
 import { storyTime } from '../../../kit/story-clock.ts';
 
@@ -25,7 +25,7 @@ export function DecisionsLink() {
       {time && <time>{time}</time>}
       {useHasDecisions() && (
         <button type="button" className="link" onClick={() => openPanel('decisions')}>
-          {PANEL_LABELS.decisions[language].title}
+          {panelTitle('decisions', language)}
         </button>
       )}
     </>

@@ -26,7 +26,7 @@ export function LiveLine({ text }: StoryProps) {
     <div className="story-live">
       <button type="button" aria-expanded={isOpen} onClick={() => choose(!isOpen)}>
         <span className="sr-only">{text.dashboard} </span>
-        {!isOpen && <Figures />}
+        {!isOpen && <Figures text={text} />}
         <ToolIcon kind="down" />
       </button>
       {isOpen && <DashboardPlace />}
@@ -34,7 +34,7 @@ export function LiveLine({ text }: StoryProps) {
   );
 }
 
-function Figures() {
+function Figures({ text }: StoryProps) {
   const words = useMessages();
   const labels = useLazy(loadDashboard);
   const { message } = useStory();
@@ -44,11 +44,14 @@ function Figures() {
   const outcomes = outcomesIn(metrics, isWholeRun);
   const verdict = useVerdict(scenario, metrics, outcomes);
   const [broken] = useBrokenInvariants() ?? [];
+  // A request counts only once its last try ends, so the share would hide those who are being turned away.
+  const retrying = useApp(({ slice }) => slice.congestion?.retrying.length ?? 0);
   if (!labels) return null;
   const { availability, overdue, firstTry } = outcomes;
   const grade = outcomeGrade(outcomes);
   const qualifier = (): string => {
     if (overdue > 0) return words.outcomes.count.overdue({ n: overdue });
+    if (retrying > 0) return text.answered({ n: availability.answered });
     if (firstTry && firstTry.answered < firstTry.closed)
       return labels.availability.firstTry({ share: availabilityText(firstTry) });
     return availability.closed >= COUNTS_BELOW ? labels.availability.of(availability) : '';
@@ -58,7 +61,7 @@ function Figures() {
     <span className="story-figures">
       <span>
         {labels.availability.term}{' '}
-        <b data-grade={grade === 'good' ? 'none' : grade}>{availabilityText(availability)}</b>{' '}
+        {retrying > 0 ? <b data-grade="partial">{text.retrying({ n: retrying })}</b> : <b data-grade={grade === 'good' ? 'none' : grade}>{availabilityText(availability)}</b>}{' '}
       </span>
       <span>
         {labels.consistency.term}{' '}

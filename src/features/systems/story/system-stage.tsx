@@ -1,5 +1,5 @@
 /** A system's page, but for the map: its mechanism view, its column and its bar. */
-import { useEffect, useLayoutEffect, useRef } from 'react';
+import { Fragment, useEffect, useLayoutEffect, useRef } from 'react';
 import { isModeless } from '../../../app/state/panels.ts';
 import { chaptersOf } from '../../../engine/internal.ts';
 import { useActions, useApp, useMessages, useScreen, useShell } from '../../../kit/context.ts';
@@ -39,7 +39,7 @@ export function SystemStage({ text }: StoryProps) {
         <LazyMechanism mechanism={isDemoView ? (demo?.mechanism ?? system.mechanism) : undefined} />
       </div>
       <section
-        className="side story"
+        className="side story-column"
         aria-label={column}
         inert={isCovered}
         data-free={isFree || undefined}
@@ -106,7 +106,7 @@ function Heading({ text }: StoryProps) {
           </select>
         )}
       </div>
-      {(!isFree || (!demo && !isBorrowed)) && question && <h2>{question}</h2>}
+      {(!isFree || (!demo && !isBorrowed)) && question && <h2>{question.split(/(?<=[.?।] )/).map((sentence, index) => <Fragment key={index}><span>{sentence.trim()}</span>{' '}</Fragment>)}</h2>}
     </div>
   );
 }

@@ -1,3 +1,5 @@
+import { count } from '../../../../i18n/format.ts';
+
 export const en = {
   systems: 'Systems',
   about: (p: { name: string }) => `About ${p.name}`,
@@ -25,7 +27,8 @@ export const en = {
   missedStep: 'In this run, the event that the next step waits for never happened.',
   tryYourself: 'Try it yourself',
   toStory: 'Watch the demo',
-  view: 'Data',
+  retrying: (p: { n: number }) => `${count(p.n)} retrying`,
+  answered: (p: { n: number }) => `${count(p.n)} answered`,
   variant: 'Situation',
   dashboard: 'Dashboard',
 };

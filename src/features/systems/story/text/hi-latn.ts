@@ -1,3 +1,4 @@
+import { count } from '../../../../i18n/format.ts';
 import type { StoryMessages } from './en.ts';
 
 export const hiLatn: StoryMessages = {
@@ -27,7 +28,8 @@ export const hiLatn: StoryMessages = {
   missedStep: 'Agla step jis ghatna ka intezaar karta hai, woh is run mein hui hi nahi.',
   tryYourself: 'Khud aazmaiye',
   toStory: 'Demo dekhiye',
-  view: 'Data',
+  retrying: (p) => `${count(p.n)} retry mein`,
+  answered: (p) => `${count(p.n)} ko jawab mila`,
   variant: 'Haalat',
   dashboard: 'Dashboard',
 };

@@ -1,3 +1,4 @@
+import { count } from '../../../../i18n/format.ts';
 import type { StoryMessages } from './en.ts';
 
 export const hi: StoryMessages = {
@@ -27,7 +28,8 @@ export const hi: StoryMessages = {
   missedStep: 'अगला चरण जिस घटना का इंतज़ार करता है, वह इस रन में हुई ही नहीं।',
   tryYourself: 'ख़ुद आज़माइए',
   toStory: 'डेमो देखिए',
-  view: 'डेटा',
+  retrying: (p) => `${count(p.n)} retry में`,
+  answered: (p) => `${count(p.n)} को जवाब मिला`,
   variant: 'हालात',
   dashboard: 'डैशबोर्ड',
 };

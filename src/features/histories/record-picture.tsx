@@ -1,0 +1,60 @@
+import { useMemo } from 'react';
+import { loadProof } from '../../i18n/proof/load.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
+import type { RecordMessages } from '../../i18n/history-io/en.ts';
+import { letter, operationNotation } from '../../i18n/history-io/explanation-text.ts';
+import type { ExplanationLike } from '../../i18n/history-io/explanation-text.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { noteOf, proofRoles, buildProofDiagram } from '../../views/proof/picture.ts';
+import type { ProofDiagramModel } from '../../views/proof/picture.ts';
+import { ProofPicture } from '../../views/proof/proof-picture.tsx';
+
+/** Draws a violation in a recorded history. `firstBad` is the index of the first invalid event, or null if unknown. */
+export function RecordPicture(props: {
+  readonly records: RecordMessages;
+  readonly explanation: ExplanationLike;
+  readonly firstBad: number | null;
+}) {
+  const { records, explanation, firstBad } = props;
+  const strings = useLazy(loadProof);
+  const picture = useMemo(
+    () => strings && recordPicture(strings, records, explanation, firstBad),
+    [strings, records, explanation, firstBad],
+  );
+  return strings && picture && <ProofPicture picture={picture} label={strings.picture} />;
+}
+
+export function recordPicture(
+  strings: ProofMessages,
+  records: RecordMessages,
+  { operations, contradiction, blame }: ExplanationLike,
+  firstBad: number | null,
+): ProofDiagramModel {
+  const { partOf, arrows } = proofRoles(contradiction, blame);
+  const ends = operations.map(({ at }) => at?.end);
+  return buildProofDiagram(
+    operations.map((operation, place) => {
+      const { process, at } = operation;
+      const whose = at ? strings.process : strings.session;
+      return {
+        who: whose({ id: String(process) }),
+        bar: {
+          text: `${letter(place)}: ${operationNotation(records, operation)}`,
+          note: noteOf(strings, partOf(place)),
+          // Without timing (`at` is absent), draw every operation from 0 to 1, so that they all look concurrent.
+          call: at?.call ?? 0,
+          end: at?.end ?? 1,
+          part: partOf(place),
+        },
+      };
+    }),
+    arrows,
+    {
+      since:
+        firstBad !== null && ends.includes(firstBad)
+          ? { at: firstBad, text: strings.sinceEvent({ event: String(firstBad) }) }
+          : null,
+      band: null,
+    },
+  );
+}

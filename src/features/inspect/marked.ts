@@ -1,0 +1,10 @@
+/** Finds the operations counted by a metric, using the flag bits (`MARK`) that the engine set on them. */
+import { MARK } from '../../engine/index.ts';
+import type { State } from '../../app/state/state.ts';
+
+type Slice = Pick<State['slice'], 'operations' | 'meters'>;
+
+export function markedIds({ operations, meters }: Slice, mark: keyof typeof MARK): number[] {
+  const bit = MARK[mark];
+  return operations.flatMap(({ id }, at) => (((meters.marks[at] ?? 0) & bit) === 0 ? [] : [id]));
+}

@@ -1,0 +1,44 @@
+import type { Measures } from '../../../../engine/index.ts';
+import { ChartFrame } from './frame.tsx';
+import type { SharedChartState } from './frame.tsx';
+import { divergenceSeries, messagesOf } from '../../../../views/charts/series.ts';
+
+interface ChartProps {
+  readonly shared: SharedChartState;
+  readonly samples: Measures['samples'];
+}
+
+export function DivergenceChart({ shared, samples }: ChartProps) {
+  const { charts } = shared.meters;
+  const { behind, keys } = divergenceSeries(shared.columns, samples);
+  return (
+    <ChartFrame
+      shared={shared}
+      title={charts.apart}
+      foot={charts.foot.apart}
+      series={[
+        { name: charts.copies, short: charts.short.copies, values: behind },
+        { name: charts.records, short: charts.short.records, values: keys },
+      ]}
+      hasWholeValues
+    />
+  );
+}
+
+export function MessagesChart({ shared, samples }: ChartProps) {
+  const { charts } = shared.meters;
+  const { sent, serving, died } = messagesOf(shared.columns, samples);
+  return (
+    <ChartFrame
+      shared={shared}
+      title={charts.messages}
+      foot={charts.foot.messages}
+      series={[
+        { name: charts.sent, short: charts.short.sent, values: sent },
+        { name: charts.serving, short: charts.short.serving, values: serving },
+        { name: charts.died, short: charts.short.died, values: died },
+      ]}
+      hasWholeValues={false}
+    />
+  );
+}

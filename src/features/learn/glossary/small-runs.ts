@@ -1,0 +1,57 @@
+/** Short scripted example runs for the glossary. The helpers take times in seconds. */
+import { ENGINE_REVISION } from '../../../engine/index.ts';
+import type { Intervention, Micros, Mode, Run } from '../../../engine/index.ts';
+import { encodeLink } from '../../../formats/link/link.ts';
+import type { LinkBranch } from '../../../formats/link/link.ts';
+import type { App } from '../../../app/state/app.ts';
+import type { PanelId } from '../../../app/state/state.ts';
+import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from '../../../app/run/first-run.ts';
+
+export interface SmallRun {
+  readonly run: Run;
+  /** Start time. Defaults to just after the first election. */
+  readonly from?: Micros;
+  readonly panel?: PanelId;
+  readonly branches?: readonly LinkBranch[];
+}
+
+export const secondsToMicros = (count: number): Micros => Math.round(count * 1_000_000);
+
+/**
+ * Builds a run of the guided intro's scenario: five replicas of a ₹600 wallet, with the leader at site BKC. `settings`
+ * are keyed by path.
+ */
+export const mumbaiRun = (
+  mode: Mode,
+  interventions: Intervention[],
+  settings: Readonly<Record<string, string | number | boolean>> = {},
+): Run => ({
+  scenario: OPENING_SCENARIO,
+  mode,
+  settings: Object.entries(settings).map(([path, value]) => ({ path, value })),
+  seed: OPENING_SEED,
+  interventions,
+  engineRevision: ENGINE_REVISION,
+});
+
+export const pay = (at: number, client: string, amount: number): Intervention => ({
+  kind: 'invoke',
+  at: secondsToMicros(at),
+  client,
+  act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
+});
+export const read = (at: number, client: string): Intervention => ({
+  kind: 'invoke',
+  at: secondsToMicros(at),
+  client,
+  act: { kind: 'check', key: 'wallet' },
+});
+
+/** Plays a short example run with `caption` over the map. Adds a history entry, so Back returns to the previous run. */
+export function openSmallRun({ actions }: App, small: SmallRun, caption: string): void {
+  const { run, from = CURTAIN, panel, branches = [] } = small;
+  const link = encodeLink({ run, playhead: from, branches });
+  if (!link.ok) throw new Error('a small run must fit into a link');
+  actions.beginEntry();
+  actions.openLink(link.value, caption, panel);
+}
